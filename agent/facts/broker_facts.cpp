@@ -44,18 +44,14 @@ net::awaitable<Result<ClusterFacts>> ask_broker(KafkaQuorum::Member broker, std:
 }  // namespace
 
 Result<void> check_up_to_date(const kafka::QuorumDescription& quorum, int broker) {
-    constexpr std::int64_t kUpToDate = 4000;  // milliseconds: as the coordinator judges them
     TRY_VOID(kafka::check_error(quorum.error, quorum.message));
     const auto leader = std::ranges::find(quorum.voters, quorum.leader, &kafka::QuorumReplica::id);
     if (leader == quorum.voters.end()) {
         return fail(ErrorKind::refused, "the controllers have no leader");
     }
-    for (const auto* replicas : {&quorum.voters, &quorum.observers}) {
-        const auto found = std::ranges::find(*replicas, broker, &kafka::QuorumReplica::id);
-        if (found != replicas->end() && found->caught_up >= 0 &&
-            leader->caught_up - found->caught_up < kUpToDate) {
-            return {};
-        }
+    const auto* const present = kafka::present_replica(quorum, broker);
+    if (present != nullptr && kafka::follows(*present, *leader)) {
+        return {};
     }
     return fail(
         ErrorKind::refused,

@@ -70,6 +70,12 @@ const QuorumReplica* present_replica(const QuorumDescription& quorum, std::int32
     return present;
 }
 
+bool follows(const QuorumReplica& replica, const QuorumReplica& leader) {
+    // Twice controller.quorum.fetch.timeout.ms, after which a follower looks for another leader.
+    constexpr std::int64_t kMostBehind = 4000;
+    return replica.caught_up >= 0 && leader.caught_up - replica.caught_up < kMostBehind;
+}
+
 std::string encode_describe_quorum() {
     Writer body;
     body.compact_array(1);

@@ -34,6 +34,9 @@ struct QuorumDescription {
 // Null: it does not follow.
 const QuorumReplica* present_replica(const QuorumDescription& quorum, std::int32_t id);
 
+// Whether it had all of the leader's log a moment before.
+bool follows(const QuorumReplica& replica, const QuorumReplica& leader);
+
 std::string encode_describe_quorum();
 // The first error of the answer is the whole one's. Errors: invalid.
 Result<QuorumDescription> decode_describe_quorum(std::string_view body);

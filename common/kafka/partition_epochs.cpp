@@ -102,8 +102,8 @@ Result<void> PartitionEpochs::apply(std::string_view batch) {
     return finish(in, "a record batch");
 }
 
-std::map<std::string, std::map<std::int32_t, std::int32_t>> PartitionEpochs::by_topic() const {
-    std::map<std::string, std::map<std::int32_t, std::int32_t>> epochs;
+EpochsByTopic PartitionEpochs::by_topic() const {
+    EpochsByTopic epochs;
     for (const auto& [id, topic] : topics_) {
         if (!topic.name.empty()) {
             epochs[topic.name] = topic.epochs;

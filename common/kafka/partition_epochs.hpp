@@ -6,7 +6,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "common/kafka/uuid.hpp"
 #include "common/result.hpp"
@@ -24,14 +23,16 @@ struct BatchStart {
     static std::optional<BatchStart> read(std::string_view bytes);
 };
 
+// By topic, then by partition.
+using EpochsByTopic = std::map<std::string, std::map<std::int32_t, std::int32_t>>;
+
 class PartitionEpochs {
   public:
     // What follows a BatchStart. Records of what else the controllers keep are passed over.
     // Errors: invalid.
     Result<void> apply(std::string_view batch);
 
-    // By topic, then by partition.
-    std::map<std::string, std::map<std::int32_t, std::int32_t>> by_topic() const;
+    EpochsByTopic by_topic() const;
 
   private:
     struct Topic {

@@ -234,8 +234,6 @@ net::awaitable<Result<KafkaView>> MetadataReader::take_from(std::int32_t broker,
 
 net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t broker,
                                                  QuorumView& view) {
-    // Twice controller.quorum.fetch.timeout.ms, after which a follower looks for another leader.
-    constexpr std::int64_t kFollows = 4000;
     const auto asked = clock_.steady();
     auto told =
         co_await access.exchange.ask(ApiKey::describe_quorum, kafka::encode_describe_quorum(),
@@ -255,17 +253,15 @@ net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t br
         co_return true;
     }
     view.leader = leader->id;
-    const auto follows = [&](const kafka::QuorumReplica& replica) {
-        return replica.caught_up >= 0 && leader->caught_up - replica.caught_up < kFollows;
-    };
     for (const auto& voter : told->voters) {
         const bool has_left = kafka::present_replica(*told, voter.id)->directory != voter.directory;
-        view.voters.push_back(
-            {.id = voter.id, .follows = follows(voter) && !has_left, .has_left = has_left});
+        view.voters.push_back({.id = voter.id,
+                               .follows = kafka::follows(voter, *leader) && !has_left,
+                               .has_left = has_left});
     }
     std::ranges::sort(view.voters, {}, &QuorumView::Voter::id);
     const auto* const self = kafka::present_replica(*told, broker);
-    co_return self == nullptr || follows(*self);
+    co_return self == nullptr || kafka::follows(*self, *leader);
 }
 
 // A controller that has lost ZooKeeper, and nothing else, does not learn that another one was

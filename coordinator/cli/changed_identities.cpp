@@ -6,15 +6,25 @@
 
 namespace ballast::cli {
 
-int change_identities(const ClusterFolder& folder, const std::function<void(NodeIdentity&)>& change,
-                      const ClusterChoice& choice, Terminal& terminal) {
-    const auto nodes = read_nodes(folder);
+std::vector<ZooKeeperPeer> zookeeper_peers(const std::vector<NodeIdentity>& nodes) {
+    std::vector<ZooKeeperPeer> peers;
+    for (const auto& node : nodes) {
+        if (node.role == Role::zookeeper) {
+            peers.push_back({.id = node.id, .address = node.address});
+        }
+    }
+    return peers;
+}
+
+int change_identities(const ClusterFolder& folder, const std::vector<NodeIdentity>& nodes,
+                      const std::function<void(NodeIdentity&)>& change, const ClusterChoice& choice,
+                      Terminal& terminal) {
     const auto agent = sibling_program("ballast-agent");
-    if (!nodes || !agent) {
-        return report_error(terminal, nodes ? agent.error() : nodes.error());
+    if (!agent) {
+        return report_error(terminal, agent.error());
     }
     AgentUpgradeOptions anew{.nodes = {}, .binary = *agent, .timeout = std::chrono::minutes{1}};
-    for (const auto& node : *nodes) {
+    for (const auto& node : nodes) {
         auto changed = node;
         change(changed);
         if (to_json(changed) == to_json(node)) {

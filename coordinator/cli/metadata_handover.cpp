@@ -8,6 +8,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/json.hpp"
+#include "common/partition_name.hpp"
 #include "common/roles.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/cluster/agents.hpp"
@@ -83,7 +84,7 @@ std::vector<fs::path> find_metadata_logs(const ClusterFolder& folder) {
     std::error_code error;
     for (const auto& node : former_controllers(folder)) {
         for (const auto& entry : fs::recursive_directory_iterator(node, error)) {
-            if (entry.path().filename() == "__cluster_metadata-0") {
+            if (entry.path().filename() == kMetadataLog) {
                 logs.push_back(entry.path());
             }
         }
@@ -108,7 +109,7 @@ Result<void> ask_zookeeper(const agent_api::Agents& agents,
 
 }  // namespace
 
-Result<EpochsByTopic> read_partition_epochs(const fs::path& metadata_log) {
+Result<kafka::EpochsByTopic> read_partition_epochs(const fs::path& metadata_log) {
     kafka::PartitionEpochs epochs;
     std::int64_t from = 0;
     if (const auto snapshots = files_of(metadata_log, ".checkpoint"); !snapshots.empty()) {
@@ -125,7 +126,7 @@ Result<void> hand_over_to_zookeeper(const ClusterFolder& folder,
                                     const std::vector<NodeIdentity>& zookeepers,
                                     const std::vector<int>& controllers) {
     TRY(const auto agents, agents_of(folder));
-    EpochsByTopic highest;  // a controller may not have had the last changes
+    kafka::EpochsByTopic highest;  // a controller may not have had the last changes
     for (const auto& log : find_metadata_logs(folder)) {
         TRY(const auto epochs, read_partition_epochs(log));
         for (const auto& [topic, partitions] : epochs) {

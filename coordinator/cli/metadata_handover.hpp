@@ -10,10 +10,8 @@
 
 namespace ballast::cli {
 
-using EpochsByTopic = std::map<std::string, std::map<std::int32_t, std::int32_t>>;
-
 // By a folder `__cluster_metadata-0`: its newest snapshot and what follows. Errors: io, invalid.
-Result<EpochsByTopic> read_partition_epochs(const std::filesystem::path& metadata_log);
+Result<kafka::EpochsByTopic> read_partition_epochs(const std::filesystem::path& metadata_log);
 
 // By what controllers under removed/ left, `zookeepers` get each partition's epoch, and then forget
 // them: a broker becomes the controller. Can be called again. Errors: as read_partition_epochs(),

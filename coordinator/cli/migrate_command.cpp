@@ -76,6 +76,7 @@ class Migration {
     Result<document::Document> document() const { return read_cluster_document(folder_); }
     std::vector<NodeIdentity> nodes_of(Role role) const;
     std::vector<std::string> not_by(Role role, MetadataFrom from) const;
+    bool some_broker_has_left() const;
 
     int add_controllers();
     int move_nodes(Role role, MetadataFrom from);
@@ -106,6 +107,11 @@ std::vector<std::string> Migration::not_by(Role role, MetadataFrom from) const {
     return names;
 }
 
+// ZooKeeper, at its next start or by now.
+bool Migration::some_broker_has_left() const {
+    return std::ranges::any_of(nodes_of(Role::kafka), &NodeIdentity::has_left_zookeeper);
+}
+
 int Migration::add_controllers() {
     tell("controllers begin, beside ZooKeeper");
     UpOptions up{.name = {}, .controllers = kNewControllers, .dir = folder_.root, .grows = true};
@@ -117,14 +123,15 @@ int Migration::add_controllers() {
 }
 
 int Migration::move_nodes(Role role, MetadataFrom from) {
-    const auto controllers = nodes_of(Role::controller);
-    std::vector<ZooKeeperPeer> servers;
-    for (const auto& server : nodes_of(Role::zookeeper)) {
-        servers.push_back({.id = server.id, .address = server.address});
+    const auto nodes = read_nodes(folder_);
+    if (!nodes) {
+        return fail_with(nodes.error());
     }
-    const auto quorum = controllers.empty() ? KafkaQuorum{} : controllers.front().quorum;
+    const auto servers = zookeeper_peers(*nodes);
+    const auto controller = std::ranges::find(*nodes, Role::controller, &NodeIdentity::role);
+    const auto quorum = controller == nodes->end() ? KafkaQuorum{} : controller->quorum;
     const int told = change_identities(
-        folder_,
+        folder_, *nodes,
         [&](NodeIdentity& node) {
             if (node.role == role) {
                 set_metadata_from(from, servers, quorum, node);
@@ -287,23 +294,18 @@ int Migration::go_on(bool dry_run) {
         code != kExitDone) {
         return code;
     }
-    if (!not_by(Role::kafka, MetadataFrom::controllers).empty() ||
-        !not_by(Role::kafka, MetadataFrom::both).empty()) {
-        const bool some_left = std::ranges::any_of(nodes_of(Role::kafka), [](const auto& node) {
-            return metadata_from(node) == MetadataFrom::controllers;
-        });
-        if (!some_left) {
-            tell("brokers register with the controllers, which copy the metadata then");
-            if (const int code = move_nodes(Role::kafka, MetadataFrom::both); code != kExitDone) {
-                return code;
-            }
-            const int code = await("the controllers have all that ZooKeeper has, and lead", [&] {
-                const auto state = ask_controllers(kCopyState);
-                return state ? Result<bool>(*state == kCopied) : std::unexpected(state.error());
+    if (!some_broker_has_left()) {
+        tell("brokers register with the controllers, which copy the metadata then");
+        if (const int code = move_nodes(Role::kafka, MetadataFrom::both); code != kExitDone) {
+            return code;
+        }
+        const int copied =
+            await("the controllers have all that ZooKeeper has, and lead", [&]() -> Result<bool> {
+                TRY(const auto state, ask_controllers(kCopyState));
+                return state == kCopied;
             });
-            if (code != kExitDone) {
-                return code;
-            }
+        if (copied != kExitDone) {
+            return copied;
         }
     }
     tell("brokers leave ZooKeeper");
@@ -329,8 +331,7 @@ int Migration::finalize(bool yes) {
                               "not all brokers have left ZooKeeper: first ballast migrate kraft",
                               {}});
         }
-        const int level = await_level_zookeeper();
-        if (level != kExitDone) {
+        if (const int level = await_level_zookeeper(); level != kExitDone) {
             return level;
         }
         tell(changes_since());
@@ -388,10 +389,7 @@ int Migration::revert() {
     }
     const auto controllers = nodes_of(Role::controller);
     if (!controllers.empty()) {
-        const bool some_left = std::ranges::any_of(nodes_of(Role::kafka), [](const auto& node) {
-            return metadata_from(node) == MetadataFrom::controllers;
-        });
-        if (some_left) {
+        if (some_broker_has_left()) {
             tell("brokers go back to ZooKeeper, which the controllers keep level");
             if (const int code = move_nodes(Role::kafka, MetadataFrom::both); code != kExitDone) {
                 return code;

@@ -85,12 +85,11 @@ Result<void> check_voters(const ScaleOptions& options, const ClusterFolder& fold
     }
     TRY(const auto nodes, read_nodes(folder));
     for (const auto& node : nodes) {
-        const auto& voters = node.quorum.controllers;
         if (node.role == Role::kafka && node.id >= options.count &&
-            std::ranges::find(voters, node.id, &KafkaQuorum::Member::id) != voters.end()) {
+            node.quorum.has_controller(node.id)) {
             return fail(ErrorKind::refused,
                         fmt::format("{} is a controller, too, and these {} stay as they are",
-                                    node.name, voters.size()));
+                                    node.name, node.quorum.controllers.size()));
         }
     }
     return {};

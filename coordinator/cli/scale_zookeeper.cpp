@@ -116,14 +116,13 @@ Result<void> change_members(const ClusterFolder& folder, int count, Terminal& te
 
 // Nothing where all know it.
 int tell_agents(const ClusterFolder& folder, const ClusterChoice& choice, Terminal& terminal) {
-    std::vector<ZooKeeperPeer> peers;
-    for (const auto& node : read_nodes(folder).value_or(std::vector<NodeIdentity>{})) {
-        if (node.role == Role::zookeeper) {
-            peers.push_back({.id = node.id, .address = node.address});
-        }
+    const auto nodes = read_nodes(folder);
+    if (!nodes) {
+        return report_error(terminal, nodes.error());
     }
+    const auto peers = zookeeper_peers(*nodes);
     return change_identities(
-        folder, [&](NodeIdentity& node) { node.zookeepers = peers; }, choice, terminal);
+        folder, *nodes, [&](NodeIdentity& node) { node.zookeepers = peers; }, choice, terminal);
 }
 
 // Brokers that know one server of several would be lost with it.

@@ -1,1 +1,0 @@
-/usr/local/bin/tb: line 9: d/release: No such file or directory
