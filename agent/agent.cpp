@@ -60,7 +60,7 @@ Agent::Agent(Inputs inputs)
              [this](const std::string& why) { end(1, "init is gone: " + why); }}),
       health_({.loop = loop_.get_executor(),
                .clock = clock_,
-               .target = probe_target(in_.identity),
+               .target = probe_target(running_identity()),
                .changed = [this](const Health& health) { node_.on_health(health); }}),
       secrets_(in_.identity.secrets_dir),
       fetched_({.identity = in_.identity,
@@ -124,7 +124,8 @@ Agent::Agent(Inputs inputs)
            [this] { return watch_.can_start_again(); },
            [this](std::string command, document::Document document) {
                return take_offer(std::move(command), std::move(document));
-           }},
+           },
+           [this](Peers peers) { return take_peers(std::move(peers)); }},
       servers_(loop_.get_executor(), api_,
                {.identity = in_.identity,
                 .web = in_.metrics.web,
@@ -309,7 +310,12 @@ void Agent::stop_for_init() {
                      .identity = in_.identity,
                      .coordinator = coordinator_address(in_.folders, in_.coordinator),
                      .clock = clock_,
-                     .log = [this](const std::string& line) { log(line); }},
+                     .log = [this](const std::string& line) { log(line); },
+                     .leads_brokers =
+                         [this] {
+                             const auto& controller = jvm_watch_.figures().controller;
+                             return controller && controller->active_brokers > 0;
+                         }},
                     stop);
 }
 
@@ -378,7 +384,7 @@ void Agent::prepare(std::uint64_t ticket) {
     StartSequence sequence{
         .inputs = preparation(),
         .coordinator = coordinator_address(in_.folders, in_.coordinator),
-        .born_together = in_.born_together,
+        .asks_for_birth = in_.asks_for_birth,
         .was_ordered =
             [this](const std::string& command) {
                 const auto* const taken = node_.journal().find_command(command);
@@ -401,6 +407,8 @@ void Agent::prepare(std::uint64_t ticket) {
                       }
                       if (const auto* ready = std::get_if<Prepared>(&preparation)) {
                           in_.rack = ready->rack;
+                          in_.metadata_from = ready->metadata_from;
+                          health_.aim_at(probe_target(running_identity()));
                       }
                       node_.on_preparation(ticket, std::move(preparation));
                   });

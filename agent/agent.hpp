@@ -47,8 +47,9 @@ class Agent {
         LogFormat log_format = LogFormat::text;
         document::Metrics metrics;
         int init_fd = -1;
-        std::string coordinator;     // its address; empty: it need not be asked before a stop
-        bool born_together = false;  // as in nodes.json
+        std::string coordinator;      // its address; empty: it need not be asked before a stop
+        bool asks_for_birth = false;  // by nodes.json
+        std::optional<MetadataFrom> metadata_from;       // of Kafka's last start
         std::map<std::string, std::string> environment;  // as in PreparationInputs
         std::string variables_unknown;
         std::optional<Finding> blind;  // a warning for as long as the JVM runs
@@ -111,6 +112,9 @@ class Agent {
     boost::asio::awaitable<void> deregister_broker();
     boost::asio::awaitable<Result<void>> take_offer(std::string command,
                                                     document::Document document);
+    boost::asio::awaitable<Result<void>> take_peers(Peers peers);
+    // With the peers that its JVM uses.
+    NodeIdentity running_identity() const { return using_only(in_.metadata_from, in_.identity); }
     // Explains the end off the loop, then goes on with `then`.
     void explain(const JvmExit& exit, std::function<void(const JvmExit&, const ExitVerdict&)> then);
     void on_entry(const LogEntry& entry);

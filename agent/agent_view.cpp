@@ -1,5 +1,6 @@
 // What the agent tells of its node, and of the agent before it.
 #include "agent/agent.hpp"
+#include "common/roles.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -25,6 +26,13 @@ NodeReport Agent::report() const {
     report.broker = figures.broker;
     report.zookeeper = figures.zookeeper;
     report.gc = figures.gc;
+    report.controller = figures.controller;
+    if (runs_kafka(in_.identity.role)) {
+        report.controllers = in_.identity.quorum.controller_addresses();
+    }
+    if (in_.metadata_from) {
+        report.metadata_from = to_string(*in_.metadata_from);
+    }
     report.versions = in_.versions;
     report.certificate_expires = watch_.certificate_expires();
     report.canary = canary_.figures();

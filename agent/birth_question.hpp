@@ -1,5 +1,5 @@
-// Whether a ZooKeeper server without data begins a new ensemble or joins one that has served: on
-// machines of its own nothing there outlives a disk, so the coordinator hears all its servers.
+// Whether a node without data begins a new ensemble or quorum, or joins one that has served:
+// nothing on its machine outlives a disk, so the coordinator hears all the others.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>

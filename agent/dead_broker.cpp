@@ -8,7 +8,7 @@ namespace ballast::agent {
 
 // A broker that ended in order has done it by itself: nothing is found then.
 boost::asio::awaitable<void> Agent::deregister_broker() {
-    if (in_.identity.has_left_zookeeper()) {
+    if (running_identity().has_left_zookeeper()) {
         co_return;  // controllers see by themselves that its heartbeats end
     }
     const auto ended = clock_.steady();

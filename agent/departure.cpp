@@ -73,7 +73,7 @@ net::awaitable<void> wait(Departure departure) {
         if (std::exchange(told, reason) != reason) {
             departure.log("told to stop, and waits until it can be spared: " + reason);
         }
-        if (!answer && co_await has_brokers(departure.identity)) {
+        if (!answer && (departure.leads_brokers() || co_await has_brokers(departure.identity))) {
             needed = departure.clock.steady();
         }
         if (is_departure_due(

@@ -16,7 +16,7 @@ namespace ballast::agent {
 struct DepartureFacts {
     std::chrono::seconds waited{0};
     std::chrono::seconds silent{0};    // since the coordinator said anything
-    std::chrono::seconds unneeded{0};  // since a broker was seen that needs this ZooKeeper server
+    std::chrono::seconds unneeded{0};  // since a broker was seen that needs this node
 };
 
 // Whether to end without a yes. Pure.
@@ -28,6 +28,7 @@ struct Departure {
     std::string coordinator;  // its address
     const Clock& clock;
     std::function<void(const std::string&)> log;
+    std::function<bool()> leads_brokers = [] { return false; };  // as a controller of its own node
 };
 
 // Calls `then` once it may end. The clock outlives that.

@@ -31,6 +31,8 @@ class HealthWatch {
     void watch(bool on);
     // The JVM that is watched next was there before this agent, and was ready or not.
     void adopt(bool was_ready) { parts_.target.was_ready = was_ready; }
+    // From the next JVM on.
+    void aim_at(ProbeTarget target) { parts_.target = std::move(target); }
     void on_entry(const LogEntry& entry);
 
     const Readiness& readiness() const { return readiness_; }

@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kLimit{2000};  // of one question
 constexpr std::chrono::seconds kPeriod{5};
+constexpr std::chrono::seconds kMigrationPeriod{1};  // its gates wait for these figures
 // The first JMX connection costs a JVM 100 ms of its CPU time: not while it starts.
 constexpr std::chrono::seconds kFirst{10};
 
@@ -34,6 +35,10 @@ class Asker {
             if (auto status = co_await ask_zookeeper(own_address(self->target_.address),
                                                      self->target_.port, kLimit)) {
                 figures.zookeeper = *std::move(status);
+            }
+        } else if (self->target_.role == Role::controller) {
+            if (const auto readings = co_await self->client_.read(controller_requests(), kLimit)) {
+                figures.controller = controller_figures(*readings);
             }
         } else if (const auto readings = co_await self->client_.read(broker_requests(), kLimit)) {
             figures.broker = broker_figures(*readings);
@@ -66,6 +71,11 @@ struct JvmWatch::State : std::enable_shared_from_this<State> {
 
     explicit State(Parts given) : parts(std::move(given)), timer(parts.loop) {}
 
+    std::chrono::seconds period() const {
+        const auto state = figures.controller.value_or(ControllerFigures{}).migration;
+        return state == "PRE_MIGRATION" || state == "MIGRATION" ? kMigrationPeriod : kPeriod;
+    }
+
     void wait(std::chrono::seconds pause) {
         timer.expires_after(pause);
         timer.async_wait([self = shared_from_this()](boost::system::error_code error) {
@@ -86,7 +96,7 @@ struct JvmWatch::State : std::enable_shared_from_this<State> {
                                     [self, of = std::move(of), found = std::move(found)]() mutable {
                                         if (self->asker == of) {
                                             self->figures = std::move(found);
-                                            self->wait(kPeriod);
+                                            self->wait(self->period());
                                         }
                                     });
                       });

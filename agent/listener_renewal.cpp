@@ -10,12 +10,15 @@
 
 #include "agent/node/accepted_document.hpp"
 #include "agent/relay/broker_login.hpp"
+#include "agent/relay/peer_login.hpp"
 #include "agent/secrets/listener_secrets.hpp"
 #include "common/await.hpp"
 #include "common/blocking.hpp"
+#include "common/cluster_nodes.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
+#include "common/roles.hpp"
 #include "common/text.hpp"
 #include "common/tls/served_certificate.hpp"
 #include "common/tls/server_pair.hpp"
@@ -56,6 +59,13 @@ Result<std::vector<TlsPort>> tls_ports(const ListenerRenewal& parts) {
         }
         return ports;
     }
+    if (parts.identity.quorum.has_controller(parts.identity.id) &&
+        document.security.replication_tls) {
+        ports.push_back({"controller", ports::kController, stores.front().source});
+    }
+    if (parts.identity.role == Role::controller) {
+        return ports;
+    }
     for (const auto& listener : brokers_listeners(document.security)) {
         if (listener.tls) {
             ports.push_back({to_lower(listener.name), listener.port, stores.front().source});
@@ -74,8 +84,9 @@ Result<std::vector<TlsPort>> tls_ports(const ListenerRenewal& parts) {
 
 // A broker reads the stores of all its listeners again at any change to its own settings, and this
 // is one that changes nothing. A ZooKeeper server watches its files.
-net::awaitable<Result<void>> reload(const NodeIdentity& identity, const std::string& listener) {
-    CO_TRY(auto connection, co_await log_in(BrokerLogin::of(identity), "ballast-agent", kEach));
+net::awaitable<Result<void>> touch_settings(kafka::Connection connection,
+                                            const NodeIdentity& identity,
+                                            const std::string& listener) {
     const kafka::IncrementalAlterConfigs request{
         .resources = {
             {.resource = {kafka::ResourceType::broker, std::to_string(identity.id)},
@@ -90,6 +101,30 @@ net::awaitable<Result<void>> reload(const NodeIdentity& identity, const std::str
         CO_TRY_VOID(kafka::check_error(result.error, result.message));
     }
     co_return Result<void>{};
+}
+
+// Of controllers only the leader takes a change.
+net::awaitable<Result<void>> reload(const ListenerRenewal& parts, const std::string& listener) {
+    if (parts.identity.role == Role::kafka) {
+        CO_TRY(auto connection,
+               co_await log_in(BrokerLogin::of(parts.identity), "ballast-agent", kEach));
+        co_return co_await touch_settings(std::move(connection), parts.identity, listener);
+    }
+    CO_TRY(const auto identity,
+           co_await run_blocking(parts.disk, [&parts] { return read_identity(parts.folders); }));
+    CO_TRY(const auto login, PeerLogin::for_controllers(identity));
+    Result<void> touched;
+    for (const auto& controller : identity.quorum.controllers) {
+        auto connection =
+            co_await log_in_as_peer(login, controller.address, controller.address, kEach);
+        if (!connection) {
+            touched = std::unexpected(connection.error());
+        } else if (touched = co_await touch_settings(*std::move(connection), identity, listener);
+                   touched) {
+            break;
+        }
+    }
+    co_return touched;
 }
 
 net::awaitable<Result<void>> check_served(const ListenerRenewal& parts, const TlsPort& port) {
@@ -108,8 +143,8 @@ net::awaitable<Result<std::string>> serve_new_certificate(const ListenerRenewal&
            co_await run_blocking(parts.disk, [&parts] { return tls_ports(parts); }));
     std::vector<std::string> names;
     for (const auto& port : ports) {
-        if (names.empty() && parts.identity.role == Role::kafka) {
-            CO_TRY_VOID(co_await reload(parts.identity, port.name));
+        if (names.empty() && runs_kafka(parts.identity.role)) {
+            CO_TRY_VOID(co_await reload(parts, port.name));
         }
         CO_TRY_VOID(co_await check_served(parts, port));
         names.push_back(port.name);

@@ -246,4 +246,8 @@ std::chrono::milliseconds RunningWatch::lateness() const {
     return state_->lateness;
 }
 
+void RunningWatch::set_identity(NodeIdentity identity) {
+    state_->parts.inputs.identity = std::move(identity);
+}
+
 }  // namespace ballast::agent

@@ -47,6 +47,8 @@ class RunningWatch {
 
     void start(pid_t jvm);
     void stop();
+    // The node has other peers, which its next start goes by.
+    void set_identity(NodeIdentity identity);
 
     // The node's directories and its certificate as last looked at.
     const RunningFacts& facts() const;

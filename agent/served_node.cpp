@@ -1,4 +1,4 @@
-// What an agent does once its node has served.
+// What an agent keeps on its volume while its node serves.
 #include <boost/asio/post.hpp>
 #include <utility>
 
@@ -7,6 +7,7 @@
 #include "agent/node/next_document.hpp"
 #include "agent/node/preparation.hpp"
 #include "agent/start_sequence.hpp"
+#include "common/blocking.hpp"
 #include "common/files.hpp"
 
 namespace ballast::agent {
@@ -36,6 +37,23 @@ void Agent::keep_birth() {
         log(kept.error().message);
         net::post(loop_, [this] { after(kBirthAgain, [this] { keep_birth(); }); });
     });
+}
+
+// Writes of node.json keep their order, and each has all that was known before it.
+net::awaitable<Result<void>> Agent::take_peers(Peers peers) {
+    CO_TRY(auto identity, with_peers(in_.identity, peers));
+    auto before = std::exchange(in_.identity, std::move(identity));
+    const auto kept =
+        co_await run_blocking(disk_, [file = in_.folders.identity(), text = to_json(in_.identity)] {
+            return write_file_durably(file, text, kPrivateFile);
+        });
+    if (!kept) {
+        in_.identity.zookeepers = std::move(before.zookeepers);
+        in_.identity.quorum = std::move(before.quorum);
+    }
+    node_.set_zookeepers(in_.identity.zookeepers);
+    watch_.set_identity(in_.identity);
+    co_return kept;
 }
 
 // A server that served is a member of a born ensemble: from now on it never initialises again. And

@@ -15,7 +15,7 @@
 #include "agent/recovery/conditions.hpp"
 #include "agent/recovery/next_start.hpp"
 #include "common/blocking.hpp"
-#include "common/replication_password.hpp"
+#include "common/document/brokers_listeners.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -47,7 +47,7 @@ StartVerdict held(const Error& error) {
 
 // A server that never served has nothing to lose and nobody to ask.
 net::awaitable<void> ask_the_others(const StartSequence& sequence, StartFacts& facts) {
-    const auto& identity = sequence.inputs.identity;
+    const auto& identity = facts.identity;
     if (identity.birth || identity.role == Role::controller) {
         co_return;
     }
@@ -61,8 +61,18 @@ net::awaitable<void> ask_the_others(const StartSequence& sequence, StartFacts& f
     }
     const auto limit = logs ? kReplicasLimit : kClusterLimit;
     if (identity.has_left_zookeeper()) {
-        facts.cluster = co_await ask_brokers(
-            identity, replication_password(sequence.inputs.folders), std::move(logs), limit);
+        auto login =
+            co_await run_blocking(sequence.disk, [inputs = sequence.inputs]() -> Result<PeerLogin> {
+                TRY(const auto document, document_of(inputs));
+                return PeerLogin::for_brokers(inputs.folders,
+                                              brokers_listeners(document.security).front());
+            });
+        if (login) {
+            facts.cluster =
+                co_await ask_brokers(identity, *std::move(login), std::move(logs), limit);
+        } else {
+            facts.cluster.unknown_because = login.error().message;
+        }
         co_return;
     }
     facts.cluster = co_await gather_cluster(identity, std::move(logs), limit);
@@ -104,7 +114,7 @@ net::awaitable<std::optional<StartVerdict>> take_new_document(const StartSequenc
 
 Result<StartFacts> facts_of_machine(const PreparationInputs& inputs) {
     TRY(const auto document, document_of(inputs));
-    auto facts = gather_machine({.identity = inputs.identity,
+    auto facts = gather_machine({.identity = identity_by(document, inputs.identity),
                                  .document = document,
                                  .paths = paths_of(inputs.folders, inputs.identity),
                                  .has_its_ports = inputs.has_its_ports,
@@ -138,7 +148,7 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
         const auto document = document_of(inputs);
         return document && prepare_zookeeper_login(*document, inputs);
     });
-    if (sequence.born_together && inputs.identity.birth) {
+    if (sequence.asks_for_birth && inputs.identity.birth) {
         if (auto unknown = co_await settle_birth(inputs, sequence.coordinator)) {
             co_return *std::move(unknown);
         }

@@ -21,8 +21,8 @@ std::optional<Finding> look_at_next_start(PreparationInputs inputs, pid_t jvm);
 
 struct StartSequence {
     PreparationInputs inputs;
-    std::string coordinator;     // its address; empty: there is none to be asked
-    bool born_together = false;  // as in nodes.json
+    std::string coordinator;      // its address; empty: there is none to be asked
+    bool asks_for_birth = false;  // by nodes.json
     // Whether the node has taken the restart of this id, by which a new document comes.
     std::function<bool(const std::string& command)> was_ordered;
     // From the document's store. Errors: refused, with the code that the node is HELD with.

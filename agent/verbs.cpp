@@ -116,7 +116,10 @@ Result<Agent::Inputs> agent_inputs(const RunVerb& verb) {
     if (const auto nodes = read_file(inputs.folders.nodes())) {
         TRY(const auto cluster, parse_cluster_nodes(*nodes));
         inputs.coordinator = cluster.coordinator;
-        inputs.born_together = cluster.born_together;
+        inputs.asks_for_birth = cluster.asks_for_birth(role);
+    }
+    if (const auto properties = read_file(inputs.folders.config() / "server.properties")) {
+        inputs.metadata_from = metadata_from(*properties);
     }
     const char* fd = getenv("BALLAST_INIT_FD");
     const auto number = fd == nullptr ? std::nullopt : parse_integer(fd);
@@ -206,7 +209,8 @@ int run(const RenderVerb& verb) {
         return report(document.error());
     }
     const auto paths = paths_of(folders, *identity);
-    auto files = render_node(*document, *identity, paths, present_files(folders, *identity));
+    auto files = render_node(*document, identity_by(*document, *identity), paths,
+                             present_files(folders, *identity));
     auto command = shown_command(*document, *identity, paths);
     if (!command) {
         return report(command.error());

@@ -47,10 +47,29 @@ std::string host_of(const std::string& address) {
     return address.substr(0, address.find('.'));
 }
 
-std::vector<ZooKeeperPeer> ClusterNodes::zookeepers() const {
-    std::vector<ZooKeeperPeer> peers;
+KafkaQuorum ClusterNodes::quorum_for(Role role) const {
+    if (cluster_id.empty() || role == Role::zookeeper) {
+        return {};
+    }
+    KafkaQuorum quorum{.cluster_id = cluster_id,
+                       .controllers = of_role(Role::controller),
+                       .brokers = of_role(Role::kafka)};
+    for (const auto& broker : quorum.brokers) {
+        if (broker.id < voting_brokers) {
+            quorum.controllers.push_back(broker);
+        }
+    }
+    return quorum;
+}
+
+bool ClusterNodes::asks_for_birth(Role role) const {
+    return role == Role::zookeeper ? born_together : !cluster_id.empty();
+}
+
+std::vector<NodeAddress> ClusterNodes::of_role(Role role) const {
+    std::vector<NodeAddress> peers;
     for (const auto& node : nodes) {
-        if (node.role == Role::zookeeper) {
+        if (node.role == role) {
             peers.push_back({node.id, node.address});
         }
     }
@@ -96,7 +115,8 @@ Result<ClusterNodes> parse_cluster_nodes(std::string_view json) {
                     fmt::format("/schema: this Ballast reads {}, not {}; a later one may", kSchema,
                                 schema));
     }
-    TRY_VOID(view.only({"schema", "cluster", "coordinator", "nodes", "born_together"}));
+    TRY_VOID(view.only({"schema", "cluster", "coordinator", "nodes", "born_together", "cluster_id",
+                        "voting_brokers"}));
     ClusterNodes cluster;
     TRY(cluster.cluster, view.string("cluster"));
     TRY(cluster.coordinator, view.string_or("coordinator", ""));
@@ -105,6 +125,17 @@ Result<ClusterNodes> parse_cluster_nodes(std::string_view json) {
     }
     TRY(cluster.born_together, view.boolean_or("born_together", false));
     TRY(cluster.nodes, nodes_in(view));
+    TRY(cluster.cluster_id, view.string_or("cluster_id", ""));
+    if (view.has("cluster_id") && !is_cluster_id(cluster.cluster_id)) {
+        return fail(ErrorKind::invalid, "/cluster_id: letters, digits, - and _ are wanted");
+    }
+    if (view.has("voting_brokers")) {
+        TRY(const auto voting, view.integer("voting_brokers"));
+        if (voting < 0 || voting > std::ssize(cluster.of_role(Role::kafka))) {
+            return fail(ErrorKind::invalid, "/voting_brokers: there are not so many brokers");
+        }
+        cluster.voting_brokers = static_cast<int>(voting);
+    }
     return cluster;
 }
 
@@ -131,6 +162,10 @@ std::string to_json(const ClusterNodes& cluster) {
     }
     if (cluster.born_together) {
         root["born_together"] = true;
+    }
+    if (!cluster.cluster_id.empty()) {
+        root["cluster_id"] = cluster.cluster_id;
+        root["voting_brokers"] = cluster.voting_brokers;
     }
     root["nodes"] = Json::Value(Json::arrayValue);
     for (const auto& node : cluster.nodes) {

@@ -38,7 +38,16 @@ struct ClusterNodes {
     // new one only when the coordinator has heard from all of them that none ever served.
     bool born_together = false;
 
-    std::vector<ZooKeeperPeer> zookeepers() const;
+    // Both only where there are controllers.
+    std::string cluster_id = {};
+    int voting_brokers = 0;  // the first ones, where controllers have no nodes of their own
+
+    std::vector<NodeAddress> of_role(Role role) const;
+    std::vector<ZooKeeperPeer> zookeepers() const { return of_role(Role::zookeeper); }
+    // As a node of this role has to know it.
+    KafkaQuorum quorum_for(Role role) const;
+    // Whether such a node without data asks the coordinator if it is the first of its kind.
+    bool asks_for_birth(Role role) const;
     // The node whose address is this host's: the same, or one in the domain of which it is the
     // first word, as with pods. Null: none.
     const ClusterNode* on_host(std::string_view host) const;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <cctype>
 #include "common/address.hpp"
 #include "common/json.hpp"
 #include "common/roles.hpp"
@@ -50,19 +51,22 @@ Result<KafkaQuorum> parse_quorum(const JsonView& view) {
     return quorum;
 }
 
+Json::Value to_json_value(const Members& members) {
+    Json::Value list(Json::arrayValue);
+    for (const auto& member : members) {
+        Json::Value entry;
+        entry["id"] = member.id;
+        entry["address"] = member.address;
+        list.append(entry);
+    }
+    return list;
+}
+
 Json::Value to_json_value(const KafkaQuorum& quorum) {
     Json::Value root;
     root["cluster_id"] = quorum.cluster_id;
-    for (const auto& [name, members] :
-         {std::pair{"controllers", &quorum.controllers}, std::pair{"brokers", &quorum.brokers}}) {
-        root[name] = Json::Value(Json::arrayValue);
-        for (const auto& member : *members) {
-            Json::Value entry;
-            entry["id"] = member.id;
-            entry["address"] = member.address;
-            root[name].append(entry);
-        }
-    }
+    root["controllers"] = to_json_value(quorum.controllers);
+    root["brokers"] = to_json_value(quorum.brokers);
     return root;
 }
 
@@ -70,6 +74,14 @@ Json::Value to_json_value(const KafkaQuorum& quorum) {
 
 bool KafkaQuorum::has_controller(int id) const {
     return std::ranges::find(controllers, id, &Member::id) != controllers.end();
+}
+
+std::string KafkaQuorum::controller_addresses() const {
+    std::string list;
+    for (const auto& controller : controllers) {
+        list += (list.empty() ? "" : ",") + controller.address;
+    }
+    return list;
 }
 
 Result<NodeIdentity> parse_node_identity(std::string_view json) {
@@ -87,12 +99,7 @@ Result<NodeIdentity> parse_node_identity(std::string_view json) {
     TRY(identity.address, address_in(view));
     TRY(identity.kafka_home, view.string("kafka_home"));
     TRY(identity.java_home, view.string("java_home"));
-    TRY(const auto peers, view.objects("zookeepers"));
-    for (const auto& peer : peers) {
-        TRY(const auto peer_id, peer.integer("id"));
-        TRY(const auto address, address_in(peer));
-        identity.zookeepers.push_back({static_cast<int>(peer_id), address});
-    }
+    TRY(identity.zookeepers, parse_members(view, "zookeepers"));
     if (view.has("quorum")) {
         TRY(const auto quorum, view.object("quorum"));
         TRY(identity.quorum, parse_quorum(quorum));
@@ -112,13 +119,7 @@ std::string to_json(const NodeIdentity& identity) {
     root["address"] = identity.address;
     root["kafka_home"] = identity.kafka_home.string();
     root["java_home"] = identity.java_home.string();
-    root["zookeepers"] = Json::Value(Json::arrayValue);
-    for (const auto& peer : identity.zookeepers) {
-        Json::Value entry;
-        entry["id"] = peer.id;
-        entry["address"] = peer.address;
-        root["zookeepers"].append(entry);
-    }
+    root["zookeepers"] = to_json_value(identity.zookeepers);
     if (identity.quorum.is_used()) {  // older agents know neither the word nor such a cluster
         root["quorum"] = to_json_value(identity.quorum);
     }
@@ -126,6 +127,59 @@ std::string to_json(const NodeIdentity& identity) {
     root["archive_dir"] = identity.archive_dir.string();
     root["secrets_dir"] = identity.secrets_dir.string();
     return to_json(root, true) + "\n";
+}
+
+Result<Peers> parse_peers(std::string_view json) {
+    TRY(const auto root, parse_json(json));
+    const JsonView view(root);
+    TRY_VOID(view.only({"zookeepers", "quorum"}));
+    Peers peers;
+    if (view.has("zookeepers")) {
+        TRY(peers.zookeepers, parse_members(view, "zookeepers"));
+        if (peers.zookeepers->empty()) {
+            return fail(ErrorKind::invalid, "/zookeepers: at least one server is wanted");
+        }
+    }
+    if (view.has("quorum")) {
+        TRY(const auto quorum, view.object("quorum"));
+        TRY(peers.quorum, parse_quorum(quorum));
+        if (!is_cluster_id(peers.quorum->cluster_id) || peers.quorum->controllers.empty()) {
+            return fail(ErrorKind::invalid,
+                        "/quorum: a cluster id and at least one controller are wanted");
+        }
+    }
+    return peers;
+}
+
+std::string to_json(const Peers& peers) {
+    Json::Value root(Json::objectValue);
+    if (peers.zookeepers) {
+        root["zookeepers"] = to_json_value(*peers.zookeepers);
+    }
+    if (peers.quorum) {
+        root["quorum"] = to_json_value(*peers.quorum);
+    }
+    return to_json(root);
+}
+
+Result<NodeIdentity> with_peers(NodeIdentity identity, const Peers& peers) {
+    if (peers.quorum && runs_kafka(identity.role)) {
+        if (identity.quorum.is_used() && identity.quorum.cluster_id != peers.quorum->cluster_id) {
+            return fail(ErrorKind::refused,
+                        identity.name + " has the cluster id " + identity.quorum.cluster_id +
+                            ", not " + peers.quorum->cluster_id,
+                        "OTHER_CLUSTER");
+        }
+        identity.quorum = *peers.quorum;
+    }
+    identity.zookeepers = peers.zookeepers.value_or(identity.zookeepers);
+    return identity;
+}
+
+bool is_cluster_id(std::string_view text) {
+    return !text.empty() && std::ranges::all_of(text, [](unsigned char c) {
+        return std::isalnum(c) != 0 || c == '-' || c == '_';
+    });
 }
 
 }  // namespace ballast

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include <optional>
 #include "common/ports.hpp"
 #include "common/result.hpp"
 
@@ -19,25 +20,27 @@ std::string_view to_string(Role role);
 // "kafka", "zookeeper" or "controller". Errors: invalid.
 Result<Role> parse_role(std::string_view text);
 
-struct ZooKeeperPeer {
+struct NodeAddress {
     int id = 0;
     std::string address;
 };
+using ZooKeeperPeer = NodeAddress;
 
 // Brokers that keep the metadata of Kafka themselves, where there is no ZooKeeper (KRaft): those
 // that vote are controllers, too.
 struct KafkaQuorum {
-    struct Member {
-        int id = 0;
-        std::string address;
-    };
+    using Member = NodeAddress;
     std::string cluster_id;  // given by Ballast before the first start; empty: there is a ZooKeeper
     std::vector<Member> controllers;
     std::vector<Member> brokers;  // that this one can ask; later ones need not be here
 
     bool is_used() const { return !cluster_id.empty(); }
     bool has_controller(int id) const;
+    std::string controller_addresses() const;  // with commas between them
 };
+
+// Of URL-safe base64, as Kafka makes them.
+bool is_cluster_id(std::string_view text);
 
 struct NodeIdentity {
     std::string cluster;
@@ -47,8 +50,7 @@ struct NodeIdentity {
     std::string address;               // without a port
     std::filesystem::path kafka_home;  // has libs/*.jar
     std::filesystem::path java_home;
-    // A broker with both has its metadata in ZooKeeper, from where controllers copy them; these
-    // have both as long as they do.
+    // In a migration it knows both, and its document says which it uses.
     std::vector<ZooKeeperPeer> zookeepers;
     KafkaQuorum quorum{};
     bool has_left_zookeeper() const { return zookeepers.empty() && quorum.is_used(); }
@@ -63,5 +65,16 @@ struct NodeIdentity {
 // Errors: invalid, with the member's pointer.
 Result<NodeIdentity> parse_node_identity(std::string_view json);
 std::string to_json(const NodeIdentity& identity);
+
+// Members of node.json that change while the node runs; what is empty stays as it is.
+struct Peers {
+    std::optional<std::vector<ZooKeeperPeer>> zookeepers = {};
+    std::optional<KafkaQuorum> quorum = {};
+};
+// Errors: invalid, with the member's pointer.
+Result<Peers> parse_peers(std::string_view json);
+std::string to_json(const Peers& peers);
+// Errors: refused (OTHER_CLUSTER: it has controllers with another cluster id).
+Result<NodeIdentity> with_peers(NodeIdentity identity, const Peers& peers);
 
 }  // namespace ballast

@@ -61,4 +61,8 @@ struct AgentPorts {
 };
 inline constexpr AgentPorts kSecondAgent{
     .control = ports::kAgent + 1, .probes = ports::kProbes + 1, .metrics = ports::kMetrics + 1};
+// Of a controller there; the coordinator has the metrics port in between.
+inline constexpr AgentPorts kThirdAgent{
+    .control = ports::kAgent + 2, .probes = ports::kProbes + 2, .metrics = ports::kMetrics + 3};
+
 }  // namespace ballast

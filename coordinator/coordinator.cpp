@@ -25,6 +25,7 @@
 #include "coordinator/inventory/read_inventory.hpp"
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/store/kept_inventories.hpp"
 
 namespace ballast::coordinator {
 
@@ -123,7 +124,8 @@ Coordinator::Coordinator(Inputs inputs)
            .setting =
                [this](std::string node, std::string name) {
                    return read_setting_now(std::move(node), std::move(name));
-               }} {}
+               },
+           .features = [this] { return read_features(); }} {}
 
 RunnerParts Coordinator::runner_parts() {
     return {
@@ -183,9 +185,26 @@ net::awaitable<Result<void>> Coordinator::keep_inventory_of(agent_api::Agent& ag
     kafka::Exchange exchange(channel, "ballast-coordinator");
     CO_TRY_VOID(co_await exchange.negotiate(limit));
     CO_TRY(auto inventory, co_await read_inventory(exchange, limit));
-    co_return co_await run_blocking(disk_, [&, inventory = std::move(inventory)] {
-        return in_.platform->keep_inventory(operation, to_json(to_json_value(inventory)));
+    const auto* const begun = std::as_const(operations_).book().find(operation);
+    const bool leaves_zookeeper = begun != nullptr && !begun->work.document.later.empty() &&
+                                  begun->work.document.later.back().phase == document::kMoved.name;
+    co_return co_await run_blocking(disk_, [&, inventory = std::move(inventory)]() -> Result<void> {
+        const auto text = to_json(to_json_value(inventory));
+        TRY_VOID(in_.platform->keep_inventory(operation, text));
+        return leaves_zookeeper ? in_.platform->keep_inventory(std::string(kBeforeMigration), text)
+                                : Result<void>{};
     });
+}
+
+net::awaitable<Result<std::vector<kafka::FeatureLevel>>> Coordinator::read_features() {
+    const auto* const broker = serving_broker();
+    if (broker == nullptr) {
+        co_return fail(ErrorKind::unreachable, "no broker serves", "BROKER_DOWN");
+    }
+    RelayChannel channel(*keeper_.agent(broker->name));
+    kafka::Exchange exchange(channel, "ballast-coordinator");
+    CO_TRY_VOID(co_await exchange.negotiate({.time = kSettings}));
+    co_return exchange.api_versions().features;
 }
 
 const NodeView* Coordinator::serving_broker() {

@@ -65,7 +65,9 @@ class Coordinator {
     std::vector<WatchedNode> watched_nodes() const;
     RunnerParts runner_parts();
     std::shared_ptr<const ClusterView> view();
-    const NodeView* serving_broker();  // null: there is none
+    const NodeView* serving_broker();
+    boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>
+    read_features();  // null: there is none
     boost::asio::awaitable<void> keep_inventory(std::string operation);
     boost::asio::awaitable<Result<void>> keep_inventory_of(agent_api::Agent& agent,
                                                            std::string operation);

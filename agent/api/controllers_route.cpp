@@ -3,7 +3,12 @@
 #include <json/json.h>
 
 #include "agent/api/members_route.hpp"
+#include "agent/node/accepted_document.hpp"
+#include "agent/node/controller_retirement.hpp"
+#include "agent/node/preparation.hpp"
 #include "agent/relay/former_controllers.hpp"
+#include "common/blocking.hpp"
+#include "common/document/migration.hpp"
 #include "common/http/envelope.hpp"
 #include "common/json.hpp"
 
@@ -41,6 +46,27 @@ Result<std::vector<PartitionEpoch>> read_partitions(const std::string& body) {
         partitions.push_back({row[0].asString(), row[1].asInt(), row[2].asInt()});
     }
     return partitions;
+}
+
+Result<Json::Value> retire(const NodeFolder& folders, const NodeIdentity& identity) {
+    TRY(const auto document, load_accepted(folders));
+    if (identity.role != Role::controller ||
+        document::metadata_from(document, identity.role) == MetadataFrom::controllers) {
+        return fail(ErrorKind::refused,
+                    identity.name + " is no controller of a migration that can be taken back",
+                    "WRONG_ROLE");
+    }
+    TRY(const auto epochs,
+        retire_controller(folders,
+                          data_dirs(document, identity.role, paths_of(folders, identity)).front()));
+    Json::Value answer;
+    answer["topics"] = Json::Value(Json::objectValue);
+    for (const auto& [topic, partitions] : epochs) {
+        for (const auto& [partition, epoch] : partitions) {
+            answer["topics"][topic][partition] = epoch;
+        }
+    }
+    return answer;
 }
 
 constexpr std::chrono::seconds kEachStep{5};
@@ -85,6 +111,18 @@ net::awaitable<http::Response> post_partition_versions(ApiParts& parts, http::Re
     Json::Value answer;
     answer["raised"] = *raised;
     co_return http::json_response(answer);
+}
+
+net::awaitable<http::Response> post_retirement(ApiParts& parts, http::Request /*request*/) {
+    if (const auto report = parts.node.report(); report.pid != 0 || report.run_wanted()) {
+        co_return http::error_response(
+            {ErrorKind::refused, report.name + " is not stopped", "NODE_RUNNING"});
+    }
+    const auto answer = co_await run_blocking(
+        parts.disk, [folders = parts.folders, identity = parts.node.identity()] {
+            return retire(folders, identity);
+        });
+    co_return answer ? http::json_response(*answer) : http::error_response(answer.error());
 }
 
 }  // namespace ballast::agent

@@ -12,4 +12,8 @@ boost::asio::awaitable<http::Response> delete_controllers(ApiParts& parts, http:
 boost::asio::awaitable<http::Response> post_partition_versions(ApiParts& parts,
                                                                http::Request request);
 
+// POST /v1/retirement, of a controller that was stopped: it never starts again. Answers with the
+// epochs of its partitions, {"topics":{"orders":[3,0,5]}}.
+boost::asio::awaitable<http::Response> post_retirement(ApiParts& parts, http::Request request);
+
 }  // namespace ballast::agent

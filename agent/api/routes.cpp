@@ -46,6 +46,16 @@ net::awaitable<Response> post_canary(ApiParts& parts, Request request) {
     co_return http::json_response(to_json_value(parts.report()), 202);
 }
 
+net::awaitable<Response> post_peers(ApiParts& parts, Request request) {
+    auto peers = parse_peers(request.body);
+    if (!peers) {
+        co_return http::error_response(peers.error());
+    }
+    const auto kept = co_await parts.take_peers(*std::move(peers));
+    co_return kept ? http::json_response(to_json_value(parts.report()))
+                   : http::error_response(kept.error());
+}
+
 http::Handler bind(ApiParts& parts, net::awaitable<Response> (*handler)(ApiParts&, Request)) {
     return [&parts, handler](Request request) { return handler(parts, std::move(request)); };
 }
@@ -70,6 +80,8 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         {"POST", "/v1/members", Role::operator_, bind(parts, post_members)},
         {"DELETE", "/v1/controllers", Role::operator_, bind(parts, delete_controllers)},
         {"POST", "/v1/partition-versions", Role::operator_, bind(parts, post_partition_versions)},
+        {"POST", "/v1/retirement", Role::operator_, bind(parts, post_retirement)},
+        {"POST", "/v1/peers", Role::operator_, bind(parts, post_peers)},
         next_document_route(parts),
         metrics_route(parts, Role::viewer),
     };

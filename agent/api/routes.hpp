@@ -47,6 +47,8 @@ struct ApiParts {
     std::function<boost::asio::awaitable<Result<void>>(std::string command,
                                                        document::Document document)>
         offer_document = {};
+    // Durable when it returns. Errors: as with_peers(), io.
+    std::function<boost::asio::awaitable<Result<void>>(Peers)> take_peers = {};
 };
 
 // Of the control API (7443, mutual TLS).

@@ -132,6 +132,19 @@ void add_brokers_login(const Document& document, const NodePaths& paths,
     }
 }
 
+void add_controllers_login(const Document& document, const NodePaths& paths, Properties& out) {
+    const bool has_tls = document.security.replication_tls;
+    out["listener.security.protocol.map"] +=
+        has_tls ? ",CONTROLLER:SASL_SSL" : ",CONTROLLER:SASL_PLAINTEXT";
+    out["sasl.mechanism.controller.protocol"] = "PLAIN";
+    ListenerKeys keys("controller", out);
+    keys.set("sasl.enabled.mechanisms", "PLAIN");
+    keys.set("plain.sasl.jaas.config", secret(paths, "replication.jaas"));
+    if (has_tls) {
+        keys.set_stores(paths, kOwnStore);
+    }
+}
+
 void add_clients_login(const Document& document, const Listener& listener, std::string_view host,
                        const NodePaths& paths, Properties& out) {
     ListenerKeys keys(listener.name, out);
@@ -162,8 +175,7 @@ void add_authorizer(const Document& document, const NodeIdentity& identity,
     if (authorization.is_on) {
         const bool reads_zookeeper = identity.role == Role::kafka && !identity.has_left_zookeeper();
         out["authorizer.class.name"] =
-            reads_zookeeper ? "kafka.security.authorizer.AclAuthorizer"
-                            : "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+            reads_zookeeper ? kZooKeeperAuthorizer : kControllersAuthorizer;
         out["allow.everyone.if.no.acl.found"] = authorization.allow_everyone ? "true" : "false";
         for (const auto& user : authorization.super_users) {
             users = with_user(users, fmt::format("{}{}", user.contains(':') ? "" : "User:", user));

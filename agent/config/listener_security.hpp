@@ -45,4 +45,12 @@ void add_clients_login(const document::Document& document, const document::Liste
 void add_authorizer(const document::Document& document, const NodeIdentity& identity,
                     ReplicationSecurity replication, Properties& out);
 
+// Controllers are met as brokers meet each other: by their login, and over TLS where they have it.
+void add_controllers_login(const document::Document& document, const NodePaths& paths,
+                           Properties& out);
+
+constexpr const char* kZooKeeperAuthorizer = "kafka.security.authorizer.AclAuthorizer";
+constexpr const char* kControllersAuthorizer =
+    "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
 }  // namespace ballast::agent

@@ -102,25 +102,19 @@ void add_listeners(const document::Document& document, const NodeIdentity& ident
 
 void add_zookeeper(const document::Document& document, const NodeIdentity& identity,
                    const NodePaths& paths, Properties& out) {
-    out["broker.id"] = std::to_string(identity.id);
     out["zookeeper.connect"] = zookeeper_connect(document, identity);
     if (document.security.zookeeper_tls) {
         add_client_security(paths, out);
     }
 }
 
-// How controllers are found, and met with the brokers' own login.
-void add_controllers(const NodeIdentity& identity, const NodePaths& paths, Properties& out) {
+void add_controllers(const NodeIdentity& identity, Properties& out) {
     std::vector<std::string> controllers;
     for (const auto& controller : identity.quorum.controllers) {
         controllers.push_back(with_port(controller.address, ports::kController));
     }
     out["controller.quorum.bootstrap.servers"] = join(controllers, ",");
     out["controller.listener.names"] = kControllerListener;
-    out["listener.security.protocol.map"] += fmt::format(",{}:SASL_PLAINTEXT", kControllerListener);
-    out["sasl.mechanism.controller.protocol"] = "PLAIN";
-    out["listener.name.controller.sasl.enabled.mechanisms"] = "PLAIN";
-    out["listener.name.controller.plain.sasl.jaas.config"] = secret(paths, "replication.jaas");
 }
 
 void add_roles(const NodeIdentity& identity, Properties& out) {
@@ -132,10 +126,11 @@ void add_roles(const NodeIdentity& identity, Properties& out) {
     const auto listener =
         fmt::format("{}://{}", kControllerListener,
                     with_port(listen_address(identity.address), ports::kController));
+    const auto advertised = fmt::format("{}://{}", kControllerListener,
+                                        with_port(identity.address, ports::kController));
     if (identity.role == Role::controller) {
         out["listeners"] = listener;
-        out["advertised.listeners"] = fmt::format("{}://{}", kControllerListener,
-                                                  with_port(identity.address, ports::kController));
+        out["advertised.listeners"] = advertised;
         out.erase("listener.name.agent.sasl.enabled.mechanisms");
         out.erase("listener.name.agent.plain.sasl.jaas.config");
         if (identity.has_left_zookeeper()) {
@@ -143,6 +138,7 @@ void add_roles(const NodeIdentity& identity, Properties& out) {
         }
     } else if (is_controller) {
         out["listeners"] += "," + listener;
+        out["advertised.listeners"] += "," + advertised;
     }
 }
 
@@ -152,16 +148,19 @@ void add_metadata(const document::Document& document, const NodeIdentity& identi
     const bool is_broker_of_zookeeper =
         identity.role == Role::kafka && !identity.has_left_zookeeper();
     if (identity.quorum.is_used()) {
-        add_controllers(identity, paths, out);
+        add_controllers(identity, out);
+        add_controllers_login(document, paths, out);
     }
     if (is_broker_of_zookeeper) {
-        add_zookeeper(document, identity, paths, out);
+        out["broker.id"] = std::to_string(identity.id);
     } else {
         add_roles(identity, out);
     }
     if (identity.quorum.is_used() && !identity.zookeepers.empty()) {
         out["zookeeper.metadata.migration.enable"] = "true";
-        out["zookeeper.connect"] = zookeeper_connect(document, identity);
+    }
+    if (!identity.has_left_zookeeper()) {
+        add_zookeeper(document, identity, paths, out);
     }
 }
 
@@ -236,6 +235,11 @@ std::string render_server_properties(const document::Document& document,
     merged.insert(document.kafka.config.begin(), document.kafka.config.end());
     if (identity.role == Role::controller || identity.has_left_zookeeper()) {
         merged.erase(std::string(document::kProtocolKey));  // feature levels take its place
+        // Its ACLs have come along; the class reads them from ZooKeeper alone.
+        if (const auto own = merged.find("authorizer.class.name");
+            own != merged.end() && own->second == kZooKeeperAuthorizer) {
+            own->second = kControllersAuthorizer;
+        }
     }
     merged.merge(defaults(document));
     if (!identity.has_left_zookeeper()) {

@@ -3,15 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/this_coro.hpp>
 #include <utility>
 
 #include "common/clock.hpp"
-#include "common/files.hpp"
 #include "common/kafka/connection.hpp"
-#include "common/ports.hpp"
-#include "common/replication_password.hpp"
-#include "common/text.hpp"
 #include "common/time_left.hpp"
 
 namespace ballast::agent {
@@ -21,13 +16,11 @@ namespace net = boost::asio;
 using kafka::ApiKey;
 using std::chrono::milliseconds;
 
-net::awaitable<Result<ClusterFacts>> ask_broker(KafkaQuorum::Member broker, std::string password,
+net::awaitable<Result<ClusterFacts>> ask_broker(KafkaQuorum::Member broker, PeerLogin login,
                                                 int self, std::optional<std::set<std::string>> logs,
                                                 SteadyTime until) {
-    kafka::Connection connection(co_await net::this_coro::executor, "ballast-agent");
-    CO_TRY_VOID(co_await connection.connect(broker.address, ports::kReplication, time_left(until)));
-    CO_TRY_VOID(
-        co_await connection.authenticate_plain(kBrokerUser, std::move(password), time_left(until)));
+    CO_TRY(auto connection, co_await log_in_as_peer(std::move(login), broker.address,
+                                                    broker.address, time_left(until)));
     CO_TRY(const auto quorum, co_await connection.exchange().ask(
                                   ApiKey::describe_quorum, kafka::encode_describe_quorum(),
                                   kafka::decode_describe_quorum, {.time = time_left(until)}));
@@ -82,22 +75,17 @@ void count_lost(const kafka::Metadata& metadata, int broker, const std::set<std:
     facts.replicas_known = true;
 }
 
-net::awaitable<ClusterFacts> ask_brokers(NodeIdentity identity, std::filesystem::path password,
+net::awaitable<ClusterFacts> ask_brokers(NodeIdentity identity, PeerLogin login,
                                          std::optional<std::set<std::string>> logs,
                                          milliseconds limit) {
     const auto until = SystemClock().steady() + limit;
     ClusterFacts unknown{.unknown_because = "there is no other broker to ask"};
-    const auto secret = read_file(password);
-    if (!secret) {
-        unknown.unknown_because = secret.error().message;
-        co_return unknown;
-    }
+
     for (const auto& broker : identity.quorum.brokers) {
         if (broker.id == identity.id || time_left(until) <= milliseconds{0}) {
             continue;
         }
-        auto told =
-            co_await ask_broker(broker, std::string(trim(*secret)), identity.id, logs, until);
+        auto told = co_await ask_broker(broker, login, identity.id, logs, until);
         if (told) {
             co_return *std::move(told);
         }

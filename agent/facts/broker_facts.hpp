@@ -10,6 +10,7 @@
 #include <string>
 
 #include "agent/recovery/start_facts.hpp"
+#include "agent/relay/peer_login.hpp"
 #include "common/kafka/describe_quorum.hpp"
 #include "common/kafka/metadata.hpp"
 #include "common/node_identity.hpp"
@@ -18,8 +19,7 @@ namespace ballast::agent {
 
 // As gather_cluster(), by the brokers' own login. Only one counts that the controllers' leader
 // calls up to date: another one's word on who is in sync may be old.
-boost::asio::awaitable<ClusterFacts> ask_brokers(NodeIdentity identity,
-                                                 std::filesystem::path password,
+boost::asio::awaitable<ClusterFacts> ask_brokers(NodeIdentity identity, PeerLogin login,
                                                  std::optional<std::set<std::string>> logs,
                                                  std::chrono::milliseconds limit);
 

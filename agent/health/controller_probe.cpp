@@ -2,14 +2,10 @@
 
 #include <fmt/format.h>
 
-#include <boost/asio/this_coro.hpp>
-
-#include "agent/secrets/agent_credentials.hpp"
+#include "agent/relay/peer_login.hpp"
 #include "common/address.hpp"
 #include "common/deadline.hpp"
-#include "common/files.hpp"
 #include "common/kafka/connection.hpp"
-#include "common/replication_password.hpp"
 
 namespace ballast::agent {
 
@@ -20,14 +16,13 @@ namespace {
 
 net::awaitable<Result<kafka::ClusterDescription>> ask_controller(ProbeTarget target,
                                                                  milliseconds limit) {
-    auto password = read_file(target.node.secrets_dir / kControllerPassword);
-    if (!password) {
+    auto login = PeerLogin::for_controllers(target.node);
+    if (!login) {
         co_return fail(ErrorKind::unreachable,
-                       "the controller was not started yet: " + password.error().message);
+                       "the controller was not started yet: " + login.error().message);
     }
-    kafka::Connection connection(co_await net::this_coro::executor, "ballast-agent");
-    CO_TRY_VOID(co_await connection.connect(own_address(target.address), target.port, limit));
-    CO_TRY_VOID(co_await connection.authenticate_plain(kBrokerUser, *std::move(password), limit));
+    CO_TRY(auto connection, co_await log_in_as_peer(*std::move(login), target.address,
+                                                    own_address(target.address), limit));
     CO_TRY(const auto body, co_await connection.exchange().exchange(
                                 kafka::ApiKey::describe_cluster, 1,
                                 kafka::encode_describe_controllers(), {.time = limit}));

@@ -26,6 +26,18 @@ constexpr std::array kBroker{
     Row{"kafka.server:type=ReplicaManager,name=AtMinIsrPartitionCount", "Value"},
 };
 
+constexpr std::array kControllerRows{
+    Row{"kafka.controller:type=KafkaController,name=ActiveControllerCount", "Value"},
+    Row{"kafka.controller:type=KafkaController,name=ActiveBrokerCount", "Value"},
+    Row{"kafka.controller:type=KafkaController,name=ZkMigrationState", "Value"},
+    Row{"kafka.controller:type=KafkaController,name=ZkWriteBehindLag", "Value"},
+    Row{"kafka.controller:type=KafkaController,name=MigratingZkBrokerCount", "Value"},
+};
+
+// org.apache.kafka.metadata.migration.ZkMigrationState, by its numbers.
+constexpr std::array<std::string_view, 4> kMigrationStates{"NONE", "MIGRATION", "PRE_MIGRATION",
+                                                           "POST_MIGRATION"};
+
 // org.apache.kafka.metadata.BrokerState.
 constexpr std::array<std::pair<std::int64_t, std::string_view>, 6> kStates{{
     {0, "NOT_RUNNING"},
@@ -48,15 +60,39 @@ std::optional<T> value_of(std::span<const jmx::BeanReading> readings, std::size_
     return value == nullptr ? std::nullopt : std::optional(*value);
 }
 
-}  // namespace
-
-std::vector<jmx::BeanRequest> broker_requests() {
+std::vector<jmx::BeanRequest> requests_for(std::span<const Row> rows) {
     std::vector<jmx::BeanRequest> out;
-    for (const auto& row : kBroker) {
+    for (const auto& row : rows) {
         out.push_back(
             {.name = jmx::parse_object_name(row.bean).value(), .attributes = {row.attribute}});
     }
     return out;
+}
+
+}  // namespace
+
+std::vector<jmx::BeanRequest> controller_requests() {
+    return requests_for(kControllerRows);
+}
+
+ControllerFigures controller_figures(std::span<const jmx::BeanReading> readings) {
+    const auto integer = [&](std::size_t row) {
+        return value_of<std::int64_t>(readings, row, "Value");
+    };
+    ControllerFigures out{
+        .active_brokers = integer(1), .zookeeper_lag = integer(3), .zookeeper_brokers = integer(4)};
+    if (const auto active = integer(0)) {
+        out.leads = *active > 0;
+    }
+    if (const auto state = integer(2);
+        state && *state >= 0 && *state < std::ssize(kMigrationStates)) {
+        out.migration = kMigrationStates.at(static_cast<std::size_t>(*state));
+    }
+    return out;
+}
+
+std::vector<jmx::BeanRequest> broker_requests() {
+    return requests_for(kBroker);
 }
 
 BrokerFigures broker_figures(std::span<const jmx::BeanReading> readings) {

@@ -19,11 +19,15 @@
 namespace ballast::agent {
 
 using agent_api::BrokerFigures;
+using agent_api::ControllerFigures;
 using agent_api::GcFigures;
 
 // The attributes that broker_figures() looks at; `readings` answers these, in order.
 std::vector<jmx::BeanRequest> broker_requests();
 BrokerFigures broker_figures(std::span<const jmx::BeanReading> readings);
+
+std::vector<jmx::BeanRequest> controller_requests();
+ControllerFigures controller_figures(std::span<const jmx::BeanReading> readings);
 
 // Since the JVM's start.
 struct GcTotal {
@@ -50,6 +54,7 @@ struct JvmFigures {
     std::optional<BrokerFigures> broker;
     std::optional<zookeeper::ServerStatus> zookeeper;
     std::optional<GcFigures> gc;
+    std::optional<ControllerFigures> controller;
 };
 
 }  // namespace ballast::agent

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <string_view>
 
 #include "agent/config/server_properties.hpp"
@@ -21,45 +20,6 @@ namespace fs = std::filesystem;
 
 constexpr const char* kMeta = "meta.properties";
 constexpr const char* kVoters = "00000000000000000000-0000000000.checkpoint";
-
-struct BirthLevel {
-    std::string_view minor;  // the first Kafka that begins with it
-    std::string_view feature;
-    std::int16_t level;
-};
-
-// What `kafka-storage.sh format` of these versions gives a new cluster (version-mapping).
-constexpr std::array kBirthLevels{
-    BirthLevel{"3.9", "metadata.version", 21},
-    BirthLevel{"4.0", "metadata.version", 25},
-    BirthLevel{"4.0", "group.version", 1},
-    BirthLevel{"4.0", "transaction.version", 2},
-    BirthLevel{"4.1", "metadata.version", 27},
-    BirthLevel{"4.1", "eligible.leader.replicas.version", 1},
-    BirthLevel{"4.2", "metadata.version", 29},
-    BirthLevel{"4.2", "share.version", 1},
-    BirthLevel{"4.2", "streams.version", 1},
-    BirthLevel{"4.3", "metadata.version", 30},
-    BirthLevel{"4.4", "metadata.version", 33},
-    BirthLevel{"4.4", "share.version", 2},
-};
-
-std::vector<kafka::FeatureLevel> birth_levels(const std::string& kafka_version) {
-    const auto minor = document::minor_version(kafka_version);
-    std::vector<kafka::FeatureLevel> levels;
-    for (const auto& [since, feature, level] : kBirthLevels) {
-        if (since > minor) {
-            continue;
-        }
-        const auto at = std::ranges::find(levels, feature, &kafka::FeatureLevel::name);
-        if (at == levels.end()) {
-            levels.push_back({std::string(feature), level});
-        } else {
-            at->level = level;
-        }
-    }
-    return levels;
-}
 
 // Known to all of the quorum without a word between them.
 kafka::Uuid first_directory(const KafkaQuorum& quorum, int controller) {
@@ -86,8 +46,10 @@ Result<void> begin_metadata(const fs::path& dir, const NodeIdentity& identity,
     const auto log = dir / kMetadataLog;
     TRY_VOID(make_folders(log, 0700));
     TRY_VOID(write(log / kVoters, kafka::first_voters(voters, kControllerListener, now), calls));
-    return write(dir / "bootstrap.checkpoint",
-                 kafka::first_features(birth_levels(kafka_version), now), calls);
+    return write(
+        dir / "bootstrap.checkpoint",
+        kafka::first_features(kafka::release_levels(document::minor_version(kafka_version)), now),
+        calls);
 }
 
 // A word of whose they are has gone, or never was there.

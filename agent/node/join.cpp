@@ -31,13 +31,12 @@ fs::path settled(const fs::path& wanted, const JoinInputs& inputs, bool born) {
     return born && fs::exists(kept, error) ? kept : wanted;
 }
 
-// Its own word, on the volume with its data, that the ensemble has served. A folder without a
-// node.json was never a node's, or lost all.
-Result<bool> has_seen_birth(const NodeFolder& folder, const ClusterNodes& cluster,
-                            const ClusterNode& node) {
+// As the volume has it. A folder without a node.json was never a node's, or lost all.
+Result<NodeIdentity> identity_before(const NodeFolder& folder, const ClusterNodes& cluster,
+                                     const ClusterNode& node) {
     const auto text = read_file(folder.identity());
     if (!text) {
-        return text.error().kind == ErrorKind::not_found ? Result<bool>(false)
+        return text.error().kind == ErrorKind::not_found ? Result<NodeIdentity>({.birth = true})
                                                          : std::unexpected(text.error());
     }
     const auto before = parse_node_identity(*text);
@@ -52,7 +51,7 @@ Result<bool> has_seen_birth(const NodeFolder& folder, const ClusterNodes& cluste
                                 cluster.cluster),
                     "OTHER_NODE");
     }
-    return !before->birth;
+    return *before;
 }
 
 // Keys are never on the volume: the node's folder has a link to them.
@@ -133,7 +132,7 @@ Result<NodeIdentity> join_cluster(const JoinInputs& inputs, FileCalls& calls) {
     if (is_running(folder)) {
         return fail(ErrorKind::refused, node->name + " runs already", "NODE_RUNNING");
     }
-    TRY(const bool seen_birth, has_seen_birth(folder, cluster, *node));
+    TRY(const auto before, identity_before(folder, cluster, *node));
     const NodeIdentity identity{
         .cluster = cluster.cluster,
         .role = node->role,
@@ -143,7 +142,10 @@ Result<NodeIdentity> join_cluster(const JoinInputs& inputs, FileCalls& calls) {
         .kafka_home = inputs.kafka_home,
         .java_home = inputs.java_home,
         .zookeepers = cluster.zookeepers(),
-        .birth = !seen_birth && (cluster.born_together ? node->role == Role::zookeeper : !born),
+        // The coordinator tells of controllers that are newer than this machine's list.
+        .quorum = cluster.cluster_id.empty() ? before.quorum : cluster.quorum_for(node->role),
+        .birth = before.birth &&
+                 (cluster.asks_for_birth(node->role) || (!cluster.born_together && !born)),
         .archive_dir = inputs.archive_dir,
         .secrets_dir = inputs.secrets / node->name};
     TRY_VOID(make_folders(folder.run(), kPrivateFolder));

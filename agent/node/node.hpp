@@ -18,6 +18,7 @@
 #include "agent/node/stop_ladder.hpp"
 #include "agent/recovery/condition.hpp"
 #include "common/clock.hpp"
+#include "common/metadata_from.hpp"
 #include "common/process_identity.hpp"
 
 namespace ballast::agent {
@@ -29,8 +30,9 @@ struct Prepared {
     std::string working_directory;
     std::int64_t heap_bytes = 0;
     std::string revision;
-    std::string rack = {};     // of a broker; empty: none
-    std::string program = {};  // the version of Kafka or ZooKeeper
+    std::string rack = {};                           // of a broker; empty: none
+    std::string program = {};                        // the version of Kafka or ZooKeeper
+    std::optional<MetadataFrom> metadata_from = {};  // of Kafka
 };
 
 // The end of a preparation: ready to start, or why not yet (steps wait and hold only).
@@ -132,6 +134,9 @@ class Node {
     NodeReport report() const;
     const Journal& journal() const { return journal_; }
     const NodeIdentity& identity() const { return identity_; }
+    void set_zookeepers(std::vector<ZooKeeperPeer> servers) {
+        identity_.zookeepers = std::move(servers);
+    }
     State state() const { return state_; }
     bool served() const { return served_; }  // this JVM was seen serving
     // Whether a preparation with this ticket still counts.

@@ -13,11 +13,13 @@
 #include "agent/config/zookeeper_config.hpp"
 #include "agent/config/zookeeper_security.hpp"
 #include "agent/node/accepted_document.hpp"
+#include "agent/node/controller_retirement.hpp"
 #include "agent/node/jvm_environment.hpp"
 #include "agent/node/kept_variables.hpp"
 #include "agent/node/machine_rack.hpp"
 #include "agent/secrets/agent_credentials.hpp"
 #include "agent/secrets/listener_secrets.hpp"
+#include "common/document/migration.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/plugins.hpp"
 #include "common/replication_password.hpp"
@@ -28,7 +30,7 @@ namespace ballast::agent {
 namespace {
 
 Result<void> prepare_volume(const document::Document& document, const PreparationInputs& inputs) {
-    const auto& identity = inputs.identity;
+    const auto identity = identity_by(document, inputs.identity);
     const auto paths = paths_of(inputs.folders, identity);
     TRY_VOID(begin_listener_secrets(document, inputs.folders, identity));
     TRY_VOID(update_listener_secrets(document, inputs.folders, identity, SystemClock().wall()));
@@ -42,8 +44,9 @@ Result<void> prepare_volume(const document::Document& document, const Preparatio
             }
             return prepare_kafka_volume(document, identity, paths);
         case Role::controller:
-            TRY_VOID(
-                make_controller_credentials(paths.secrets, replication_password(inputs.folders)));
+            TRY_VOID(make_controller_credentials(paths.secrets,
+                                                 replication_password(inputs.folders),
+                                                 document.security.replication_tls));
             return prepare_kafka_volume(document, identity, paths);
         case Role::zookeeper:
             if (!keep_super_password(paths.secrets)) {
@@ -85,6 +88,20 @@ std::vector<std::filesystem::path> data_folders(const document::Document& docume
     return folders;
 }
 
+// A broker that fell back to ZooKeeper for want of addresses would go by stale metadata.
+Result<void> check_knows_controllers(const document::Document& document,
+                                     const NodeIdentity& identity) {
+    const auto from = document::metadata_from(document, identity.role);
+    if (identity.quorum.is_used() ||
+        from.value_or(MetadataFrom::zookeeper) == MetadataFrom::zookeeper) {
+        return {};
+    }
+    return fail(
+        ErrorKind::refused,
+        "its document has controllers, and the coordinator has not told it yet where they are",
+        "CONTROLLERS_UNKNOWN");
+}
+
 // All of a start that changes nothing.
 struct PlannedStart {
     document::Document document;
@@ -97,6 +114,8 @@ Result<PlannedStart> plan_start(const PreparationInputs& inputs) {
     if (!inputs.variables_unknown.empty()) {
         return fail(ErrorKind::refused, inputs.variables_unknown, "BAD_OPTIONS");
     }
+    TRY_VOID(check_not_retired(inputs.folders));
+    TRY_VOID(check_knows_controllers(document, inputs.identity));
     TRY(const auto kafka, find_kafka(inputs.identity.kafka_home, document.kafka.version));
     TRY(const auto jars,
         with_zookeeper(
@@ -203,6 +222,10 @@ Result<document::Document> document_of(const PreparationInputs& inputs) {
                            : load_accepted(inputs.folders);
 }
 
+NodeIdentity identity_by(const document::Document& document, const NodeIdentity& identity) {
+    return using_only(document::metadata_from(document, identity.role), identity);
+}
+
 Result<void> check_start(const PreparationInputs& inputs) {
     TRY_VOID(plan_start(inputs));
     return {};
@@ -219,7 +242,8 @@ Result<Prepared> prepare_start(const PreparationInputs& inputs) {
     TRY_VOID(prepare_volume(document, inputs));
     auto present = present_files(inputs.folders, inputs.identity);
     present.members = inputs.members;
-    const auto files = render_node(document, inputs.identity, paths, present);
+    const auto identity = identity_by(document, inputs.identity);
+    const auto files = render_node(document, identity, paths, present);
     TRY_VOID(write_rendered(files));
     TRY_VOID(keep_variables(inputs.folders, inputs.identity.role, inputs.environment));
     return Prepared{.argv = std::move(planned.command.argv),
@@ -228,7 +252,10 @@ Result<Prepared> prepare_start(const PreparationInputs& inputs) {
                     .heap_bytes = planned.command.heap_bytes,
                     .revision = document::revision(document),
                     .rack = rack_of(document, inputs.identity, present.rack),
-                    .program = std::move(planned.program)};
+                    .program = std::move(planned.program),
+                    .metadata_from = runs_kafka(identity.role)
+                                         ? std::optional(metadata_from(identity))
+                                         : std::nullopt};
 }
 
 }  // namespace ballast::agent

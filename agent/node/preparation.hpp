@@ -63,4 +63,7 @@ Result<void> prepare_zookeeper_volume(const document::Document& document,
 // As the other brokers expect it.
 ReplicationSecurity present_replication(const NodeFolder& folders);
 
+// With the peers that a start by this document uses.
+NodeIdentity identity_by(const document::Document& document, const NodeIdentity& identity);
+
 }  // namespace ballast::agent

@@ -20,8 +20,15 @@ struct Row {
     const char* znode;
     const char* id;  // the member that names the controller
 };
-constexpr std::array kRows{Row{"/controller", "brokerid"},
-                           Row{"/migration", "kraft_controller_id"}};
+// /controller last: a broker takes it at once, and then nothing is left to do.
+constexpr std::array kRows{Row{"/migration", "kraft_controller_id"},
+                           Row{"/controller", "brokerid"}};
+constexpr int kNoController = -1;  // in /migration, until one has begun to copy
+
+bool is_claim_of_controllers(std::string_view controller_znode) {
+    const auto json = parse_json(controller_znode);
+    return json && JsonView(*json).integer("kraftControllerEpoch").value_or(-1) >= 0;
+}
 
 }  // namespace
 
@@ -30,7 +37,7 @@ bool is_of_controllers(std::string_view znode, std::string_view data, const std:
     const auto json = parse_json(data);
     const auto id = row == kRows.end() || !json ? Result<std::int64_t>(std::unexpect)
                                                 : JsonView(*json).integer(row->id);
-    return id && std::ranges::find(ids, *id) != ids.end();
+    return id && (*id == kNoController || std::ranges::find(ids, *id) != ids.end());
 }
 
 net::awaitable<Result<std::vector<std::string>>> forget_controllers(
@@ -61,6 +68,11 @@ net::awaitable<Result<int>> raise_partition_versions(NodeIdentity identity,
                                                      std::chrono::milliseconds limit) {
     CO_TRY(auto session, co_await open_own_session(identity, limit));
     CO_TRY_VOID(co_await session.sync(limit));
+    // Asked again later: a broker that is the controller by now counts on the versions as they are.
+    CO_TRY(const auto controller, co_await session.get("/controller", limit));
+    if (!controller || !is_claim_of_controllers(controller->data)) {
+        partitions.clear();
+    }
     std::vector<std::string> paths;
     for (const auto& row : partitions) {
         paths.push_back(

@@ -156,8 +156,13 @@ Result<void> make_broker_credentials(const std::filesystem::path& folder,
 }
 
 Result<void> make_controller_credentials(const std::filesystem::path& folder,
-                                         const std::filesystem::path& password_file) {
+                                         const std::filesystem::path& password_file, bool has_tls) {
     TRY_VOID(make_broker_credentials(folder, password_file));
+    std::error_code ignored;  // it is not there, as a rule
+    std::filesystem::remove(folder / kControllerTls, ignored);
+    if (has_tls) {
+        TRY_VOID(write_file_durably(folder / kControllerTls, "", kReadable));
+    }
     TRY(auto password, read_shared_password(password_file));
     auto written = update_file_durably(folder / kControllerPassword, password, kReadable);
     OPENSSL_cleanse(password.data(), password.size());

@@ -24,8 +24,9 @@ Result<void> make_broker_credentials(const std::filesystem::path& folder,
 // Of a controller on a node of its own, whose agent has no other way in: also as
 // kControllerPassword.
 constexpr const char* kControllerPassword = "controller.password";
+constexpr const char* kControllerTls = "controller.tls";  // is there where its listener has TLS
 Result<void> make_controller_credentials(const std::filesystem::path& folder,
-                                         const std::filesystem::path& password_file);
+                                         const std::filesystem::path& password_file, bool has_tls);
 
 // For a node of an ensemble with TLS: the password that servers and their clients log in with, made
 // of the one of `password_file`, and as the JVM's JAAS file (0400 both). Errors: as above.

@@ -13,6 +13,7 @@
 #include "common/document/listeners.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/files.hpp"
+#include "common/roles.hpp"
 #include "common/tls/node_files.hpp"
 #include "common/tls/server_pair.hpp"
 
@@ -116,7 +117,7 @@ std::vector<ListenerStore> listener_stores(const document::Document& document,
     const bool is_given = !security.certificates.empty();
     const bool has_peers =
         has_zookeeper_tls(security, identity.role) ||
-        (identity.role == Role::kafka && (security.replication_tls || security.replication_moves));
+        (runs_kafka(identity.role) && (security.replication_tls || security.replication_moves));
     std::vector<ListenerStore> stores;
     if (has_peers || (has_tls && !is_given)) {
         stores.push_back({.files = kOwnStore, .source = tls::files_of(folders)});

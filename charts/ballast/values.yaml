@@ -1,8 +1,8 @@
-# All that can be set. `kafka`, `zookeeper` and `logging` are the cluster's document, with keys of
-# their pods among them.
+# All that can be set. `kafka`, `zookeeper`, `controllers` and `logging` are the cluster's document,
+# with keys of their pods among them.
 
 kafka:
-  version: 3.9.2
+  version: 3.9.2               # 4.4.0: without ZooKeeper
   replicas: 3
   racks: []                    # [a, b, c]: dealt out to the brokers in turn; or
   rack: {topologyKey: ""}      # topology.kubernetes.io/zone: the label of its machine is a broker's rack
@@ -26,13 +26,27 @@ kafka:
   topologySpreadConstraints: []  # instead of: rather in different zones
 
 zookeeper:
-  replicas: 3                  # 1, 3, 5, 7 or 9
+  replicas: 3                  # 1, 3, 5, 7 or 9; 0: none, as with Kafka 4
   config: {}                   # zoo.cfg keys
   jvm: {options: []}
   storage: {size: 5Gi, class: ""}
   resources:
     requests: {cpu: 50m, memory: 512Mi}
     limits: {memory: 512Mi}
+  image: ""
+  priorityClassName: ""
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+  topologySpreadConstraints: []
+
+controllers:
+  replicas: 0                  # in pods of their own; 0 without ZooKeeper: the first brokers
+  jvm: {options: []}
+  storage: {size: 5Gi, class: ""}
+  resources:
+    requests: {cpu: 50m, memory: 768Mi}
+    limits: {memory: 768Mi}
   image: ""
   priorityClassName: ""
   nodeSelector: {}
@@ -67,7 +81,7 @@ image:
   pullPolicy: ""               # empty: IfNotPresent, and Never for ballast/..., which are imported
   pullSecrets: []              # [{name: my-registry}]
 
-pdb: {create: true}            # one of Kafka's and ZooKeeper's pods may be evicted at a time
+pdb: {create: true}            # one of the nodes' pods may be evicted at a time
 
 networkPolicy:
   enabled: false
@@ -79,6 +93,7 @@ metrics:                       # for Prometheus' operator, and Grafana's sidecar
   dashboards: {enabled: false, labels: {grafana_dashboard: "1"}}
 
 clusterDomain: cluster.local
+clusterId: ""                  # without ZooKeeper, at the birth; empty: made of name and namespace
 fullnameOverride: ""           # the cluster's name; empty: the release's
 podSecurityContext:
   runAsNonRoot: true

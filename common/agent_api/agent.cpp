@@ -70,4 +70,13 @@ net::awaitable<Result<std::string>> relay(Agent& agent, std::string frame, bool 
                                  limit);
 }
 
+net::awaitable<Result<void>> tell_peers(Agent& agent, Peers peers, milliseconds limit) {
+    CO_TRY_VOID(co_await agent.ask({.method = "POST",
+                                    .target = "/v1/peers",
+                                    .body = to_json(peers),
+                                    .only_reads = true},  // as far as repeating goes
+                                   limit));
+    co_return Result<void>{};
+}
+
 }  // namespace ballast::agent_api

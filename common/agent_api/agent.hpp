@@ -57,4 +57,8 @@ boost::asio::awaitable<Result<std::string>> run_canary(Agent& agent, std::chrono
 boost::asio::awaitable<Result<std::string>> relay(Agent& agent, std::string frame, bool only_reads,
                                                   std::chrono::milliseconds limit);
 
+// For the node's next start; durable when it returns. Errors also: as with_peers().
+boost::asio::awaitable<Result<void>> tell_peers(Agent& agent, Peers peers,
+                                                std::chrono::milliseconds limit);
+
 }  // namespace ballast::agent_api

@@ -103,6 +103,14 @@ void members(auto& json, zookeeper::ServerStatus& server) {
     json("pending_syncs", server.pending_syncs);
 }
 
+void members(auto& json, ControllerFigures& controller) {
+    json("leads", controller.leads);
+    json("active_brokers", controller.active_brokers);
+    json("migration", controller.migration);
+    json("zookeeper_lag", controller.zookeeper_lag);
+    json("zookeeper_brokers", controller.zookeeper_brokers);
+}
+
 void members(auto& json, GcFigures& gc) {
     json("pauses", gc.pauses);
     json("pause_ms", gc.time);
@@ -165,6 +173,9 @@ void members(auto& json, NodeReport& report) {
     json("topics_known", report.topics_known);
     json.if_any("born", report.born);
     json("next_start", report.next_start);
+    json.if_any("controller", report.controller);
+    json.if_any("metadata_from", report.metadata_from);
+    json.if_any("controllers", report.controllers);
 }
 
 namespace {

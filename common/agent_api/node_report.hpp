@@ -105,6 +105,15 @@ struct BrokerFigures {
     bool operator==(const BrokerFigures&) const = default;
 };
 
+// Likewise, of a controller on a node of its own.
+struct ControllerFigures {
+    std::optional<bool> leads;
+    std::optional<std::int64_t> active_brokers;
+    std::string migration;  // Kafka's ZkMigrationState: "PRE_MIGRATION", "MIGRATION", ...
+    std::optional<std::int64_t> zookeeper_lag;      // records that ZooKeeper lacks, by the leader
+    std::optional<std::int64_t> zookeeper_brokers;  // that have not left it
+};
+
 struct GcFigures {
     std::int64_t pauses = 0;
     std::chrono::milliseconds time{0};  // in them
@@ -169,6 +178,9 @@ struct NodeReport {
     std::optional<bool> born;
     // What would hold the next start; none: it would start, as far as this machine shows.
     std::optional<Finding> next_start;
+    std::optional<ControllerFigures> controller;
+    std::optional<std::string> metadata_from;  // of Kafka's last start, as MetadataFrom names it
+    std::optional<std::string> controllers;    // that it knows: KafkaQuorum::controller_addresses()
 
     bool run_wanted() const { return intent != "stopped"; }
 };

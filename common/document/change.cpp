@@ -46,6 +46,9 @@ Values flatten(const Document& document) {
     out.emplace_back("zookeeper.replicas", std::to_string(document.zookeeper.replicas));
     add_jvm(out, "zookeeper", document.zookeeper.jvm, document.zookeeper.memory);
     out.emplace_back("controllers.replicas", std::to_string(document.controllers.replicas));
+    out.emplace_back("controllers.migration", document.controllers.migration.empty()
+                                                  ? "(none)"
+                                                  : document.controllers.migration);
     add_jvm(out, "controllers", document.controllers.jvm, document.controllers.memory);
     out.emplace_back("logging.level", document.logging.level);
     out.emplace_back("logging.format", document.logging.format);
@@ -121,7 +124,8 @@ std::vector<std::string> differences(const Document& from, const Document& to) {
     return out;
 }
 
-std::vector<Problem> forbidden_changes(const Document& from, const Document& to) {
+std::vector<Problem> forbidden_changes(const Document& from, const Document& to,
+                                       bool is_finalized) {
     std::vector<Problem> out;
     const auto refuse = [&](std::string key, std::string message, std::string hint) {
         out.push_back({"", 0, 0, std::move(key), std::move(message), std::move(hint)});
@@ -141,7 +145,12 @@ std::vector<Problem> forbidden_changes(const Document& from, const Document& to)
         refuse("controllers.replicas",
                fmt::format("{} -> {}: who votes on the metadata does not change with a document",
                            from.controllers.replicas, to.controllers.replicas),
-               fmt::format("write {}", from.controllers.replicas));
+               fmt::format("write {}; `ballast scale controllers N` changes it",
+                           from.controllers.replicas));
+    }
+    if (is_migrating(from) && from.kafka.version != to.kafka.version) {
+        refuse("kafka.version", "it stays as it is during a migration",
+               "first `ballast migrate finalize`, or `ballast migrate revert`");
     }
     if (has_zookeeper(from) != has_zookeeper(to)) {
         refuse("zookeeper.replicas",
@@ -176,7 +185,7 @@ std::vector<Problem> forbidden_changes(const Document& from, const Document& to)
     // Until then a newer version writes nothing that an older one would not read.
     const auto speaks =
         std::max(numbers_of(protocol_version(from)), numbers_of(protocol_version(to)));
-    if (numbers_of(to.kafka.version) < numbers_of(from.kafka.version) &&
+    if (is_finalized && numbers_of(to.kafka.version) < numbers_of(from.kafka.version) &&
         speaks > numbers_of(minor_version(to.kafka.version))) {
         refuse("kafka.version",
                fmt::format("{} -> {} is a step back: brokers speak by {} already, which has no way "

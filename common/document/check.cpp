@@ -156,6 +156,7 @@ std::vector<Problem> check(const Document& document) {
     check_zookeeper_version(document.zookeeper.version, out);
     check_sizes(document.kafka.replicas, document.zookeeper.replicas, out);
     check_quorum(document, out);
+    check_removed(document, out);
     check_racks(document.kafka.racks, out);
     check_listeners(document.kafka, out);
     check_security(document, out);

@@ -126,7 +126,7 @@ void check_listeners(const Kafka& kafka, Findings& out) {
                 fmt::format("write at most {}", kMost));
         return;
     }
-    const int brokers = std::clamp(kafka.replicas, 1, 99);
+    const int brokers = std::clamp(kafka.replicas + static_cast<int>(kafka.removed.size()), 1, 99);
     Owners owners;
     for (std::size_t i = 0; i < kafka.listeners.size(); ++i) {
         const auto& listener = kafka.listeners[i];

@@ -42,4 +42,6 @@ void check_storage(const std::vector<std::string>& dirs, Findings& out);
 // Values of `config:` that do not fit to the cluster's size or to each other.
 void check_config_values(const Document& document, Findings& out);
 
+void check_removed(const Document& document, Findings& out);
+
 }  // namespace ballast::document

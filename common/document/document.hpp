@@ -40,6 +40,7 @@ struct Kafka {
     std::vector<std::string> plugins;  // jars, or folders of jars, absolute; behind Kafka's own
     std::map<std::string, std::string> config;      // server.properties keys of the user
     std::vector<std::string> storage_dirs{"data"};  // relative to the node's volume, or absolute
+    std::vector<std::string> removed = {};          // "kafka-1": gaps in the ids; Ballast writes it
 };
 
 struct ZooKeeper {
@@ -55,6 +56,7 @@ struct Controllers {
     int replicas = 0;
     Jvm jvm;
     std::optional<std::int64_t> memory;
+    std::string migration = {};  // its phase (migration.hpp); Ballast writes it
 };
 
 struct Logging {
@@ -182,6 +184,8 @@ std::vector<std::string> differences(const Document& from, const Document& to);
 
 // Keys that may not change on a cluster that already has data (name, shrinking replicas, removed
 // storage dirs ...), as problems with the reason. Empty when the change is allowed.
-std::vector<Problem> forbidden_changes(const Document& from, const Document& to);
+// `is_finalized` false: the feature levels are known to be those of the older Kafka still.
+std::vector<Problem> forbidden_changes(const Document& from, const Document& to,
+                                       bool is_finalized = true);
 
 }  // namespace ballast::document

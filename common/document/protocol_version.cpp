@@ -12,8 +12,9 @@ std::string minor_version(std::string_view version) {
 
 std::string protocol_version(const Document& document) {
     const auto named = document.kafka.config.find(kProtocolKey);
-    return minor_version(named == document.kafka.config.end() ? document.kafka.version
-                                                              : named->second);
+    return minor_version(named == document.kafka.config.end() || !has_zookeeper(document)
+                             ? document.kafka.version
+                             : named->second);
 }
 
 Document with_protocol_kept(const Document& present, Document wanted) {

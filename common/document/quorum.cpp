@@ -6,6 +6,7 @@
 
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
+#include "common/document/migration.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/ports.hpp"
 
@@ -64,6 +65,11 @@ void check_quorum(const Document& document, Findings& out) {
         out.add("controllers.replicas", fmt::format("{} controllers cannot be", count),
                 "write 1, 3, 5, 7 or 9; or leave `controllers` out: brokers are controllers then");
     }
+    if (const auto& phase = document.controllers.migration;
+        !phase.empty() && (find_phase(phase) == nullptr || !is_migrating(document))) {
+        out.add("controllers.migration", fmt::format("this cluster is in no phase '{}'", phase),
+                "leave it out: `ballast migrate` writes it");
+    }
     const auto& version = document.kafka.version;
     if (has_zookeeper(document)) {
         if (!knows_zookeeper(version)) {
@@ -81,11 +87,6 @@ void check_quorum(const Document& document, Findings& out) {
     check_controllers(document.kafka, out);
     if (document.security.zookeeper_tls) {
         out.add("tls.zookeeper", "there is no ZooKeeper", "leave it out");
-    }
-    if (document.security.replication_tls) {
-        out.add("tls.replication",
-                "without ZooKeeper controllers meet in clear, with a login, and brokers would not",
-                "leave it out");
     }
 }
 

@@ -7,6 +7,7 @@
 #include "common/document/config_review.hpp"
 #include "common/document/document.hpp"
 #include "common/document/foreign_files.hpp"
+#include "common/document/members.hpp"
 #include "common/document/values.hpp"
 #include "common/text.hpp"
 #include "common/units.hpp"
@@ -157,7 +158,19 @@ std::expected<Reading, std::vector<Problem>> read(std::string_view text, const s
               accepted == nullptr ? nullptr : &accepted->kafka.jvm, warnings);
     read_heap(reader.root(), "zookeeper", document.zookeeper.jvm,
               accepted == nullptr ? nullptr : &accepted->zookeeper.jvm, warnings);
+    read_heap(reader.root(), "controllers", document.controllers.jvm,
+              accepted == nullptr ? nullptr : &accepted->controllers.jvm, warnings);
     review_config(document, accepted, refused, warnings);
+    // Who has left is the cluster's history, not a wish.
+    document.kafka.removed =
+        accepted == nullptr
+            ? std::vector<std::string>{}
+            : with_replicas(*accepted, Role::kafka,
+                            std::min(document.kafka.replicas, accepted->kafka.replicas))
+                  .kafka.removed;
+    if (accepted != nullptr && is_migrating(document)) {  // no file moves it to another phase
+        document.controllers.migration = accepted->controllers.migration;
+    }
     if (is_migrating(document) && (accepted == nullptr || !is_migrating(*accepted))) {
         refused.add("controllers.replicas", "there is ZooKeeper",
                     "leave it out; for a new cluster without ZooKeeper write kafka: {version: "

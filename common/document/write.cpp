@@ -54,6 +54,9 @@ void write_jvm(std::string& out, const Jvm& jvm, const std::optional<std::int64_
 void write_controllers(std::string& out, const Controllers& controllers) {
     if (controllers.replicas != 0) {
         out += fmt::format("controllers:\n  replicas: {}\n", controllers.replicas);
+        if (!controllers.migration.empty()) {
+            out += fmt::format("  migration: {}\n", controllers.migration);
+        }
         write_jvm(out, controllers.jvm, controllers.memory);
     }
 }
@@ -110,6 +113,9 @@ std::string to_yaml(const Document& document) {
     out += fmt::format("name: {}\nkafka:\n  version: {}\n  replicas: {}\n  racks: {}\n",
                        yaml::quote(document.name), yaml::quote(document.kafka.version),
                        document.kafka.replicas, list(document.kafka.racks));
+    out += document.kafka.removed.empty()
+               ? ""
+               : fmt::format("  removed: {}\n", list(document.kafka.removed));
     write_jvm(out, document.kafka.jvm, document.kafka.memory);
     write_listeners_and_plugins(out, document.kafka);
     write_map(out, document.kafka.config);

@@ -3,8 +3,8 @@ ballast_library(kafka
     connection.cpp consumer.cpp
     create_partitions.cpp create_topics.cpp delete_groups.cpp delete_topics.cpp describe_cluster.cpp describe_configs.cpp
     describe_groups.cpp describe_log_dirs.cpp describe_topic_partitions.cpp elect_leaders.cpp describe_quorum.cpp first_snapshot.cpp
-    errors.cpp exchange.cpp incremental_alter_configs.cpp list_groups.cpp list_offsets.cpp
+    errors.cpp exchange.cpp features.cpp incremental_alter_configs.cpp list_groups.cpp list_offsets.cpp
     list_partition_reassignments.cpp metadata.cpp offset_commit.cpp offset_fetch.cpp partition_epochs.cpp producer.cpp raft_voters.cpp rdkafka.cpp sasl.cpp scram_users.cpp
     topic_admin.cpp topic_partitions.cpp topic_visibility.cpp uuid.cpp wire_reader.cpp
     wire_writer.cpp
-  DEPS ballast_network PkgConfig::rdkafka IO)
+  DEPS ballast_http ballast_network PkgConfig::rdkafka IO)

@@ -10,7 +10,7 @@ namespace ballast::kafka {
 
 namespace {
 
-constexpr std::array<Api, 32> kApis{{
+constexpr std::array<Api, 33> kApis{{
     {ApiKey::list_offsets, "ListOffsets", 6, 6, 6},
     {ApiKey::metadata, "Metadata", 9, 12, 9},
     {ApiKey::offset_commit, "OffsetCommit", 8, 8, 8},
@@ -39,6 +39,7 @@ constexpr std::array<Api, 32> kApis{{
     {ApiKey::describe_user_scram_credentials, "DescribeUserScramCredentials", 0, 0, 0},
     {ApiKey::alter_user_scram_credentials, "AlterUserScramCredentials", 0, 0, 0},
     {ApiKey::describe_quorum, "DescribeQuorum", 2, 2, 0},
+    {ApiKey::update_features, "UpdateFeatures", 1, 1, 0},
     {ApiKey::describe_cluster, "DescribeCluster", 0, 0, 0},
     {ApiKey::describe_topic_partitions, "DescribeTopicPartitions", 0, 0, 0},
     {ApiKey::add_raft_voter, "AddRaftVoter", 0, 0, 0},

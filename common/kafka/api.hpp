@@ -42,6 +42,7 @@ enum class ApiKey : std::int16_t {
     describe_user_scram_credentials = 50,
     alter_user_scram_credentials = 51,
     describe_quorum = 55,
+    update_features = 57,
     describe_cluster = 60,
     describe_topic_partitions = 75,
     add_raft_voter = 80,

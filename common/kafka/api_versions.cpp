@@ -1,6 +1,31 @@
 #include "common/kafka/api_versions.hpp"
 
 namespace ballast::kafka {
+namespace {
+
+std::vector<FeatureLevel> read_finalized_features(Reader& tags) {
+    constexpr std::uint32_t kFinalizedFeatures = 2;
+    std::vector<FeatureLevel> features;
+    for (auto left = tags.unsigned_varint(); left > 0 && !tags.failed(); --left) {
+        const auto tag = tags.unsigned_varint();
+        Reader field(tags.raw(tags.unsigned_varint()));
+        if (tag != kFinalizedFeatures) {
+            continue;
+        }
+        features = field.compact_elements(6, [](Reader& in) {
+            FeatureLevel feature{.name = in.compact_string(), .level = in.int16()};
+            in.int16();  // the lowest level
+            in.skip_tags();
+            return feature;
+        });
+        if (field.failed()) {
+            tags.set_error("its finalized features cannot be read");
+        }
+    }
+    return features;
+}
+
+}  // namespace
 
 std::string encode_api_versions(std::int16_t version) {
     Writer body;
@@ -33,7 +58,7 @@ Result<ApiVersions> decode_api_versions(std::int16_t version, std::string_view b
         reader.int32();  // throttle time
     }
     if (flexible) {
-        reader.skip_tags();  // the cluster's features
+        response.features = read_finalized_features(reader);
     }
     TRY_VOID(reader.finish("ApiVersions"));
     return response;

@@ -8,12 +8,14 @@
 #include <vector>
 
 #include "common/kafka/api.hpp"
+#include "common/kafka/features.hpp"
 
 namespace ballast::kafka {
 
 struct ApiVersions {
     std::int16_t error = 0;
     std::vector<VersionRange> ranges;
+    std::vector<FeatureLevel> features = {};  // that the cluster has finalized
 };
 
 std::string encode_api_versions(std::int16_t version);

@@ -14,6 +14,7 @@
 #include "common/await.hpp"
 #include "common/connect.hpp"
 #include "common/deadline.hpp"
+#include "common/http/stream.hpp"
 #include "common/kafka/sasl.hpp"
 #include "common/text.hpp"
 #include "common/transport_error.hpp"
@@ -24,6 +25,9 @@ namespace net = boost::asio;
 
 struct Connection::Impl : FrameChannel {
     net::ip::tcp::socket socket;
+    tls::Context context;                   // null: in clear
+    std::string host;                       // that the server's certificate names
+    std::unique_ptr<http::Stream> secured;  // has the socket, once that is connected
     std::string where = "the broker";
     Exchange exchange;
     bool calling = false;
@@ -34,6 +38,9 @@ struct Connection::Impl : FrameChannel {
     void close() {
         boost::system::error_code ignored;
         socket.close(ignored);
+        if (secured) {
+            secured->close();
+        }
     }
 
     // Runs `work` under the deadline; what failed half-way leaves no usable connection.
@@ -55,6 +62,10 @@ struct Connection::Impl : FrameChannel {
         if (failed) {
             co_return std::unexpected(transport_error(failed, where));
         }
+        if (context) {
+            secured = http::make_tls_stream(std::move(socket), context, http::Side::client, host);
+            CO_TRY_VOID(co_await secured->handshake(limit));
+        }
         co_return co_await exchange.negotiate({.time = limit});
     }
 
@@ -64,24 +75,42 @@ struct Connection::Impl : FrameChannel {
             // A call that was cancelled left its answer on the way: it must not answer this one.
             close();
         }
-        auto answer = co_await bounded(
-            transfer(std::move(frame), head.correlation_id, limit.response_bytes), limit.time);
+        auto answer =
+            co_await bounded(transfer(std::move(frame), head.correlation_id, limit), limit.time);
         calling = false;
         co_return answer;
     }
 
+    net::awaitable<Result<void>> send(std::string bytes, Limit limit) {
+        if (secured) {
+            co_return co_await secured->write_all(bytes, limit);
+        }
+        const auto [code, sent] = co_await net::async_write(socket, net::buffer(bytes), kAwait);
+        co_return code ? std::unexpected(transport_error(code, where)) : Result<void>{};
+    }
+
+    net::awaitable<Result<void>> receive(std::span<char> into, Limit limit) {
+        if (!secured) {
+            const auto [code, read] =
+                co_await net::async_read(socket, net::buffer(into.data(), into.size()), kAwait);
+            co_return code ? std::unexpected(transport_error(code, where)) : Result<void>{};
+        }
+        while (!into.empty()) {
+            CO_TRY(const auto read, co_await secured->read_some(into, limit));
+            if (read == 0) {
+                co_return std::unexpected(transport_error(net::error::eof, where));
+            }
+            into = into.subspan(read);
+        }
+        co_return Result<void>{};
+    }
+
     net::awaitable<Result<std::string>> transfer(std::string frame, std::int32_t correlation_id,
-                                                 std::size_t most) {
-        const std::string size = encode_frame_size(frame.size());
-        const std::array<net::const_buffer, 2> request{net::buffer(size), net::buffer(frame)};
-        if (auto [code, sent] = co_await net::async_write(socket, request, kAwait); code) {
-            co_return std::unexpected(transport_error(code, where));
-        }
+                                                 CallLimit limit) {
+        CO_TRY_VOID(co_await send(encode_frame_size(frame.size()) + frame, limit.time));
         std::string head(4, '\0');
-        if (auto [code, read] = co_await net::async_read(socket, net::buffer(head), kAwait); code) {
-            co_return std::unexpected(transport_error(code, where));
-        }
-        CO_TRY(auto left, decode_frame_size(head, most));
+        CO_TRY_VOID(co_await receive(head, limit.time));
+        CO_TRY(auto left, decode_frame_size(head, limit.response_bytes));
         // Reserved whole, so that nothing is copied while it grows; but touched in steps: memory
         // that is in use follows the bytes that came, not the size that was claimed.
         constexpr std::size_t kStep = std::size_t{256} << 10U;
@@ -91,11 +120,7 @@ struct Connection::Impl : FrameChannel {
             const auto before = response.size();
             const auto step = std::min(left, kStep);
             response.resize(before + step);
-            auto [code, read] = co_await net::async_read(
-                socket, net::buffer(response.data() + before, step), kAwait);
-            if (code) {
-                co_return std::unexpected(transport_error(code, where));
-            }
+            CO_TRY_VOID(co_await receive({response.data() + before, step}, limit.time));
             left -= step;
         }
         if (Reader(response).int32() != correlation_id || response.size() < 4) {
@@ -150,6 +175,11 @@ Connection::Connection(net::any_io_executor executor, std::string client_id)
 Connection::~Connection() = default;
 Connection::Connection(Connection&&) noexcept = default;
 Connection& Connection::operator=(Connection&&) noexcept = default;
+
+void Connection::use_tls(tls::Context context, const std::string& host) {
+    impl_->context = std::move(context);
+    impl_->host = host;
+}
 
 net::awaitable<Result<void>> Connection::connect(std::string address, std::uint16_t port,
                                                  Limit limit) {

@@ -12,6 +12,7 @@
 #include "common/kafka/exchange.hpp"
 #include "common/kafka/metadata.hpp"
 #include "common/result.hpp"
+#include "common/tls/context.hpp"
 
 namespace ballast::kafka {
 
@@ -29,6 +30,8 @@ class Connection {
     Connection(Connection&&) noexcept;
     Connection& operator=(Connection&&) noexcept;
 
+    // Before connect(): over TLS, to a server whose certificate names `host`.
+    void use_tls(tls::Context context, const std::string& host);
     // `address` is an IP address or a host name. Asks for the API versions, too.
     boost::asio::awaitable<Result<void>> connect(std::string address, std::uint16_t port,
                                                  Limit limit);

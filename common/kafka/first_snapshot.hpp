@@ -7,6 +7,7 @@
 #include <string>
 
 #include "common/clock.hpp"
+#include "common/kafka/features.hpp"
 #include "common/kafka/uuid.hpp"
 
 namespace ballast::kafka {
@@ -22,11 +23,6 @@ struct FirstVoter {
 // members can change later (KIP-853). `listener` is the first of controller.listener.names.
 std::string first_voters(std::span<const FirstVoter> voters, const std::string& listener,
                          WallTime now);
-
-struct FeatureLevel {
-    std::string name;  // "metadata.version"
-    std::int16_t level = 0;
-};
 
 // bootstrap.checkpoint: by which features the cluster begins. Without it each is at 0 but for
 // metadata.version.

@@ -20,6 +20,18 @@ void take_fullest(const std::vector<agent_api::Disk>& disks, NodeView& node) {
     }
 }
 
+ControllerView to_view(const agent_api::ControllerFigures& figures) {
+    using enum ControllerView::Copy;
+    const auto& state = figures.migration;
+    return {.leads = figures.leads.value_or(false),
+            .copy = state == "PRE_MIGRATION"    ? waits
+                    : state == "MIGRATION"      ? done
+                    : state == "POST_MIGRATION" ? ended
+                                                : not_known,
+            .zookeeper_lag = figures.zookeeper_lag,
+            .zookeeper_brokers = figures.zookeeper_brokers};
+}
+
 }  // namespace
 
 void take_over(const agent_api::NodeReport& report, NodeView& node) {
@@ -44,6 +56,10 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
                             : std::nullopt;
     node.topics_known = report.topics_known;
     node.born = report.born;
+    node.offline_log_dirs = report.broker ? report.broker->offline_log_dirs.value_or(0) : 0;
+    node.metadata_from = parse_metadata_from(report.metadata_from.value_or(""));
+    node.controllers = report.controllers;
+    node.controller = report.controller ? to_view(*report.controller) : ControllerView{};
     const bool went_back =
         !report.exits.empty() && report.exits.back().cause.contains(agent_api::kWentBack);
     node.document_refused =

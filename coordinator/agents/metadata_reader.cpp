@@ -40,6 +40,13 @@ bool is_of_quorum(const KafkaView& view) {
     return view.quorum.taken || !view.quorum.failure.empty();
 }
 
+// Brokers that are still with ZooKeeper then name any of themselves as the controller.
+bool controllers_have_taken_over(std::span<const NodeView> nodes) {
+    return std::ranges::any_of(nodes, [](const NodeView& node) {
+        return node.silence.empty() && node.controller.copy == ControllerView::Copy::done;
+    });
+}
+
 milliseconds passed(SteadyTime from, SteadyTime to) {
     return std::chrono::duration_cast<milliseconds>(to - from);
 }
@@ -112,7 +119,7 @@ net::awaitable<void> MetadataReader::take(std::span<const NodeView> nodes, Kafka
             taken = co_await take_from(broker, nodes, *taken);
         }
         if (taken) {
-            if (!is_of_quorum(*taken)) {
+            if (!is_of_quorum(*taken) && !controllers_have_taken_over(nodes)) {
                 co_await confirm_controller(broker, order, nodes, *taken);
             }
             view = *std::move(taken);

@@ -3,7 +3,7 @@ ballast_library(coordinator_api IO
   SOURCES access.cpp api_metrics.cpp api_operation.cpp cluster_answer.cpp document_routes.cpp events.cpp
     health_answer.cpp json_parts.cpp nodes_answer.cpp openapi.cpp operation_answers.cpp
     operation_figures.cpp operation_requests.cpp operation_routes.cpp page_routes.cpp plan_answers.cpp rebalance_routes.cpp
-    revision_routes.cpp routes.cpp session_file.cpp sessions.cpp setting_routes.cpp token_file.cpp topics_answer.cpp
+    revision_routes.cpp routes.cpp session_file.cpp sessions.cpp setting_routes.cpp token_file.cpp topics_answer.cpp migration_routes.cpp
   DEPS ballast_coordinator_operation_runner ballast_coordinator_plan ballast_coordinator_web
     ballast_http prometheus-cpp::core)
 ballast_embed(ballast_coordinator_api kSchemas schemas.json ballast::coordinator::embedded)

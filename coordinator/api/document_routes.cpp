@@ -14,6 +14,7 @@
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/plan/document_steps.hpp"
+#include "coordinator/plan/upgrade_notes.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -54,6 +55,9 @@ Json::Value change_answer(const DocumentChange& change, const Document& from, co
         out["changes"].append(entry);
     }
     out["nodes"] = text_array(change.nodes);
+    for (const auto& note : upgrade_notes(from, to)) {
+        out["notes"].append(note);
+    }
     if (steps.size() > 1) {
         for (const auto& step : steps) {
             out["steps"].append(step.what);
@@ -66,10 +70,24 @@ Json::Value change_answer(const DocumentChange& change, const Document& from, co
     return out;
 }
 
+// Beyond what the Kafka of this document can read; also where nobody tells.
+net::awaitable<bool> is_finalized(ApiParts& parts, const Document& to) {
+    if (has_zookeeper(to) || !parts.features) {
+        co_return true;
+    }
+    const auto levels = co_await parts.features();
+    co_return !levels || levels->empty() ||
+        !kafka::levels_above(*levels,
+                             kafka::release_levels(document::minor_version(to.kafka.version)))
+             .empty();
+}
+
 // Kafka is asked which settings brokers take while they run; where it does not answer, all restart.
 net::awaitable<DocumentChange> change_to(ApiParts& parts, Document from, Document to) {
+    const bool finalized =
+        from.kafka.version == to.kafka.version || co_await is_finalized(parts, to);
     const auto view = parts.view();
-    auto change = compare_documents(from, to, view ? *view : ClusterView{});
+    auto change = compare_documents(from, to, view ? *view : ClusterView{}, finalized);
     const auto settings = changed_settings(from, to);
     if (!settings.empty() && parts.judge_settings) {
         if (const auto verdicts = co_await parts.judge_settings(settings)) {
@@ -208,14 +226,10 @@ net::awaitable<std::expected<OperationRequest, Response>> settle_document(ApiPar
         request.progress_deadline = kTaken;
     }
     auto steps = plan_documents(*present, *wanted, *parts.view(), parts.operations.book());
-    auto& first = steps.front();
-    work.options.nodes = steps.size() == 1 ? change.nodes : std::move(first.nodes);
-    work.document.revision = std::move(first.revision);
-    work.document.text = std::move(first.text);
-    work.document.what = std::move(first.what);
-    steps.erase(steps.begin());
-    work.document.later = std::move(steps);
-    work.document.before = document::to_yaml(*present);
+    if (steps.size() == 1) {
+        steps.front().nodes = change.nodes;
+    }
+    set_steps(work, *present, std::move(steps));
     co_return request;
 }
 

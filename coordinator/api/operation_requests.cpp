@@ -43,6 +43,11 @@ Result<void> check_members(const JsonView& view, OperationKind kind) {
         case OperationKind::roll:
             return view.only({"role", "nodes", "max_parallel", "spare", "allow_unavailable", "kind",
                               "reason", "progress_deadline_seconds", "supersede"});
+        case OperationKind::migrate:
+            return view.only({"goal", "allow_unavailable", "kind", "reason",
+                              "progress_deadline_seconds", "supersede"});
+        case OperationKind::add_votes:
+        case OperationKind::remove_votes:
         case OperationKind::restart:
             return view.only({"nodes", "kind", "reason", "progress_deadline_seconds", "supersede"});
         case OperationKind::agent_upgrade:
@@ -81,12 +86,15 @@ Result<Work> read_work(const Json::Value& root) {
     TRY(const auto name, view.string("kind"));
     const auto kind = parse_operation_kind(name);
     if (!kind) {
-        return wrong("/kind: roll, restart, agent-upgrade, apply or rebalance is wanted");
+        return wrong(
+            "/kind: roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes or "
+            "remove-votes is wanted");
     }
     TRY_VOID(check_members(view, *kind));
     Work work{.kind = *kind, .options = {}};
     TRY(work.options, read_roll_options(root));
-    if (*kind == OperationKind::roll || *kind == OperationKind::rebalance) {
+    if (*kind == OperationKind::roll || *kind == OperationKind::rebalance ||
+        *kind == OperationKind::migrate) {
         return work;
     }
     if (*kind == OperationKind::apply) {
@@ -132,6 +140,13 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
         TRY(request.progress_deadline, read_deadline(root, request.work.kind));
     }
     TRY(request.supersede, view.boolean_or("supersede", false));
+    if (request.work.kind == OperationKind::migrate) {
+        const auto goal = parse_migration_goal(view.string("goal").value_or(""));
+        if (!goal) {
+            return wrong("/goal: kraft, revert or finalize is wanted");
+        }
+        request.goal = *goal;
+    }
     if (request.work.kind == OperationKind::rebalance) {
         TRY(request.rebalance, read_rebalance_options(root));
         TRY(request.moves.limit, read_move_limit(root));

@@ -14,10 +14,12 @@
 #include "common/json.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/document_routes.hpp"
+#include "coordinator/api/migration_routes.hpp"
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/store/kept_inventories.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -112,7 +114,7 @@ net::awaitable<Response> show(ApiParts& parts, Request request) {
 
 net::awaitable<Response> show_inventory(ApiParts& parts, Request request) {
     const auto& id = request.parameters["id"];
-    if (parts.operations.book().find(id) == nullptr) {
+    if (id != kBeforeMigration && parts.operations.book().find(id) == nullptr) {
         co_return http::error_response(no_such(id));
     }
     auto text = co_await parts.inventory(id);
@@ -128,6 +130,11 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
     const auto* const operation = parts.operations.book().find(id);
     if (operation == nullptr) {
         co_return http::error_response(no_such(id));
+    }
+    if (operation->work.kind == OperationKind::migrate) {
+        co_return http::error_response({ErrorKind::refused,
+                                        "`ballast migrate revert` takes a migration back",
+                                        "NOTHING_TO_DO"});
     }
     const auto change = operation->work.document;
     if (change.revision.empty()) {
@@ -277,12 +284,14 @@ net::awaitable<std::expected<Operation, Response>> begin_operation(ApiParts& par
         }
         wanted = *std::move(settled);
     }
-    if (wanted.work.kind == OperationKind::rebalance) {
+    if (const bool migrates = wanted.work.kind == OperationKind::migrate;
+        migrates || wanted.work.kind == OperationKind::rebalance) {
         // Asked for again, it would find half of the way done.
         if (const auto* const known = parts.operations.book().find_key(wanted.key)) {
             co_return *known;
         }
-        auto settled = co_await settle_rebalance(parts, std::move(wanted));
+        auto settled =
+            co_await (migrates ? settle_migration : settle_rebalance)(parts, std::move(wanted));
         if (!settled) {
             co_return std::unexpected(refuse(parts, settled.error()));
         }
@@ -313,6 +322,7 @@ std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
         inventory_row(parts),
         make_rebalance_plan_row(parts),
         journal_row(parts),
+        make_migration_row(parts),
     };
 }
 

@@ -144,7 +144,7 @@ net::awaitable<Response> get_birth(ApiParts& parts, Request request) {
     if (auto refused = refuse_stranger(view.get(), request.peer)) {
         co_return *std::move(refused);
     }
-    const auto birth = judge_birth(*view);
+    const auto birth = judge_birth(*view, find_node(*view, request.peer.name)->role);
     if (!birth) {
         co_return http::error_response(birth.error());
     }

@@ -11,6 +11,7 @@
 #include "common/document/document.hpp"
 #include "common/http/router.hpp"
 #include "common/http/server.hpp"
+#include "common/kafka/features.hpp"
 #include "coordinator/api/access.hpp"
 #include "coordinator/api/api_metrics.hpp"
 #include "coordinator/api/api_operation.hpp"
@@ -60,6 +61,8 @@ struct ApiParts {
     std::function<boost::asio::awaitable<Result<SettingInForce>>(std::string node,
                                                                  std::string name)>
         setting = {};
+    // That the cluster has finalized. Errors: unreachable, and those of a broker.
+    std::function<boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>()> features = {};
 };
 
 // The API alone, for its document and its tests.

@@ -15,6 +15,7 @@
 #include "coordinator/cli/display_width.hpp"
 #include "coordinator/cli/document_edit.hpp"
 #include "coordinator/cli/errors.hpp"
+#include "coordinator/cli/feature_command.hpp"
 #include "coordinator/cli/operation_show.hpp"
 #include "coordinator/cli/operation_watch.hpp"
 #include "coordinator/cli/overview/operation_pages.hpp"
@@ -30,19 +31,6 @@ void tell_warnings(const std::vector<document::Problem>& warnings, Terminal& ter
     }
 }
 
-// A document, and the revision that it is or was made of; 0 where nobody counts them.
-struct Made {
-    document::Document document;
-    int of = 0;
-};
-
-Result<Made> present_document(const Coordinator& coordinator) {
-    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/document"}));
-    auto present = document::read_accepted(answer["text"].asString(), "the cluster's document");
-    return present ? Result<Made>({*std::move(present), answer["number"].asInt()})
-                   : fail(ErrorKind::invalid, document::to_lines(present.error()));
-}
-
 // Of a cluster on machines of its own hosts.yaml says the racks, and cluster.yaml need not.
 bool hosts_say_racks(const ClusterChoice& choice) {
     const auto folder = find_cluster(choice.name, choice.dir);
@@ -50,8 +38,8 @@ bool hosts_say_racks(const ClusterChoice& choice) {
 }
 
 // What is meant: the file's document, or the cluster's own, with what was set on top.
-Result<Made> wanted_document(const DocumentChoice& choice, const ClusterChoice& cluster,
-                             const Coordinator& coordinator, Terminal& terminal) {
+Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const ClusterChoice& cluster,
+                                         const Coordinator& coordinator, Terminal& terminal) {
     TRY(const auto present, present_document(coordinator));
     auto wanted = present;
     if (!choice.file.empty()) {
@@ -113,6 +101,9 @@ std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
     }
     for (Json::ArrayIndex i = 0; i < diff["steps"].size(); ++i) {
         page += fmt::format("  {}. {}\n", i + 1, diff["steps"][i].asString());
+    }
+    for (const auto& note : diff["notes"]) {
+        page += fmt::format("note: {}\n", note.asString());
     }
     for (const auto& refused : diff["refused"]) {
         page += fmt::format("refused: {}\n", refused.asString());
@@ -182,11 +173,8 @@ Result<std::string> upgrade_assignment(const UpgradeOptions& options, const Clus
     }
     TRY(const auto present, present_document(coordinator));
     const auto version = document::minor_version(present.document.kafka.version);
-    if (!has_zookeeper(present.document)) {
-        return fail(ErrorKind::refused,
-                    fmt::format("without ZooKeeper there are feature levels, which `ballast kafka "
-                                "features upgrade --release-version {}` raises, with no way back",
-                                version));
+    if (options.eligible_leaders) {
+        return fail(ErrorKind::refused, "--eligible-leaders: a cluster with ZooKeeper has none");
     }
     return fmt::format("kafka.config.{}={}", document::kProtocolKey, version);
 }
@@ -266,6 +254,14 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
 }
 
 int run_upgrade(const UpgradeOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    if (options.step == UpgradeOptions::Step::finalize) {
+        const auto present = document_in_force(choice);
+        if (!present || !has_zookeeper(*present)) {
+            const auto raised = present ? raise_features(options, *present, choice, terminal)
+                                        : std::unexpected(present.error());
+            return raised ? kExitDone : report_error(terminal, raised.error());
+        }
+    }
     const auto assignment = upgrade_assignment(options, choice);
     if (!assignment) {
         return report_error(terminal, assignment.error());

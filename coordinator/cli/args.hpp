@@ -312,13 +312,16 @@ struct UpgradeOptions {
     std::string reason;
     bool dry_run = false;
     bool wait = false;
+    bool eligible_leaders = false;
 };
 
 struct MigrateOptions {
-    enum class Step : std::uint8_t { go_on, revert, finalize };
-    Step step = Step::go_on;
+    std::string goal;  // "kraft", "revert" or "finalize"
     bool dry_run = false;
     bool yes = false;
+    bool allow_unavailable = false;
+    std::filesystem::path hosts;     // as in ScaleOptions
+    std::filesystem::path archives;  // likewise
 };
 
 struct DriftOptions {

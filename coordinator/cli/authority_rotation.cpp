@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/roles.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/client_config.hpp"
 #include "coordinator/cli/cluster/agents.hpp"
@@ -43,6 +44,30 @@ Result<void> check_new_authority_is_trusted(const ClusterFolder& folder,
     return {};
 }
 
+// Kafka's client of the metadata log reads whom it trusts once, at the start of its JVM.
+Result<void> check_restarted_since(const ClusterFolder& folder,
+                                   const std::vector<NodeIdentity>& nodes) {
+    TRY(const auto document, read_cluster_document(folder));
+    if (!document.security.replication_tls ||
+        (has_zookeeper(document) && !is_migrating(document))) {
+        return {};
+    }
+    std::error_code error;
+    const auto trusted = std::filesystem::last_write_time(folder.ca_certificate(), error);
+    for (const auto& node : nodes) {
+        // Each start writes one of them anew.
+        const auto started = std::filesystem::last_write_time(
+            node.secrets_dir / (node.role == Role::kafka ? "agent.jaas" : "controller.tls"), error);
+        if (runs_kafka(node.role) && !error && started < trusted) {
+            return fail(ErrorKind::refused,
+                        node.name +
+                            " would lose the controllers, since it trusts a new authority there "
+                            "only from its next start on: first `ballast roll --wait`");
+        }
+    }
+    return {};
+}
+
 Result<void> check_users_have_new_certificates(const ClusterFolder& folder) {
     TRY(const auto authorities, read_authorities(folder));
     std::vector<std::string> old;
@@ -68,6 +93,9 @@ Result<void> check_users_have_new_certificates(const ClusterFolder& folder) {
 Result<void> check_authority_step(const ClusterFolder& folder,
                                   const std::vector<NodeIdentity>& nodes) {
     const auto step = next_authority_step(folder);
+    if (step == AuthorityStep::sign) {
+        TRY_VOID(check_restarted_since(folder, nodes));
+    }
     return step == AuthorityStep::sign     ? check_new_authority_is_trusted(folder, nodes)
            : step == AuthorityStep::forget ? check_users_have_new_certificates(folder)
                                            : Result<void>();

@@ -45,15 +45,17 @@ OptionSpec throttle() {
 CommandSpec scale() {
     return {
         .path = "scale",
-        .summary = "more brokers or ZooKeeper servers, or fewer, while clients work",
+        .summary = "more nodes of a role, or fewer, while clients work",
         .text =
             "New brokers start, join, and take their part of all replicas. Of fewer the last ones "
-            "go: first their replicas, to the others, then they end. ZooKeeper servers become "
+            "go: first their replicas, to the others, then they end. ZooKeeper servers and "
+            "controllers become "
             "members one by one, each once it has all data, and leave in the same way. What a "
             "node had on its disks stays in the cluster's folder; --purge deletes it. On several "
             "machines this makes the archives that they need, and waits until they are installed. "
             "Broken off, the same command goes on.",
-        .arguments = {{.value = choice("ROLE", {"kafka", "zookeeper"}), .help = "whose nodes"},
+        .arguments = {{.value = choice("ROLE", {"kafka", "zookeeper", "controllers"}),
+                       .help = "whose nodes"},
                       {.value = integer("N", 1, kMaxBrokers), .help = "how many there shall be"}},
         .options = {throttle(),
                     {.name = "no-rebalance",
@@ -61,7 +63,7 @@ CommandSpec scale() {
                      .help = "new brokers get only what is made from now on"},
                     {.name = "remove",
                      .value = value(ValueKind::node, "NODE"),
-                     .help = "refuse where another one would go than this",
+                     .help = "the broker that goes, in place of the last one",
                      .repeatable = true},
                     {.name = "purge",
                      .value = flag(),

@@ -192,15 +192,6 @@ int rebalance_for(const ScaleOptions& options, Json::Value request, bool wait,
 
 }  // namespace
 
-std::vector<std::string> last_nodes(Role role, int left, int present) {
-    const int first_id = role == Role::kafka ? 0 : 1;
-    std::vector<std::string> names;
-    for (int place = left; place < present; ++place) {
-        names.push_back(node_name(role, first_id + place));
-    }
-    return names;
-}
-
 Json::Value request_without(const std::vector<std::string>& brokers) {
     Json::Value request;
     request["leave"] = texts(brokers);
@@ -231,6 +222,12 @@ int empty_brokers(const std::vector<std::string>& brokers, const ScaleOptions& o
 int run_rebalance(const RebalanceOptions& options, const ClusterChoice& choice,
                   Terminal& terminal) {
     if (options.disks || !options.empty.empty()) {
+        if (options.throttle != "auto") {
+            return report_error(terminal, {ErrorKind::refused,
+                                           "--throttle is for moves between brokers; between "
+                                           "directories one replica moves at a time",
+                                           {}});
+        }
         return level_all_disks(options, choice, terminal);
     }
     auto request = request_of(options);

@@ -24,8 +24,6 @@ int plan_rebalance(const Json::Value& request, OutputFormat output, const Cluste
 int begin_rebalance(Json::Value request, bool wait, OutputFormat output,
                     const ClusterChoice& choice, Terminal& terminal);
 
-// The nodes that go when `left` of `present` stay: ids have no gaps, so the last ones.
-std::vector<std::string> last_nodes(Role role, int left, int present);
 // The members of a plan in which these brokers hold nothing.
 Json::Value request_without(const std::vector<std::string>& brokers);
 // New brokers take their part of all replicas; the exit code.

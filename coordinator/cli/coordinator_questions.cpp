@@ -38,4 +38,17 @@ Json::Value plan_request(const PlanRollOptions& options) {
     return request;
 }
 
+Result<NumberedDocument> present_document(const Coordinator& coordinator) {
+    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/document"}));
+    auto present = document::read_accepted(answer["text"].asString(), "the cluster's document");
+    return present ? Result<NumberedDocument>({*std::move(present), answer["number"].asInt()})
+                   : fail(ErrorKind::invalid, document::to_lines(present.error()));
+}
+
+Result<document::Document> document_in_force(const ClusterChoice& choice) {
+    TRY(const auto coordinator, coordinator_of(choice));
+    TRY(auto present, present_document(coordinator));
+    return std::move(present.document);
+}
+
 }  // namespace ballast::cli

@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "common/document/document.hpp"
 #include "common/http/client.hpp"
 #include "common/result.hpp"
 #include "coordinator/cli/commands.hpp"
@@ -18,6 +19,15 @@ using Page = std::string (*)(const Json::Value&, const Terminal&);
 Result<Coordinator> coordinator_of(const ClusterChoice& choice);
 // Errors: also those of ask_coordinator().
 Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request);
+
+// A document, and the revision that it is or was made of; 0 where nobody counts them.
+struct NumberedDocument {
+    document::Document document;
+    int of = 0;
+};
+// By which the cluster runs. Errors: as ask(); invalid.
+Result<NumberedDocument> present_document(const Coordinator& coordinator);
+Result<document::Document> document_in_force(const ClusterChoice& choice);
 
 // As JSON, as YAML, or as the page makes it.
 void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal);

@@ -17,25 +17,26 @@ Command diff(const Reader& read) {
 }
 
 Command migrate(const Reader& read) {
-    using enum MigrateOptions::Step;
-    const bool ends = read.path().ends_with("finalize");
-    const bool goes_on = read.path().ends_with("kraft");
-    return MigrateOptions{.step = ends      ? finalize
-                                  : goes_on ? go_on
-                                            : revert,
-                          .dry_run = goes_on && read.flag("dry-run"),
-                          .yes = ends && read.flag("yes")};
+    const std::string goal(read.path().substr(read.path().find(' ') + 1));
+    return MigrateOptions{.goal = goal,
+                          .dry_run = read.flag("dry-run"),
+                          .yes = goal == "finalize" && read.flag("yes"),
+                          .allow_unavailable = read.flag("allow-unavailable"),
+                          .hosts = read.text("hosts").value_or(""),
+                          .archives = read.text("archives").value_or("")};
 }
 
 Command upgrade(const Reader& read) {
     using enum UpgradeOptions::Step;
-    return UpgradeOptions{.step = read.path().ends_with("finalize") ? finalize
-                                  : read.path().ends_with("revert") ? revert
-                                                                    : change,
-                          .to = read.text("to").value_or(""),
-                          .reason = read.text("reason").value_or(""),
-                          .dry_run = read.flag("dry-run"),
-                          .wait = read.flag("wait")};
+    return UpgradeOptions{
+        .step = read.path().ends_with("finalize") ? finalize
+                : read.path().ends_with("revert") ? revert
+                                                  : change,
+        .to = read.text("to").value_or(""),
+        .reason = read.text("reason").value_or(""),
+        .dry_run = read.flag("dry-run"),
+        .wait = read.flag("wait"),
+        .eligible_leaders = read.path().ends_with("finalize") && read.flag("eligible-leaders")};
 }
 
 Command drift(const Reader& read) {

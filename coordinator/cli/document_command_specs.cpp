@@ -83,10 +83,16 @@ CommandSpec upgrade() {
 }
 
 CommandSpec finalize() {
+    auto options = upgrade_options();
+    options.push_back({.name = "eligible-leaders",
+                       .value = flag(),
+                       .help = "also turn on eligible leader replicas (KIP-966)"});
     return {.path = "upgrade finalize",
             .summary = "speak the new version's protocol, with no way back",
-            .text = "Brokers restart once more, like by `ballast roll`.",
-            .options = upgrade_options(),
+            .text =
+                "With ZooKeeper brokers restart once more, like by `ballast roll`. Without it the "
+                "feature levels rise one by one, and nobody restarts.",
+            .options = std::move(options),
             .examples = {{"ballast upgrade finalize --wait", ""}},
             .exit_codes = upgrade_codes()};
 }
@@ -260,15 +266,32 @@ const std::vector<ExitCodeSpec> kMigrateCodes{{0, "done"},
                                               {4, "refused, or there is no way back any more"},
                                               {5, "not in time: the same command goes on"}};
 
+std::vector<OptionSpec> migrate_options(std::vector<OptionSpec> options = {}) {
+    options.insert(
+        options.end(),
+        {{.name = "dry-run", .value = flag(), .help = "only show the steps, or what holds them up"},
+         {.name = "wait", .value = flag(), .help = "until it is done, as it does anyway"},
+         {.name = "allow-unavailable",
+          .value = flag(),
+          .help = "also where a partition cannot spare a broker"},
+         {.name = "hosts",
+          .value = value(ValueKind::file, "FILE"),
+          .help = "on several machines: another hosts.yaml"},
+         {.name = "archives",
+          .value = value(ValueKind::folder, "DIR"),
+          .help = "likewise, where their archives go"}});
+    return options;
+}
+
 CommandSpec migrate() {
     return {.path = "migrate kraft",
             .summary = "lead a running cluster from ZooKeeper to controllers",
             .text =
                 "On Kafka 3.9, while clients go on: three controllers begin and copy what "
                 "ZooKeeper has, then brokers restart one by one and leave it. ZooKeeper gets "
-                "every change until `ballast migrate finalize`, so there is a way back. Broken "
-                "off, it is run again.",
-            .options = {{.name = "dry-run", .value = flag(), .help = "only show the steps"}},
+                "every change until `ballast migrate finalize`, so there is a way back. It is an "
+                "operation of the coordinator, and goes on after Ctrl-C.",
+            .options = migrate_options(),
             .examples = {{"ballast migrate kraft --dry-run", ""}, {"ballast migrate kraft", ""}},
             .exit_codes = kMigrateCodes};
 }
@@ -279,20 +302,21 @@ CommandSpec migrate_revert() {
             .text =
                 "From every step of `ballast migrate kraft`; not once `ballast migrate "
                 "finalize` has begun.",
+            .options = migrate_options(),
             .examples = {{"ballast migrate revert", ""}},
             .exit_codes = kMigrateCodes};
 }
 
 CommandSpec migrate_finalize() {
-    return {
-        .path = "migrate finalize",
-        .summary = "end ZooKeeper for good; there is no way back",
-        .text =
-            "Once all brokers have left it and both sides are level. Controllers restart "
-            "one by one, then ZooKeeper's servers stop; their data stay in `removed`.",
-        .options = {{.name = "yes", .value = flag(), .help = "do not ask for the cluster's name"}},
-        .examples = {{"ballast migrate finalize", ""}},
-        .exit_codes = kMigrateCodes};
+    return {.path = "migrate finalize",
+            .summary = "end ZooKeeper for good; there is no way back",
+            .text =
+                "Once all brokers have left it and both sides are level. Controllers restart "
+                "one by one, then ZooKeeper's servers stop; their data stay in `removed`.",
+            .options = migrate_options(
+                {{.name = "yes", .value = flag(), .help = "do not ask for the cluster's name"}}),
+            .examples = {{"ballast migrate finalize", ""}},
+            .exit_codes = kMigrateCodes};
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "coordinator/cli/interrupt_wait.hpp"
 
 #include <ctime>
+#include "common/clock.hpp"
 
 namespace ballast::cli {
 
@@ -25,6 +26,18 @@ bool InterruptWait::wait(std::chrono::milliseconds limit) {
                         .tv_nsec = std::chrono::nanoseconds(limit - seconds).count()};
     taken_ = ::sigtimedwait(&signals_, nullptr, &time) > 0 || taken_;
     return taken_;
+}
+
+bool repeat_until(std::chrono::seconds limit, const std::function<bool()>& is_done) {
+    InterruptWait interrupts;
+    const SystemClock clock;
+    const auto end = clock.steady() + limit;
+    while (!is_done()) {
+        if (clock.steady() >= end || interrupts.wait(std::chrono::milliseconds{500})) {
+            return false;
+        }
+    }
+    return true;
 }
 
 }  // namespace ballast::cli

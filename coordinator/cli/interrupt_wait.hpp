@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <csignal>
+#include <functional>
 
 namespace ballast::cli {
 
@@ -24,5 +25,8 @@ class InterruptWait {
     sigset_t previous_{};
     bool taken_ = false;
 };
+
+// Twice a second. False: the time is over, or Ctrl-C came.
+bool repeat_until(std::chrono::seconds limit, const std::function<bool()>& is_done);
 
 }  // namespace ballast::cli

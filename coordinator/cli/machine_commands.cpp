@@ -6,6 +6,7 @@
 #include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/helm_release.hpp"
 #include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/machines/machine_install.hpp"
 #include "coordinator/cli/machines/machine_prepare.hpp"
@@ -68,13 +69,16 @@ int run_coordinator_move(const CoordinatorMoveOptions& options, const ClusterCho
                                                      "coordinator stays where the nodes are",
                              {}});
     }
-    const auto made = prepare_machines({.document = folder->document(),
-                                        .hosts = options.hosts,
-                                        .output = options.output,
-                                        .name = {},
-                                        .dir = folder->root,
-                                        .coordinator = options.machine,
-                                        .without_journal = options.without_journal});
+    const auto in_force = document_in_force(choice);  // its machine may be lost
+    const auto made =
+        prepare_machines({.document = folder->document(),
+                          .hosts = options.hosts,
+                          .output = options.output,
+                          .name = {},
+                          .dir = folder->root,
+                          .coordinator = options.machine,
+                          .without_journal = options.without_journal,
+                          .decided = in_force ? std::optional(*in_force) : std::nullopt});
     if (!made) {
         return report_error(terminal, made.error());
     }

@@ -14,9 +14,9 @@
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/cluster/helm_release.hpp"
 #include "coordinator/cli/commands.hpp"
-#include "coordinator/cli/controller_vote.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/node/lost_replicas.hpp"
+#include "coordinator/cli/scale_controllers.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -68,6 +68,13 @@ Result<void> elect_others(const ClusterChoice& choice,
 
 Result<NodeIdentity> find_lost(const ChosenNodes& chosen) {
     const auto& node = chosen.nodes.front();
+    if (node.role == Role::controller) {
+        return fail(
+            ErrorKind::refused,
+            fmt::format(
+                "{0} has to run before it gets a vote: `ballast node start {0}`, then this again",
+                node.name));
+    }
     if (node.role != Role::kafka) {
         return fail(ErrorKind::refused,
                     fmt::format("{} needs no order: with an empty disk it copies all from the "
@@ -136,8 +143,7 @@ int run_node_replace(const NodeReplaceOptions& options, const ClusterChoice& cho
                      Terminal& terminal) {
     const auto chosen = find_nodes(choice, {options.node});
     if (chosen && lacks_only_its_vote(*chosen)) {
-        const auto votes = restore_vote(choice, chosen->nodes.front(), terminal);
-        return votes ? kExitDone : report_error(terminal, votes.error());
+        return change_votes("add-votes", {chosen->nodes.front().name}, choice, terminal);
     }
     const auto node = chosen ? find_lost(*chosen) : std::unexpected(chosen.error());
     const auto lost = node ? look(choice, *node) : std::unexpected(node.error());
@@ -170,8 +176,7 @@ int run_node_replace(const NodeReplaceOptions& options, const ClusterChoice& cho
     if (code != kExitDone || !node->quorum.has_controller(node->id)) {
         return code;
     }
-    const auto votes = restore_vote(choice, *node, terminal);
-    return votes ? kExitDone : report_error(terminal, votes.error());
+    return change_votes("add-votes", {node->name}, choice, terminal);
 }
 
 }  // namespace ballast::cli

@@ -8,6 +8,7 @@
 #include "coordinator/cli/answer.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
+#include "coordinator/cli/interrupt_wait.hpp"
 #include "coordinator/cli/operation_watch.hpp"
 #include "coordinator/cli/overview/operation_pages.hpp"
 
@@ -107,6 +108,22 @@ class Watch {
 int show_operation(const Coordinator& coordinator, const std::string& id, OutputFormat format,
                    Told told, Terminal& terminal) {
     return Watch(coordinator, id, format, told, terminal).run();
+}
+
+int run_operation(const Json::Value& request, const ClusterChoice& choice, Terminal& terminal) {
+    const auto coordinator = coordinator_of(choice);
+    if (!coordinator) {
+        return report_not_begun(coordinator.error(), terminal);
+    }
+    Result<Json::Value> operation;
+    repeat_until(std::chrono::minutes{1}, [&] {
+        operation = begin_operation(*coordinator, request);
+        return operation ||
+               (operation.error().code != kNotKnown && !was_not_asked(operation.error()));
+    });
+    return operation ? show_operation(*coordinator, (*operation)["id"].asString(),
+                                      OutputFormat::text, Told::end, terminal)
+                     : report_not_begun(operation.error(), terminal);
 }
 
 }  // namespace ballast::cli

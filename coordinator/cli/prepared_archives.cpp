@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/document/members.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/table.hpp"
@@ -13,14 +14,15 @@ namespace ballast::cli {
 namespace {
 
 // Without Ballast's own topic, which is made anew for the brokers that stay.
-std::vector<std::string> partitions_from(int first_broker,
-                                         const std::vector<kafka::Topic>& topics) {
+std::vector<std::string> partitions_outside(const std::vector<int>& staying,
+                                            const std::vector<kafka::Topic>& topics) {
     std::vector<std::string> names;
     for (const auto& topic : topics) {
         for (const auto& partition : topic.partitions) {
             if (topic.name != kafka::kCanaryTopic &&
-                std::ranges::any_of(partition.replicas,
-                                    [&](int id) { return id >= first_broker; })) {
+                std::ranges::any_of(partition.replicas, [&](int id) {
+                    return !std::ranges::binary_search(staying, id);
+                })) {
                 names.push_back(fmt::format("{}-{}", topic.name, partition.index));
             }
         }
@@ -44,22 +46,22 @@ std::string archive_table(const PreparedMachines& made, const Terminal& terminal
     return table.render(terminal);
 }
 
-Result<void> release_brokers(const ClusterFolder& folder, int first) {
+Result<void> release_brokers(const ClusterFolder& folder, const document::Document& after) {
     constexpr std::size_t kNamed = 5;
     auto client = open_topic_client({.name = {}, .dir = folder.root});
     if (!client) {
         return std::unexpected(client.error());
     }
     TRY(const auto topics, client->list());
-    auto names = partitions_from(first, topics);
+    auto names = partitions_outside(ids_of(after, Role::kafka), topics);
     if (!names.empty()) {
         const auto count = names.size();
         names.resize(std::min(count, kNamed));
-        return fail(
-            ErrorKind::refused,
-            fmt::format("brokers from kafka-{} on hold {} partition(s): {}{}; `ballast "
-                        "scale kafka {}` moves them to others first",
-                        first, count, join(names, ", "), count > kNamed ? " ..." : "", first));
+        return fail(ErrorKind::refused,
+                    fmt::format("the brokers that would go hold {} partition(s): {}{}; `ballast "
+                                "scale kafka {}` moves them to others first",
+                                count, join(names, ", "), count > kNamed ? " ..." : "",
+                                after.kafka.replicas));
     }
     return std::ranges::find(topics, kafka::kCanaryTopic, &kafka::Topic::name) != topics.end()
                ? client->remove(kafka::kCanaryTopic)

@@ -11,8 +11,8 @@ namespace ballast::cli {
 // Which archive is for which machine.
 std::string archive_table(const PreparedMachines& made, const Terminal& terminal);
 
-// Whether the brokers from `first` on may go, which is asked before anything is written; the
+// Whether the brokers that it has not may go, which is asked before anything is written; the
 // machine of each looks again. Errors: refused.
-Result<void> release_brokers(const ClusterFolder& folder, int first);
+Result<void> release_brokers(const ClusterFolder& folder, const document::Document& after);
 
 }  // namespace ballast::cli

@@ -3,18 +3,19 @@
 
 #include <algorithm>
 
+#include "common/document/migration.hpp"
+#include "common/roles.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/balance_requests.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
-#include "coordinator/cli/cluster/departure.hpp"
-#include "coordinator/cli/cluster/document_offer.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/cluster/helm_release.hpp"
 #include "coordinator/cli/cluster/node_layout.hpp"
-#include "coordinator/cli/cluster/up.hpp"
 #include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
-#include "coordinator/cli/scale_machines.hpp"
+#include "coordinator/cli/node_count.hpp"
+#include "coordinator/cli/scale_controllers.hpp"
 #include "coordinator/cli/scale_zookeeper.hpp"
 
 namespace ballast::cli {
@@ -22,11 +23,10 @@ namespace {
 
 int grow(const ScaleOptions& options, const ClusterChoice& choice, const ClusterFolder& folder,
          Terminal& terminal) {
-    UpOptions up{.name = {}, .brokers = options.count, .dir = folder.root, .grows = true};
-    if (const int code = run_up(up, terminal); code != kExitDone) {
+    if (const int code = add_nodes(NodeCount::of(Role::kafka, options), folder, terminal);
+        code != kExitDone) {
         return code;
     }
-    offer_document(folder);
     if (!options.rebalance) {
         terminal.write("the new brokers have nothing yet: ballast rebalance\n");
         return kExitDone;
@@ -35,57 +35,46 @@ int grow(const ScaleOptions& options, const ClusterChoice& choice, const Cluster
 }
 
 int shrink(const ScaleOptions& options, const ClusterChoice& choice, const ClusterFolder& folder,
-           int present, Terminal& terminal) {
-    const auto leaving = last_nodes(Role::kafka, options.count, present);
+           const std::vector<std::string>& leaving, Terminal& terminal) {
     terminal.write(fmt::format("first others take the replicas of {}\n", join(leaving, ", ")));
     // Whoever breaks off here runs it again: the operation goes on, and the brokers stay till then.
     if (const int code = empty_brokers(leaving, options, choice, terminal); code != kExitDone) {
         return code;
     }
-    if (const int code =
-            part_with(folder, Role::kafka, leaving, options.count, options.purge, terminal);
-        code != kExitDone) {
-        return code;
-    }
-    offer_document(folder);
-    terminal.write(
-        fmt::format("{} brokers are left; what the others had is {}\n", options.count,
-                    options.purge ? "deleted" : "in " + (folder.root / "removed").string()));
-    return kExitDone;
+    return remove_nodes(NodeCount::of(Role::kafka, options), folder, terminal);
 }
 
 int scale_brokers(const ScaleOptions& options, const ClusterChoice& choice,
-                  const ClusterFolder& folder, int present, bool has_machines, Terminal& terminal) {
-    if (options.dry_run && options.count > present) {
-        const auto first = node_name(Role::kafka, present);
-        const auto last = node_name(Role::kafka, options.count - 1);
+                  const ClusterFolder& folder, const document::Document& document,
+                  Terminal& terminal) {
+    const int present = document.kafka.replicas;
+    const auto wanted = NodeCount::of(Role::kafka, options);
+    if (const auto joining = wanted.joining(document); options.dry_run && !joining.empty()) {
+        const auto& first = joining.front();
+        const auto& last = joining.back();
         terminal.write(fmt::format("{} would join, with an equal part of all replicas\n",
                                    first == last ? first : first + " to " + last));
         return kExitDone;
     }
     if (options.dry_run) {
-        return plan_rebalance(request_without(last_nodes(Role::kafka, options.count, present)),
-                              options.output, choice, terminal);
+        return plan_rebalance(request_without(wanted.leaving(document)), options.output, choice,
+                              terminal);
     }
-    if (has_machines) {
-        return scale_machines(options, choice, folder, present, terminal);
-    }
-    if (options.count == present) {
+    // On machines it goes on with brokers that were installed after it was broken off.
+    if (options.count == present && !is_on_machines(folder)) {
         terminal.write(fmt::format("there are {} brokers already\n", present));
         return kExitDone;
     }
-    return options.count > present ? grow(options, choice, folder, terminal)
-                                   : shrink(options, choice, folder, present, terminal);
+    return options.count >= present
+               ? grow(options, choice, folder, terminal)
+               : shrink(options, choice, folder, wanted.leaving(document), terminal);
 }
 
 // A broker that votes on the metadata stays.
-Result<void> check_voters(const ScaleOptions& options, const ClusterFolder& folder) {
-    if (options.role != "kafka") {
-        return {};
-    }
+Result<void> check_voters(const document::Document& after, const ClusterFolder& folder) {
     TRY(const auto nodes, read_nodes(folder));
     for (const auto& node : nodes) {
-        if (node.role == Role::kafka && node.id >= options.count &&
+        if (node.role == Role::kafka && !has_node(after, Role::kafka, node.id) &&
             node.quorum.has_controller(node.id)) {
             return fail(ErrorKind::refused,
                         fmt::format("{} is a controller, too, and these {} stay as they are",
@@ -95,18 +84,46 @@ Result<void> check_voters(const ScaleOptions& options, const ClusterFolder& fold
     return {};
 }
 
-Result<void> check_named(const ScaleOptions& options, const document::Document& document) {
-    const bool are_brokers = options.role == "kafka";
-    const auto role = are_brokers ? Role::kafka : Role::zookeeper;
-    const int present = are_brokers ? document.kafka.replicas : document.zookeeper.replicas;
-    const auto leaving = last_nodes(role, options.count, present);
+Result<void> check_count(const ScaleOptions& options, Role role,
+                         const document::Document& document) {
+    const int present = replicas_of(document, role);
+    if (role == Role::kafka) {
+        return {};  // the plan of their replicas tells
+    }
+    if (is_migrating(document)) {
+        return fail(ErrorKind::refused,
+                    "not during a migration: first `ballast migrate finalize`, or `ballast migrate "
+                    "revert`");
+    }
+    if (present == 0) {
+        return fail(ErrorKind::refused,
+                    role == Role::zookeeper ? "this cluster has no ZooKeeper"
+                    : has_zookeeper(document)
+                        ? "this cluster has ZooKeeper: `ballast migrate kraft` gives it controllers"
+                        : "the controllers of this cluster are among its brokers, and stay as many "
+                          "as it was born with");
+    }
+    const auto problems = document::check(with_replicas(document, role, options.count));
+    return problems.empty() ? Result<void>()
+                            : fail(ErrorKind::invalid, document::to_lines(problems));
+}
+
+Result<void> check_named(const ScaleOptions& options, Role role,
+                         const document::Document& document) {
+    const auto wanted = NodeCount::of(role, options);
+    const auto leaving = wanted.leaving(document);
+    if (!leaving.empty() && !wanted.joining(document).empty()) {
+        return fail(ErrorKind::refused,
+                    fmt::format("--remove names more than go where {} of {} stay", options.count,
+                                replicas_of(document, role)));
+    }
     for (const auto& name : options.remove) {
         if (std::ranges::find(leaving, name) == leaving.end()) {
             return fail(ErrorKind::refused,
-                        fmt::format("{} stays, for the last ones go: {}. `ballast rebalance "
-                                    "--leave` empties any broker, `ballast node replace` gives it "
-                                    "another disk",
-                                    name, leaving.empty() ? "none" : join(leaving, ", ")));
+                        role == Role::kafka
+                            ? "--remove: there is no broker " + name
+                            : fmt::format("{} stays, for the last ones go: {}", name,
+                                          leaving.empty() ? "none" : join(leaving, ", ")));
         }
     }
     return {};
@@ -120,23 +137,24 @@ int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal
         return report_error(terminal, folder.error());
     }
     const bool has_machines = is_on_machines(*folder);
-    if (const auto local = check_is_local(*folder, LocalCommand::scale);
-        !local && !(has_machines && options.role == "kafka")) {
+    if (const auto local = check_is_local(*folder, LocalCommand::scale); !local && !has_machines) {
         return report_error(terminal, local.error());
     }
-    const auto document = read_cluster_document(*folder);
+    const auto document = has_machines ? document_in_force(choice) : read_cluster_document(*folder);
     if (!document) {
         return report_error(terminal, document.error());
     }
-    if (const auto fits = check_named(options, *document); !fits) {
-        return report_error(terminal, fits.error());
+    const auto role = parse_role(options.role).value_or(Role::controller);  // "controllers"
+    for (const auto& fits :
+         {check_count(options, role, *document), check_named(options, role, *document),
+          check_voters(NodeCount::of(role, options).applied_to(*document), *folder)}) {
+        if (!fits) {
+            return report_error(terminal, fits.error());
+        }
     }
-    if (const auto fits = check_voters(options, *folder); !fits) {
-        return report_error(terminal, fits.error());
-    }
-    return options.role == "kafka" ? scale_brokers(options, choice, *folder,
-                                                   document->kafka.replicas, has_machines, terminal)
-                                   : scale_zookeeper(options, choice, *folder, *document, terminal);
+    constexpr ByRole<decltype(&scale_brokers)> kScalers{
+        .kafka = scale_brokers, .zookeeper = scale_zookeeper, .controller = scale_controllers};
+    return kScalers[role](options, choice, *folder, *document, terminal);
 }
 
 }  // namespace ballast::cli

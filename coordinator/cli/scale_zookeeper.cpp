@@ -6,20 +6,16 @@
 #include <array>
 
 #include "common/agent_api/ensemble.hpp"
-#include "common/files.hpp"
-#include "common/properties.hpp"
 #include "common/run_here.hpp"
 #include "coordinator/cli/balance_requests.hpp"
-#include "coordinator/cli/changed_identities.hpp"
 #include "coordinator/cli/cluster/agents.hpp"
-#include "coordinator/cli/cluster/departure.hpp"
-#include "coordinator/cli/cluster/document_offer.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/cluster/node_layout.hpp"
 #include "coordinator/cli/cluster/progress.hpp"
-#include "coordinator/cli/cluster/up.hpp"
+#include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/interrupt_wait.hpp"
+#include "coordinator/cli/node_count.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -57,7 +53,7 @@ net::awaitable<Result<Membership>> ask_change(agent_api::Agents agents, NodeIden
     co_return co_await agent_api::change_member(*agent, step, seen, kAnswer);
 }
 
-net::awaitable<Result<Membership>> ask(agent_api::Agents agents, NodeIdentity asked) {
+net::awaitable<Result<Membership>> ask_members_of(agent_api::Agents agents, NodeIdentity asked) {
     const auto agent = agents(asked);
     co_return co_await agent_api::ask_members(*agent, kAnswer);
 }
@@ -90,7 +86,7 @@ Result<void> change_members(const ClusterFolder& folder, int count, Terminal& te
     auto moved = clock.steady();
     bool is_ours = false;  // the last change of the members
     for (;;) {
-        auto members = run_here(ask(ensemble.agents, ensemble.server(1)));
+        auto members = run_here(ask_members_of(ensemble.agents, ensemble.server(1)));
         const auto step = members ? zookeeper::next_member_step(*members, count) : std::nullopt;
         if (members && !step && is_ours) {
             return {};
@@ -114,26 +110,17 @@ Result<void> change_members(const ClusterFolder& folder, int count, Terminal& te
     }
 }
 
-// Nothing where all know it.
-int tell_agents(const ClusterFolder& folder, const ClusterChoice& choice, Terminal& terminal) {
-    const auto nodes = read_nodes(folder);
-    if (!nodes) {
-        return report_error(terminal, nodes.error());
-    }
-    const auto peers = zookeeper_peers(*nodes);
-    return change_identities(
-        folder, *nodes, [&](NodeIdentity& node) { node.zookeepers = peers; }, choice, terminal);
-}
-
 // Brokers that know one server of several would be lost with it.
 std::vector<std::string> dependent_brokers(const ClusterFolder& folder) {
     std::vector<std::string> found;
     for (const auto& node : read_nodes(folder).value_or(std::vector<NodeIdentity>{})) {
-        const auto file = node.role == Role::kafka
-                              ? read_file(folder.node(node.name).config() / "server.properties")
-                              : std::unexpected(Error{});
-        const auto servers = file ? parse_properties(*file)["zookeeper.connect"] : std::string();
-        if (!servers.empty() && !servers.contains(',')) {
+        if (node.role != Role::kafka) {
+            continue;
+        }
+        const auto servers =
+            ask({.dir = folder.root},
+                {.target = fmt::format("/v1/nodes/{}/settings/zookeeper.connect", node.name)});
+        if (!servers || !(*servers)["value"].asString().contains(',')) {
             found.push_back(node.name);
         }
     }
@@ -145,10 +132,9 @@ int add_servers(const ScaleOptions& options, const ClusterChoice& choice,
     if (const auto joined = change_members(folder, options.count, terminal); !joined) {
         return report_error(terminal, joined.error());
     }
-    if (const int code = tell_agents(folder, choice, terminal); code != kExitDone) {
-        return code;
+    if (const auto told = tell_zookeepers(folder); !told) {
+        return report_error(terminal, told.error());
     }
-    offer_document(folder);
     const auto brokers =
         options.count == 1 ? std::vector<std::string>{} : dependent_brokers(folder);
     if (!brokers.empty()) {
@@ -162,22 +148,16 @@ int add_servers(const ScaleOptions& options, const ClusterChoice& choice,
     return kExitDone;
 }
 
-int remove_servers(const ScaleOptions& options, const ClusterChoice& choice,
-                   const ClusterFolder& folder, int present, Terminal& terminal) {
+int remove_servers(const ScaleOptions& options, const ClusterFolder& folder, Terminal& terminal) {
     if (const auto left = change_members(folder, options.count, terminal); !left) {
         return report_error(terminal, left.error());
     }
-    const auto leaving = last_nodes(Role::zookeeper, options.count, present);
-    if (const int code =
-            part_with(folder, Role::zookeeper, leaving, options.count, options.purge, terminal);
+    if (const int code = remove_nodes(NodeCount::of(Role::zookeeper, options), folder, terminal);
         code != kExitDone) {
         return code;
     }
-    if (const int code = tell_agents(folder, choice, terminal); code != kExitDone) {
-        return code;
-    }
-    offer_document(folder);
-    return kExitDone;
+    const auto told = tell_zookeepers(folder);
+    return told ? kExitDone : report_error(terminal, told.error());
 }
 
 std::string plan(int present, int wanted) {
@@ -196,26 +176,20 @@ int scale_zookeeper(const ScaleOptions& options, const ClusterChoice& choice,
                     const ClusterFolder& folder, const document::Document& document,
                     Terminal& terminal) {
     const int present = document.zookeeper.replicas;
-    auto wanted = document;
-    wanted.zookeeper.replicas = options.count;
-    if (const auto problems = document::check(wanted); !problems.empty()) {
-        return report_error(terminal, {ErrorKind::invalid, document::to_lines(problems), {}});
-    }
+
     if (options.dry_run) {
         terminal.write(plan(present, options.count));
         return kExitDone;
     }
     if (options.count > present) {
-        const UpOptions up{
-            .name = {}, .zookeepers = options.count, .dir = folder.root, .grows = true};
-        if (const int code = run_up(up, terminal); code != kExitDone) {
+        if (const int code = add_nodes(NodeCount::of(Role::zookeeper, options), folder, terminal);
+            code != kExitDone) {
             return code;
         }
     }
     // One that was broken off here goes on with the servers that have not joined yet.
-    const int code = options.count < present
-                         ? remove_servers(options, choice, folder, present, terminal)
-                         : add_servers(options, choice, folder, terminal);
+    const int code = options.count < present ? remove_servers(options, folder, terminal)
+                                             : add_servers(options, choice, folder, terminal);
     if (code == kExitDone) {
         terminal.write(fmt::format("{} ZooKeeper servers form the ensemble\n", options.count));
     }

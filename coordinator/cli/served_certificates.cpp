@@ -53,6 +53,9 @@ std::vector<KeptCertificate> kept_certificates(const ClusterFolder& folder,
                 own.ports.push_back({to_lower(listener.name), node.address, listener.port});
             }
         }
+        if (node.quorum.has_controller(node.id) && security.replication_tls) {
+            own.ports.push_back({"controller", node.address, ports::kController});
+        }
         if (node.role == Role::zookeeper && has_zookeeper_tls(security, node.role)) {
             own.ports.push_back({"clients", node.address, ports::kZooKeeperTls});
         }

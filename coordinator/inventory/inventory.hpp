@@ -27,6 +27,8 @@ struct Inventory {
     std::map<std::string, std::string> brokers;    // given to all of them while they ran
     Quotas quotas;
     std::optional<std::set<kafka::Acl>> acls;  // none: the brokers ask no authorizer
+    std::set<std::string> logins =
+        {};  // "alice SCRAM-SHA-512": to compare, since no password is here
 
     bool operator==(const Inventory&) const = default;
 };

@@ -140,4 +140,31 @@ InventoryChanges compare(const Inventory& present, const Inventory& wanted, bool
     return changes;
 }
 
+std::vector<std::string> lost_since(const Inventory& before, const Inventory& present) {
+    std::vector<std::string> lost;
+    for (const auto& [name, topic] : before.topics) {
+        if (!present.topics.contains(name) || present.topics.at(name) != topic) {
+            lost.push_back("topic " + name);
+        }
+    }
+    const auto changes = compare(present, before, false);
+    for (const auto& setting : changes.brokers) {
+        lost.push_back("setting " + setting.name);
+    }
+    if (!changes.quotas.empty()) {
+        lost.push_back(fmt::format("quotas of {} client(s)", changes.quotas.size()));
+    }
+    for (const auto& acl : before.acls.value_or(std::set<kafka::Acl>{})) {
+        if (!present.acls || !present.acls->contains(acl)) {
+            lost.push_back(fmt::format("an ACL of {} on {}", acl.principal, acl.name));
+        }
+    }
+    for (const auto& login : before.logins) {
+        if (!present.logins.contains(login)) {
+            lost.push_back("login " + login);
+        }
+    }
+    return lost;
+}
+
 }  // namespace ballast::coordinator

@@ -39,4 +39,7 @@ struct InventoryChanges {
 // quotas, ACLs and settings of all brokers go, and never a topic.
 InventoryChanges compare(const Inventory& present, const Inventory& wanted, bool prune);
 
+// What `before` had, and `present` has not or has otherwise: "topic orders", "login alice ...".
+std::vector<std::string> lost_since(const Inventory& before, const Inventory& present);
+
 }  // namespace ballast::coordinator

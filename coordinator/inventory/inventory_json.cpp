@@ -181,6 +181,9 @@ Json::Value to_json_value(const Inventory& inventory) {
     }
     out["brokers"] = object_of(inventory.brokers);
     out["quotas"] = array_of(inventory.quotas);
+    for (const auto& login : inventory.logins) {
+        out["logins"].append(login);
+    }
     if (inventory.acls) {
         out["acls"] = array_of(*inventory.acls);
     }
@@ -190,7 +193,7 @@ Json::Value to_json_value(const Inventory& inventory) {
 Result<Inventory> parse_inventory(std::string_view text) {
     TRY(const auto root, parse_json(text, {.bytes = kMost}));
     const JsonView view(root);
-    TRY_VOID(view.only({"topics", "brokers", "quotas", "acls"}));
+    TRY_VOID(view.only({"topics", "brokers", "quotas", "acls", "logins"}));
     // Asked as lists of objects, so that what is none is refused with its place.
     TRY([[maybe_unused]] const auto quotas, view.objects("quotas"));
     TRY([[maybe_unused]] const auto acls, view.objects("acls"));
@@ -198,6 +201,10 @@ Result<Inventory> parse_inventory(std::string_view text) {
     TRY(inventory.topics, read_topics(root["topics"]));
     TRY(inventory.brokers, read_settings(root["brokers"], "/brokers"));
     TRY(inventory.quotas, read_quotas(root["quotas"]));
+    if (view.has("logins")) {
+        TRY(const auto logins, view.strings("logins"));
+        inventory.logins.insert(logins.begin(), logins.end());
+    }
     if (view.has("acls")) {
         TRY(inventory.acls, read_acls(root["acls"]));
     }

@@ -8,6 +8,7 @@
 
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/describe_configs.hpp"
+#include "common/kafka/scram_users.hpp"
 
 namespace ballast::coordinator {
 
@@ -105,6 +106,16 @@ net::awaitable<Result<Inventory>> read_inventory(kafka::Exchange& exchange,
                                  kafka::decode_describe_acls, limit));
     if (acls) {
         inventory.acls.emplace(acls->begin(), acls->end());
+    }
+    CO_TRY(const auto users, co_await exchange.ask(ApiKey::describe_user_scram_credentials,
+                                                   kafka::encode_describe_scram_users(),
+                                                   kafka::decode_describe_scram_users, limit));
+    for (const auto& user : users) {
+        for (const auto mechanism : user.mechanisms) {
+            inventory.logins.insert(user.name + (mechanism == kafka::ScramMechanism::sha_256
+                                                     ? " SCRAM-SHA-256"
+                                                     : " SCRAM-SHA-512"));
+        }
     }
     co_return inventory;
 }

@@ -9,10 +9,20 @@
 #include <vector>
 
 #include "common/clock.hpp"
+#include "common/metadata_from.hpp"
 #include "common/node_identity.hpp"
 #include "coordinator/model/partition_table.hpp"
 
 namespace ballast::coordinator {
+
+// What a controller on a node of its own says of itself, a few seconds before its agent is heard.
+struct ControllerView {
+    enum class Copy : std::uint8_t { not_known, waits, done, ended };  // of ZooKeeper's metadata
+    bool leads = false;
+    Copy copy = Copy::not_known;
+    std::optional<std::int64_t> zookeeper_lag;
+    std::optional<std::int64_t> zookeeper_brokers;
+};
 
 // What one agent said of its node, and when.
 struct NodeView {
@@ -53,6 +63,11 @@ struct NodeView {
     std::optional<std::chrono::hours> disk_left;
     std::chrono::sys_seconds since{};       // in this state
     std::optional<SteadyTime> serves_from;  // its JVM, as first seen here
+    std::int64_t offline_log_dirs = 0;
+    std::optional<MetadataFrom> metadata_from;  // of Kafka's last start
+    // Addresses of those that it knows; no value: its agent is too old to be told.
+    std::optional<std::string> controllers;
+    ControllerView controller = {};
 };
 
 // Who keeps the metadata where there is no ZooKeeper, as the leader of them tells it.

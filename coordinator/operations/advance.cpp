@@ -13,9 +13,9 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr std::array<std::string_view, 10> kOrders{
-    "claim", "restart", "elect", "canary", "upgrade_agent",
-    "offer", "set",     "move",  "limit",  "limit_topics"};
+constexpr std::array<std::string_view, 14> kOrders{
+    "claim", "restart", "elect",        "canary", "upgrade_agent", "offer",    "set",
+    "move",  "limit",   "limit_topics", "stop",   "hand_back",     "add_vote", "remove_vote"};
 // An agent's refusals that waiting does not mend: of its clock or its disk, or since its broker
 // judges otherwise than the cluster's view does.
 constexpr std::array<std::string_view, 6> kNoRemedyButAPerson{
@@ -116,6 +116,10 @@ void note_answer(Attention& attention, const Order& order, const Result<OrderSta
         if (refused) {
             attention.claims_refused[order.node] = answer.error().message;
         }
+    }
+    if (!order.controllers.empty() || order.kind == OrderKind::stop) {
+        attention.quorum.problem = answer ? std::string() : answer.error().message;
+        attention.quorum.is_handed_back = answer && order.kind == OrderKind::hand_back;
     }
     if (order.kind == OrderKind::move) {
         attention.moving.problem = refused ? answer.error().message : std::string();

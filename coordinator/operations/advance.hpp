@@ -42,6 +42,10 @@ enum class OrderKind : std::uint8_t {
     move,          // the controller's: replicas begin to move
     limit,         // how many bytes a second a broker sends and takes for moving replicas
     limit_topics,  // which replicas count for that
+    stop,          // a controller, for good
+    hand_back,     // a ZooKeeper server's: from controllers that have ended to a broker
+    add_vote,      // any broker's, for the controllers' leader
+    remove_vote,
 };
 std::string_view to_string(OrderKind kind);
 
@@ -60,6 +64,14 @@ struct Order {
     std::vector<PartitionMove> moves = {};  // by `to` alone
     std::int64_t limit = 0;                 // 0: none any more
     std::vector<TopicLimit> topics = {};    // without replicas: none any more
+    struct Controller {
+        std::string name;
+        std::int32_t id = 0;
+        std::string address;
+
+        bool operator==(const Controller&) const = default;
+    };
+    std::vector<Controller> controllers = {};  // that hand back, or whose vote changes
 
     bool operator==(const Order&) const = default;
 };
@@ -97,6 +109,11 @@ struct Attention {
     };
     std::map<std::string, Node, std::less<>> nodes;
     MoveAttention moving;
+    struct Quorum {
+        SteadyTime ordered{};  // last
+        std::string problem;   // with that order; or empty
+        bool is_handed_back = false;
+    } quorum;
     std::size_t leaders_away = 0;  // at the last look
     SteadyTime leaders_moved{};    // when that was less than before
     SteadyTime leaders_excused{};  // when clients waited, so that none was asked to move

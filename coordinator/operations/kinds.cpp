@@ -8,11 +8,13 @@
 #include <set>
 #include <utility>
 
+#include "coordinator/operations/migrating.hpp"
 #include "coordinator/operations/moving_replicas.hpp"
 #include "coordinator/operations/new_agents.hpp"
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/next_restarts.hpp"
 #include "coordinator/operations/nodes_in_hand.hpp"
+#include "coordinator/operations/votes.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/node_rule.hpp"
 
@@ -46,7 +48,7 @@ RollPlan one_by_one(const ClusterView& view, const RollOptions& options) {
     return plan;
 }
 
-constexpr std::array<Kind, 6> kKinds{{
+constexpr std::array<Kind, 9> kKinds{{
     {.name = "roll",
      .plan = plan_roll,
      .turns = {.one = "restarts",
@@ -91,6 +93,27 @@ constexpr std::array<Kind, 6> kKinds{{
                .loads_nodes = true,
                .choose = next_moves,
                .follow = follow_moves}},
+    {.name = "migrate",
+     .plan = one_by_one<false, 20>,
+     .turns = {.one = "restarts",
+               .many = "restart",
+               .ends_jvm = true,
+               .choose = next_in_migration,
+               .follow = follow_migration}},
+    {.name = "add-votes",
+     .plan = plan_votes,
+     .turns = {.one = "gets a vote",
+               .many = "get votes",
+               .first_failure = OperationEvent::failed,
+               .choose = next_vote,
+               .follow = follow_vote}},
+    {.name = "remove-votes",
+     .plan = plan_votes,
+     .turns = {.one = "gives up its vote",
+               .many = "give up their votes",
+               .first_failure = OperationEvent::failed,
+               .choose = next_vote,
+               .follow = follow_vote}},
 }};
 
 }  // namespace

@@ -14,12 +14,17 @@ namespace {
 
 // Of those that were left out, since no JVM ran there when their turn came.
 bool all_run_by_this_one(Operation& operation, const Situation& now, Step& step) {
+    const auto& document = operation.work.document;
+    const auto* const phase = document::find_phase(document.phase);
+    const auto runs_by_it = [&](const NodeView& node) {
+        return phase == nullptr ? node.config_revision == document.revision
+                                : runs_in_phase(node, *phase);
+    };
     bool all = true;
     for (auto& node : operation.nodes) {
         const auto* const seen = find_node(now.view, node.name);
         const bool is_heard = seen != nullptr && is_fresh(now.view, seen->heard);
-        if (seen == nullptr ||
-            (is_heard && seen->config_revision == operation.work.document.revision)) {
+        if (seen == nullptr || (is_heard && runs_by_it(*seen))) {
             continue;
         }
         all = false;
@@ -87,6 +92,35 @@ std::vector<DocumentStep> plan_documents(const document::Document& present,
     return steps;
 }
 
+void set_steps(Work& work, const document::Document& present, std::vector<DocumentStep> steps) {
+    auto& first = steps.front();
+    work.options.nodes = std::move(first.nodes);
+    work.document.revision = std::move(first.revision);
+    work.document.text = std::move(first.text);
+    work.document.what = std::move(first.what);
+    work.document.phase = std::move(first.phase);
+    steps.erase(steps.begin());
+    work.document.later = std::move(steps);
+    work.document.before = document::to_yaml(present);
+}
+
+void set_phases(Work& work, const document::Document& present, const MigrationPlan& plan,
+                const ClusterView& view) {
+    std::vector<DocumentStep> steps;
+    for (const auto* const phase : plan.phases) {
+        steps.push_back(make_step(in_phase(present, *phase), std::string(phase->what),
+                                  nodes_of_phase(view, *phase)));
+        steps.back().phase = phase->name;
+    }
+    set_steps(work, present, std::move(steps));
+    work.options.max_parallel = 1;
+    // The cluster's document at once: `copying` is safe for any start, `finalized` is the decision.
+    if (plan.phases.front() == &document::kCopying ||
+        plan.phases.front() == &document::kFinalized) {
+        work.document.reached = work.document.text;
+    }
+}
+
 const std::string& document_of_all(const Operation& operation) {
     const auto& document = operation.work.document;
     return operation.state == OperationState::done ? document.text : document.reached;
@@ -94,7 +128,7 @@ const std::string& document_of_all(const Operation& operation) {
 
 std::string step_in_words(const NewDocument& document) {
     const auto steps = static_cast<std::size_t>(document.step) + document.later.size();
-    return steps == 1 ? std::string()
+    return steps == 1 ? (document.phase.empty() ? "" : document.what)
                       : fmt::format("step {} of {}: {}", document.step, steps, document.what);
 }
 
@@ -108,6 +142,7 @@ void begin_next_document(Operation& operation, const Situation& now, Step& step)
     document.reached = std::exchange(document.text, std::move(next.text));
     document.revision = std::move(next.revision);
     document.what = std::move(next.what);
+    document.phase = std::move(next.phase);
     ++document.step;
     operation.nodes.clear();
     for (const auto& name : next.nodes) {

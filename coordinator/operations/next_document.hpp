@@ -27,4 +27,10 @@ std::string step_in_words(const NewDocument& document);
 // comes back later by the one of before might reach nobody. `step` says whom it waits for.
 void begin_next_document(Operation& operation, const Situation& now, Step& step);
 
+// The first of them is the one under way; there is at least one.
+void set_steps(Work& work, const document::Document& present, std::vector<DocumentStep> steps);
+// Likewise, of a migration.
+void set_phases(Work& work, const document::Document& present, const MigrationPlan& plan,
+                const ClusterView& view);
+
 }  // namespace ballast::coordinator

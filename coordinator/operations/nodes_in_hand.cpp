@@ -11,6 +11,7 @@
 #include "common/units.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders_return.hpp"
+#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/may_stop.hpp"
 #include "coordinator/plan/settled.hpp"
@@ -332,8 +333,7 @@ class Follower {
 
     // A broker that is a controller, too.
     bool votes_again(const NodeView& seen) {
-        const auto& voters = now_.view.kafka.quorum.voters;
-        if (std::ranges::find(voters, seen.id, &QuorumView::Voter::id) == voters.end()) {
+        if (find_voter(now_.view, seen.id) == nullptr) {
             return true;
         }
         auto gaps = ensemble_gaps(now_.view);

@@ -27,6 +27,9 @@ enum class OperationKind : std::uint8_t {
     apply,          // another document, by which nodes start anew
     settings,       // likewise, whose changes brokers take while they run
     rebalance,      // replicas go from broker to broker
+    migrate,        // from ZooKeeper to controllers, or back: a document for each phase
+    add_votes,      // controllers that follow become voters
+    remove_votes,
 };
 // As requests, answers and the journal have it; ids begin with it.
 std::string_view to_string(OperationKind kind);
@@ -46,6 +49,7 @@ struct DocumentStep {
     std::string text;
     std::string what;                // changes with it, in words
     std::vector<std::string> nodes;  // that it concerns
+    std::string phase = {};          // of a migration
 
     bool operator==(const DocumentStep&) const = default;
 };
@@ -64,6 +68,7 @@ struct NewDocument {
     std::string what = {};                 // changes with it
     std::string reached = {};              // by the step before, so that all run by it
     std::vector<DocumentStep> later = {};  // the last one has what was asked for
+    std::string phase = {};                // of a migration
 
     bool operator==(const NewDocument&) const = default;
 };

@@ -12,6 +12,7 @@
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/operations/operation.hpp"
 #include "coordinator/plan/finding.hpp"
+#include "coordinator/plan/migration.hpp"
 #include "coordinator/plan/rebalance_plan.hpp"
 
 namespace ballast::coordinator {
@@ -25,6 +26,7 @@ struct OperationRequest {
     bool supersede = false;  // take the place of an operation that has no node in hand
     std::string by;
     std::string key;  // Idempotency-Key: asked again with it, the first answer is given again
+    MigrationGoal goal = MigrationGoal::kraft;
 };
 
 // Why an operation does not begin.

@@ -110,11 +110,14 @@ Result<BrokerSettings> read_settings(const JsonView& document) {
 
 // Only where there is more than one.
 void put_steps(const NewDocument& document, Json::Value& out) {
-    if (document.step == 1 && document.later.empty()) {
+    if (document.step == 1 && document.later.empty() && document.phase.empty()) {
         return;
     }
     out["step"] = document.step;
     out["what"] = document.what;
+    if (!document.phase.empty()) {
+        out["phase"] = document.phase;
+    }
     out["reached"] = document.reached;
     out["later"] = Json::Value(Json::arrayValue);
     for (const auto& step : document.later) {
@@ -122,6 +125,9 @@ void put_steps(const NewDocument& document, Json::Value& out) {
         entry["revision"] = step.revision;
         entry["text"] = step.text;
         entry["what"] = step.what;
+        if (!step.phase.empty()) {
+            entry["phase"] = step.phase;
+        }
         entry["nodes"] = Json::Value(Json::arrayValue);
         for (const auto& node : step.nodes) {
             entry["nodes"].append(node);
@@ -137,6 +143,7 @@ Result<void> read_steps(const JsonView& view, NewDocument& document) {
     TRY(const auto step, view.integer("step"));
     document.step = static_cast<int>(step);
     TRY(document.what, view.string("what"));
+    TRY(document.phase, view.string_or("phase", ""));
     TRY(document.reached, view.string("reached"));
     TRY(const auto later, view.objects("later"));
     for (const auto& entry : later) {
@@ -144,6 +151,7 @@ Result<void> read_steps(const JsonView& view, NewDocument& document) {
         TRY(next.revision, entry.string("revision"));
         TRY(next.text, entry.string("text"));
         TRY(next.what, entry.string("what"));
+        TRY(next.phase, entry.string_or("phase", ""));
         TRY(next.nodes, entry.strings("nodes"));
         document.later.push_back(std::move(next));
     }

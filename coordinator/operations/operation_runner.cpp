@@ -21,6 +21,7 @@
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/operations/preferred_leaders.hpp"
+#include "coordinator/operations/quorum_orders.hpp"
 #include "coordinator/operations/send_order.hpp"
 
 namespace ballast::coordinator {
@@ -56,11 +57,12 @@ struct OperationRunner::State {
     Attention attention;
     Step step;
     LeaderWatch leaders;
-    std::string inventory_of;     // the operation before which one was kept last
-    std::string given_seen;       // the brokers at the last look at what Kafka was given
-    SteadyTime given_again{};     // not before
-    SteadyTime measured_again{};  // likewise
-    SteadyTime lifted_again{};    // likewise
+    std::string inventory_of;       // the operation before which one was kept last
+    std::string given_seen;         // the brokers at the last look at what Kafka was given
+    SteadyTime given_again{};       // not before
+    SteadyTime measured_again{};    // likewise
+    SteadyTime lifted_again{};      // likewise
+    SteadyTime introduced_again{};  // likewise
     std::uint64_t last_epoch;
     std::uint64_t epoch = 0;       // 0: none was needed yet
     std::set<std::string> unkept;  // operations that the journal has not as the book has them
@@ -212,6 +214,9 @@ struct OperationRunner::State {
 
     net::awaitable<Result<OrderState>> give(agent_api::Agent& agent, const Order& order,
                                             WallTime decided) {
+        if (order.kind == OrderKind::hand_back) {
+            co_return co_await hand_back(parts.agent, order);
+        }
         if (order.kind == OrderKind::restart && parts.replace) {
             // What is made anew runs by it from its first start on.
             const auto offer = [&]() -> net::awaitable<void> {
@@ -316,6 +321,10 @@ struct OperationRunner::State {
     }
 
     net::awaitable<void> take_turn() {
+        if (parts.clock.steady() >= introduced_again) {
+            co_await introduce_controllers(parts.agent, parts.view(), times.answer);
+            introduced_again = parts.clock.steady() + std::chrono::seconds{2};
+        }
         const auto* const operation = std::as_const(book).active();
         if (operation == nullptr || !acts(operation->state)) {
             attention.rest();

@@ -3,6 +3,7 @@
 #include "common/kafka/elect_leaders.hpp"
 #include "common/utf8.hpp"
 #include "coordinator/agents/broker_settings.hpp"
+#include "coordinator/agents/controller_vote.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/agents/replica_moves.hpp"
 
@@ -53,13 +54,15 @@ agent_api::Command to_command(const Order& order, std::uint64_t epoch, WallTime 
     if (order.kind == OrderKind::claim) {
         return command;
     }
-    command.verb = order.kind == OrderKind::restart ? Verb::restart : Verb::upgrade_agent;
+    command.verb = order.kind == OrderKind::restart ? Verb::restart
+                   : order.kind == OrderKind::stop  ? Verb::stop
+                                                    : Verb::upgrade_agent;
     command.reason = utf8_prefix(order.reason, agent_api::kLongestReason);
     command.expires = decided + kOrderLife;
     if (order.kind == OrderKind::restart) {
         command.expected_incarnation = order.incarnation;
         command.allow_unavailable = order.allow_unavailable;
-    } else {
+    } else if (order.kind == OrderKind::upgrade_agent) {
         command.binary = order.agent.binary;
         command.sha256 = order.agent.sha256;
     }
@@ -86,6 +89,15 @@ net::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, const Ord
             co_return done(co_await limit_moves(agent, order.broker, order.limit, limit));
         case OrderKind::limit_topics:
             co_return done(co_await count_moves(agent, order.topics, limit));
+        case OrderKind::add_vote:
+        case OrderKind::remove_vote: {
+            const auto& controller = order.controllers.front();
+            co_return done(co_await change_vote(agent, {controller.id, controller.address},
+                                                order.kind == OrderKind::add_vote, limit));
+        }
+        case OrderKind::hand_back:
+            co_return fail(ErrorKind::internal, "this order is for several agents");
+        case OrderKind::stop:
         case OrderKind::claim:
         case OrderKind::restart:
         case OrderKind::upgrade_agent:

@@ -4,10 +4,13 @@
 
 namespace ballast::coordinator {
 
-Result<bool> judge_birth(const ClusterView& view) {
+Result<bool> judge_birth(const ClusterView& view, Role role) {
     std::vector<std::string> silent;
     for (const auto& node : view.nodes) {
-        if (node.role != Role::zookeeper) {
+        // A new quorum would have the old cluster's id, and brokers would delete what it lacks.
+        const bool is_witness = role == Role::controller && node.role == Role::kafka &&
+                                node.metadata_from != MetadataFrom::zookeeper;
+        if (node.role != role && !is_witness) {
             continue;
         }
         if (node.born == true) {  // it does not forget that, however old its word is

@@ -1,5 +1,5 @@
-// Whether the ZooKeeper ensemble of a cluster may begin: once, and only when all its servers are
-// there, so that none with records is forgotten. Pure.
+// Whether the nodes of a role may begin without data: once, and only when all of them are there, so
+// that none with records is forgotten. Pure.
 #pragma once
 
 #include "common/result.hpp"
@@ -8,6 +8,6 @@
 namespace ballast::coordinator {
 
 // False: it has served before. Errors: refused (BIRTH_UNKNOWN), with the servers that do not say.
-Result<bool> judge_birth(const ClusterView& view);
+Result<bool> judge_birth(const ClusterView& view, Role role);
 
 }  // namespace ballast::coordinator

@@ -50,7 +50,7 @@ std::vector<std::string> Departures::brokers_before(const ClusterView& view,
                                                     const std::string& node) const {
     const auto* const self = find_node(view, node);
     std::vector<std::string> brokers;
-    if (self == nullptr || self->role != Role::zookeeper) {
+    if (self == nullptr || self->role == Role::kafka) {
         return brokers;
     }
     for (const auto& [name, leaver] : leavers_) {
@@ -75,7 +75,9 @@ MayStop Departures::ask(const ClusterView& view, const std::string& node, Steady
     if (const auto brokers = brokers_before(view, node); !brokers.empty()) {
         MayStop no{.answer = Answer::no, .nodes = {node}, .blockers = {}, .costs = {}};
         no.blockers.push_back({.code = "BROKERS_FIRST",
-                               .message = join(brokers, ", ") + " needs ZooKeeper to end in order",
+                               .message = fmt::format(
+                                   "{} needs {} to end in order", join(brokers, ", "),
+                                   self->role == Role::zookeeper ? "ZooKeeper" : "the controllers"),
                                .node = brokers.front()});
         return no;
     }

@@ -29,7 +29,7 @@ constexpr std::array<Rule, 21> kRules{{
     {"kafka.jvm.home:", "", kWhileDown},
     {"zookeeper.replicas:", "", "`ballast scale zookeeper N` changes the members one by one"},
     {"zookeeper.jvm.home:", "", kWhileDown},
-    {"controllers.replicas:", "", "who votes on the metadata does not change with a document"},
+    {"controllers.replicas:", "", "`ballast scale controllers N` changes who votes, one by one"},
     {"controllers.jvm.home:", "", kWhileDown},
     {"controllers.", "controller", ""},
     {"metrics.", "", kWhileDown},
@@ -100,6 +100,19 @@ std::optional<Blocker> zookeeper_blocker(const document::Document& from,
                    .node = {}};
 }
 
+// Voters are known by one listener, which cannot take both ways at once.
+std::optional<Blocker> controllers_blocker(const document::Document& from,
+                                           const document::Document& to) {
+    if ((has_zookeeper(from) && !is_migrating(from)) ||
+        from.security.replication_tls == to.security.replication_tls) {
+        return std::nullopt;
+    }
+    return Blocker{.code = "NOT_WHILE_IT_RUNS",
+                   .message = fmt::format("tls.replication: controllers change it all at once: {}",
+                                          kWhileDown),
+                   .node = {}};
+}
+
 // Two names of one setting, of which Kafka takes but one.
 bool is_named_twice(const std::vector<SettingVerdict>& verdicts) {
     std::set<std::string_view> names;
@@ -110,7 +123,8 @@ bool is_named_twice(const std::vector<SettingVerdict>& verdicts) {
 
 // Controllers on nodes of their own run the same Kafka by the same settings.
 bool is_for_controllers(std::string_view what) {
-    return what.starts_with("kafka.version:") || what.starts_with("kafka.config.");
+    return what.starts_with("kafka.version:") || what.starts_with("kafka.config.") ||
+           what.starts_with("kafka.plugins:") || what.starts_with("authorization.");
 }
 
 bool may_lose_records(std::string_view what) {
@@ -128,7 +142,7 @@ bool DocumentChange::is_less_secure() const {
 }
 
 DocumentChange compare_documents(const document::Document& from, const document::Document& to,
-                                 const ClusterView& view) {
+                                 const ClusterView& view, bool is_finalized) {
     DocumentChange change;
     for (auto& what : document::differences(from, to)) {
         const auto& rule = *std::ranges::find_if(
@@ -147,7 +161,7 @@ DocumentChange compare_documents(const document::Document& from, const document:
         }
         change.differences.push_back(std::move(difference));
     }
-    for (const auto& problem : document::forbidden_changes(from, to)) {
+    for (const auto& problem : document::forbidden_changes(from, to, is_finalized)) {
         for (auto& difference : change.differences) {
             if (difference.what.starts_with(problem.key + ":")) {
                 difference.restarts.clear();
@@ -172,8 +186,8 @@ DocumentChange compare_documents(const document::Document& from, const document:
                                     listener->name, listener->port),
              .node = {}});
     }
-    for (auto blocker :
-         {protocol_blocker(from, to), version_blocker(from, to), zookeeper_blocker(from, to)}) {
+    for (auto blocker : {protocol_blocker(from, to), version_blocker(from, to),
+                         zookeeper_blocker(from, to), controllers_blocker(from, to)}) {
         if (blocker) {
             change.refused.push_back(*std::move(blocker));
         }

@@ -30,8 +30,9 @@ struct DocumentChange {
     std::vector<Blocker> refused;  // what cannot change while the cluster runs, and the way there
 };
 
+// `is_finalized`: as forbidden_changes() has it.
 DocumentChange compare_documents(const document::Document& from, const document::Document& to,
-                                 const ClusterView& view);
+                                 const ClusterView& view, bool is_finalized = true);
 
 // Those of `kafka.config` that differ; one without a value is not in `to` any more.
 BrokerSettings changed_settings(const document::Document& from, const document::Document& to);

@@ -63,12 +63,35 @@ bool is_down(const ClusterView& view, const NodeView* node) {
            (node->incarnation.empty() || node->state == "FROZEN");
 }
 
+// Brokers that are still with ZooKeeper cannot ask the leader: each controller speaks for itself.
+Ensemble read_migrating_controllers(const ClusterView& view) {
+    Ensemble ensemble{.words = &kControllers};
+    for (const auto* const node : nodes_of(view, Role::controller)) {
+        ++ensemble.wanted;
+        ensemble.members.push_back(node->name);
+        if (!is_fresh(view, node->heard)) {
+            ensemble.doubts.push_back(not_heard(*node));
+        } else if (node->ready) {
+            ++ensemble.serving;
+        } else {
+            ensemble.down.push_back(node->name);
+        }
+    }
+    if (const auto* const leader = leading_controller(view)) {
+        ensemble.leader = leader->id;
+        ensemble.synced_followers = ensemble.serving - 1;
+    }
+    return ensemble;
+}
+
 // The leader's word on each, as long as it is fresh; later an agent still knows that a JVM is gone.
 Ensemble read_controllers(const ClusterView& view) {
     Ensemble ensemble{.words = &kControllers};
     const auto& quorum = view.kafka.quorum;
-    const bool is_fresh_word =
-        quorum.taken && view.now - *quorum.taken <= view.metadata_fresh && quorum.leader;
+    if (quorum.voters.empty() && !view.zookeeper.empty()) {
+        return read_migrating_controllers(view);
+    }
+    const bool is_fresh_word = has_fresh_quorum(view);
     for (const auto& voter : quorum.voters) {
         ++ensemble.wanted;
         const auto* const node = find_controller(view, voter.id);
@@ -124,7 +147,30 @@ std::string Ensemble::code(std::string_view what) const {
 }
 
 bool has_controllers(const ClusterView& view) {
-    return view.zookeeper.empty() || !view.kafka.quorum.voters.empty();
+    // Those of a migration that was taken back are all stopped.
+    return view.zookeeper.empty() || !view.kafka.quorum.voters.empty() ||
+           std::ranges::any_of(view.nodes, [](const NodeView& node) {
+               return node.role == Role::controller && node.intent != "stopped";
+           });
+}
+
+bool has_fresh_quorum(const ClusterView& view) {
+    const auto& quorum = view.kafka.quorum;
+    return quorum.taken && view.now - *quorum.taken <= view.metadata_fresh && quorum.leader;
+}
+
+const QuorumView::Voter* find_voter(const ClusterView& view, std::int32_t id) {
+    const auto& voters = view.kafka.quorum.voters;
+    const auto found = std::ranges::find(voters, id, &QuorumView::Voter::id);
+    return found == voters.end() ? nullptr : &*found;
+}
+
+const NodeView* leading_controller(const ClusterView& view) {
+    auto leaders = nodes_of(view, Role::controller);
+    std::erase_if(leaders, [&](const NodeView* node) {
+        return !is_fresh(view, node->heard) || !node->ready || !node->controller.leads;
+    });
+    return leaders.size() == 1 ? leaders.front() : nullptr;
 }
 
 const EnsembleWords& words_of(Role role) {

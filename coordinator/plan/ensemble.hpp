@@ -42,6 +42,12 @@ std::vector<Ensemble> ensembles_of(const ClusterView& view);
 const EnsembleWords& words_of(Role role);
 // Without ZooKeeper, or on the way there.
 bool has_controllers(const ClusterView& view);
+// Their leader has told a moment ago who votes.
+bool has_fresh_quorum(const ClusterView& view);
+// Null: it has no vote.
+const QuorumView::Voter* find_voter(const ClusterView& view, std::int32_t id);
+// Of those on nodes of their own. Null: none says that it leads, or more than one does.
+const NodeView* leading_controller(const ClusterView& view);
 // A broker, or a node of its own. Null: there is none of this id.
 const NodeView* find_controller(const ClusterView& view, std::int32_t id);
 

@@ -122,4 +122,21 @@ std::vector<Blocker> missing_facts(const ClusterView& view) {
     return {};
 }
 
+std::vector<const NodeView*> nodes_of(const ClusterView& view, Role role) {
+    std::vector<const NodeView*> nodes;
+    for (const auto& node : view.nodes) {
+        if (node.role == role) {
+            nodes.push_back(&node);
+        }
+    }
+    return nodes;
+}
+
+Blocker not_heard(const NodeView& node) {
+    return {.code = "NODE_SILENT",
+            .message = fmt::format("what {} does is not known", node.name),
+            .node = node.name,
+            .unknown = true};
+}
+
 }  // namespace ballast::coordinator

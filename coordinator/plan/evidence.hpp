@@ -16,6 +16,8 @@ bool is_fresh(const ClusterView& view, const std::optional<SteadyTime>& heard);
 bool has_fresh_metadata(const ClusterView& view);
 const NodeView* find_node(const ClusterView& view, std::string_view name);
 const NodeView* find_broker(const ClusterView& view, std::int32_t id);
+std::vector<const NodeView*> nodes_of(const ClusterView& view, Role role);
+Blocker not_heard(const NodeView& node);
 bool is_registered(const KafkaView& kafka, std::int32_t id);
 BrokerSet registered_brokers(const KafkaView& kafka);
 

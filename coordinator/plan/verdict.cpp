@@ -147,18 +147,22 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
 }
 
 void add_lost_votes(const ClusterView& view, std::vector<Finding>& findings) {
-    for (const auto& voter : view.kafka.quorum.voters) {
-        const auto* const node = voter.has_left ? find_controller(view, voter.id) : nullptr;
-        if (node != nullptr) {
+    for (const auto& node : view.nodes) {
+        const auto* const voter =
+            node.role == Role::zookeeper ? nullptr : find_voter(view, node.id);
+        const bool only_observes =
+            voter == nullptr && node.role == Role::controller && has_fresh_quorum(view);
+        if (only_observes || (voter != nullptr && voter->has_left)) {
             findings.push_back(
                 {.code = "CONTROLLER_WITHOUT_VOTE",
                  .severity = Severity::warning,
-                 .message = fmt::format("{} has another disk than the one that votes on the "
-                                        "metadata",
-                                        node->name),
-                 .next_step = "ballast node replace " + node->name,
-                 .blocks_restart = true,
-                 .nodes = {node->name},
+                 .message =
+                     node.name +
+                     (only_observes ? " has no vote on the metadata"
+                                    : " has another disk than the one that votes on the metadata"),
+                 .next_step = "ballast node replace " + node.name,
+                 .blocks_restart = !only_observes,
+                 .nodes = {node.name},
                  .partitions = {}});
         }
     }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/text.hpp"
+#include "coordinator/plan/ensemble.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -95,6 +96,9 @@ BirthStep next_birth_step(const std::optional<BirthMark>& mark, const VolumeClai
 }
 
 bool has_quorum(const ClusterView& view) {
+    if (view.zookeeper.empty()) {
+        return has_fresh_quorum(view);
+    }
     const auto serving = std::ranges::count_if(view.zookeeper, &ZooKeeperView::serving);
     return static_cast<std::size_t>(serving) * 2 > view.zookeeper.size();
 }

@@ -40,23 +40,6 @@ BrokerChange compare_brokers(const ClusterNodes& present, const ClusterNodes& wa
             .leave = brokers_missing_in(wanted, present)};
 }
 
-ClusterFiles with_brokers_of(const ClusterFiles& present, const ClusterNodes& wanted) {
-    auto files = present;
-    files.nodes.nodes.clear();
-    for (const auto& node : wanted.nodes) {
-        if (node.role == Role::kafka) {
-            files.nodes.nodes.push_back(node);
-        }
-    }
-    files.document.kafka.replicas = static_cast<int>(files.nodes.nodes.size());
-    for (const auto& node : present.nodes.nodes) {
-        if (node.role != Role::kafka) {
-            files.nodes.nodes.push_back(node);
-        }
-    }
-    return files;
-}
-
 // Broken off after any step, the next coordinator finds in the mark what is left to do.
 net::awaitable<std::optional<Notice>> BrokerNumber::look(PodKeeper& keeper, ClusterFiles present,
                                                          ClusterNodes wanted, std::string version,
@@ -67,7 +50,14 @@ net::awaitable<std::optional<Notice>> BrokerNumber::look(PodKeeper& keeper, Clus
     if ((change.join.empty() && change.leave.empty() && !fills) || coordinator.is_busy()) {
         co_return std::nullopt;
     }
-    auto next = with_brokers_of(present, wanted);
+    auto next = with_nodes_of(Role::kafka, present, wanted);
+    if (next.document.kafka.replicas < present.nodes.voting_brokers) {
+        co_return Notice{
+            .code = "DOCUMENT_NOT_APPLIED",
+            .message = fmt::format("kafka.replicas: {} brokers are controllers, too, and stay",
+                                   present.nodes.voting_brokers),
+            .next_step = "take it back with `helm upgrade`"};
+    }
     const auto differences = fmt::format(
         "kafka.replicas: {} -> {}", present.document.kafka.replicas, next.document.kafka.replicas);
     const SystemClock clock;

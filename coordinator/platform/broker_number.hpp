@@ -23,9 +23,6 @@ struct BrokerChange {
 // Pure.
 BrokerChange compare_brokers(const ClusterNodes& present, const ClusterNodes& wanted);
 
-// The cluster with the brokers that are wanted; all else as it is. Pure.
-ClusterFiles with_brokers_of(const ClusterFiles& present, const ClusterNodes& wanted);
-
 class BrokerNumber {
   public:
     // Nothing begins outside of the window; none: it always may.

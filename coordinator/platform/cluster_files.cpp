@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include "common/document/migration.hpp"
 #include "common/files.hpp"
+#include "common/roles.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -33,8 +35,10 @@ Result<ClusterFiles> parse_cluster_files(const std::string& document, const std:
     const auto document_file = place + "/" + kDocumentFile;
     const auto nodes_file = place + "/" + kNodesFile;
     ClusterFiles files;
-    auto reading = document::read(document, document_file,
-                                  accepted == nullptr ? nullptr : &accepted->document);
+    // Unlike a person's file, the chart may bring controllers to a cluster that has ZooKeeper.
+    const auto known = accepted == nullptr ? document::Document{}
+                                           : with_replicas(accepted->document, Role::controller, 1);
+    auto reading = document::read(document, document_file, accepted == nullptr ? nullptr : &known);
     if (!reading) {
         return fail(ErrorKind::invalid, document::to_lines(reading.error()));
     }
@@ -58,12 +62,29 @@ Result<ClusterFiles> parse_cluster_files(const std::string& document, const std:
 ClusterNodes settle(const ClusterNodes& born, const ClusterNodes& wanted) {
     ClusterNodes cluster = wanted;
     cluster.nodes = born.nodes;
+    cluster.cluster_id = born.cluster_id;
+    cluster.voting_brokers = born.voting_brokers;
     for (auto& node : cluster.nodes) {
         if (const auto* const now = wanted.named(node.name)) {
             node = *now;
         }
     }
     return cluster;
+}
+
+ClusterFiles with_nodes_of(Role role, const ClusterFiles& present, const ClusterNodes& wanted) {
+    auto files = present;
+    files.nodes.nodes.clear();
+    for (const auto each : kAllRoles) {
+        for (const auto& node : each == role ? wanted.nodes : present.nodes.nodes) {
+            if (node.role == each) {
+                files.nodes.nodes.push_back(node);
+            }
+        }
+    }
+    files.document =
+        with_replicas(present.document, role, static_cast<int>(wanted.of_role(role).size()));
+    return files;
 }
 
 }  // namespace ballast::coordinator

@@ -31,4 +31,7 @@ Result<ClusterFiles> parse_cluster_files(const std::string& document, const std:
 // The nodes that a cluster was born with, where the chart has them now.
 ClusterNodes settle(const ClusterNodes& born, const ClusterNodes& wanted);
 
+// With the nodes of this role as `wanted` has them, in the list and in the document.
+ClusterFiles with_nodes_of(Role role, const ClusterFiles& present, const ClusterNodes& wanted);
+
 }  // namespace ballast::coordinator

@@ -29,6 +29,7 @@
 #include "coordinator/platform/pod_folder.hpp"
 #include "coordinator/platform/pod_keeper.hpp"
 #include "coordinator/platform/pod_templates.hpp"
+#include "coordinator/platform/quorum_number.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -275,6 +276,13 @@ class KubernetesPlatform final : public Platform {
         auto wish = as_wished(wanted->document);
         if (keeper_->born() != nullptr) {
             const ClusterFiles present{.document = present_document(), .nodes = files_.nodes};
+            if (auto step = next_quorum_step(present, *wanted, coordinator.view());
+                step.files || step.votes || !step.waits.empty()) {
+                auto closed = wait_for(in_.window, "who keeps the metadata", SystemClock().wall());
+                co_return closed
+                    ? closed
+                    : co_await take_quorum_step(std::move(step), *keeper_, coordinator);
+            }
             const auto version = (*chart)["metadata"]["resourceVersion"].asString();
             if (auto notice =
                     co_await number_.look(*keeper_, present, wanted->nodes, version, coordinator)) {

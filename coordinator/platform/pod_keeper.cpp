@@ -56,14 +56,14 @@ net::awaitable<Result<std::chrono::milliseconds>> PodKeeper::look(
         if (!mark_) {
             mark_ = std::move(known);  // somebody deleted it: it is written again below
         } else if (!mark_->claims.empty() && !has_same_nodes(mark_->files.nodes, files.nodes)) {
-            coordinator.start_anew("the cluster has other brokers now");
+            coordinator.start_anew("the cluster has other nodes now");
             co_return kPeriod;
         }
     }
     bool all_there = true;
-    for (const auto role : kZooKeepersRoles) {
+    for (const auto role : kAllRoles) {
         CO_TRY(const bool is_there, co_await look_at_set(role, coordinator));
-        all_there = all_there && is_there;
+        all_there = all_there && (is_there || count(files.nodes, role) == 0);
     }
     CO_TRY_VOID(co_await look_at_birth(files, coordinator));
     co_return all_there ? kPeriod : kSoon;
@@ -74,6 +74,7 @@ net::awaitable<Result<bool>> PodKeeper::look_at_set(Role role,
     const auto name = set_name(cluster_, role);
     const auto object = co_await api_.ask({.resource = kStatefulSets, .name = name});
     if (!object && object.error().kind == ErrorKind::not_found) {
+        sets_.erase(role);
         co_return false;
     }
     if (!object) {
@@ -81,11 +82,17 @@ net::awaitable<Result<bool>> PodKeeper::look_at_set(Role role,
     }
     sets_[role] = *object;
     CO_TRY(const auto set, read_node_set(role, *object));
-    const auto change = plan_node_set(set, mark_ ? count(mark_->files.nodes, role) : 0);
+    const int members = mark_ ? count(mark_->files.nodes, role) : 0;
+    // The first pod of a role that the cluster has not yet would find no certificate.
+    const auto change = mark_ && members == 0
+                            ? plan_node_set({.role = role, .wanted = 0, .pods = set.pods}, 0)
+                            : plan_node_set(set, members);
     if (change.pods) {
         CO_TRY_VOID(co_await set_pods(role, *change.pods));
     }
-    const bool grows = role == Role::kafka && mark_ && !mark_->joined.names.empty();
+    const bool grows = role == Role::controller
+                           ? set.pods < members
+                           : role == Role::kafka && mark_ && !mark_->joined.names.empty();
     if (!change.undone.empty() && !grows) {
         coordinator.tell(change.undone);
     }
@@ -104,9 +111,23 @@ net::awaitable<Result<void>> PodKeeper::set_pods(Role role, int count) {
 
 net::awaitable<Result<void>> PodKeeper::resize(ClusterFiles files, NewBrokers joined) {
     CO_TRY_VOID(co_await change_mark(to_data(files, joined)));
-    const auto left = count(files.nodes, Role::kafka);
-    co_return left < count(mark_->files.nodes, Role::kafka) ? co_await set_pods(Role::kafka, left)
-                                                            : Result<void>{};
+    for (const auto role : kAllRoles) {
+        // The chart itself deletes the StatefulSet of a role that goes altogether.
+        if (const auto left = count(files.nodes, role);
+            left > 0 && left < count(mark_->files.nodes, role)) {
+            CO_TRY_VOID(co_await set_pods(role, left));
+        }
+    }
+    co_return Result<void>{};
+}
+
+bool PodKeeper::has_sets_for(const ClusterNodes& cluster) const {
+    return std::ranges::all_of(cluster.nodes, [&](const ClusterNode& node) {
+        const auto set = sets_.find(node.role);
+        return count(mark_->files.nodes, node.role) > 0 ||
+               (set != sets_.end() && set->second["spec"]["replicas"] == 0 &&
+                set->second["status"]["replicas"].asInt() == 0);
+    });
 }
 
 net::awaitable<Result<void>> PodKeeper::forget_joined() {
@@ -244,13 +265,14 @@ net::awaitable<Result<void>> PodKeeper::keep_mark(BirthMark mark) {
 // off at any step, the next coordinator finds a mark without claims and does all of it again. Where
 // a server serves, its volumes were replaced one by one, and the mark is for the new ones.
 net::awaitable<Result<void>> PodKeeper::take_mark_back(VolumeClaims own, ClusterFiles files) {
-    CO_TRY(
-        const auto pods,
-        co_await api_.ask({.verb = KubernetesVerb::list,
-                           .resource = kPods,
-                           .query = {{"labelSelector",
-                                      fmt::format("{}={},{}={}", kInstanceLabel, cluster_,
-                                                  kComponentLabel, to_string(Role::zookeeper))}}}));
+    const auto* const keepers =
+        files.nodes.cluster_id.empty() ? "=zookeeper" : " in (kafka,controller)";
+    CO_TRY(const auto pods,
+           co_await api_.ask(
+               {.verb = KubernetesVerb::list,
+                .resource = kPods,
+                .query = {{"labelSelector", fmt::format("{}={},{}{}", kInstanceLabel, cluster_,
+                                                        kComponentLabel, keepers)}}}));
     if (std::ranges::any_of(pods["items"], is_ready)) {
         co_return co_await keep_mark(
             {.claims = std::move(own), .files = std::move(files), .joined = mark_->joined});

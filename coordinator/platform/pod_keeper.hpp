@@ -45,9 +45,11 @@ class PodKeeper {
     boost::asio::awaitable<Result<std::chrono::milliseconds>> look(
         const ClusterFiles& files, const Platform::Coordinator& coordinator);
 
-    // The cluster has other brokers from now on: at once. Pods of those that left end, and new ones
+    // The cluster has other nodes from now on: at once. Pods of those that left end, and new ones
     // wait for a coordinator that has certificates for them.
     boost::asio::awaitable<Result<void>> resize(ClusterFiles files, NewBrokers joined);
+    // The chart's StatefulSets for these nodes are there, and no pod has begun before its time.
+    bool has_sets_for(const ClusterNodes& cluster) const;
     // They have their part.
     boost::asio::awaitable<Result<void>> forget_joined();
 

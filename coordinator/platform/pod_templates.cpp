@@ -32,7 +32,10 @@ net::awaitable<Result<std::vector<OutdatedNode>>> outdated_nodes(const Kubernete
         pods.emplace(pod["metadata"]["name"].asString(), pod);
     }
     std::vector<OutdatedNode> nodes;
-    for (const auto role : kZooKeepersRoles) {
+    for (const auto role : kAllRoles) {
+        if (cluster.of_role(role).empty()) {
+            continue;
+        }
         CO_TRY(const auto set, co_await api.ask({.resource = kStatefulSets,
                                                  .name = set_name(cluster.cluster, role)}));
         for (const auto& node : cluster.nodes) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include <limits>
 #include "common/text.hpp"
 
 namespace ballast::coordinator {
@@ -13,6 +14,9 @@ constexpr std::string_view kSuffix = ".json";
 constexpr std::size_t kLargest = std::size_t{64} << 20U;
 
 std::int64_t number_of(const std::string& operation) {
+    if (operation == kBeforeMigration) {
+        return std::numeric_limits<std::int64_t>::max();
+    }
     return parse_integer(std::string_view(operation).substr(operation.rfind('-') + 1)).value_or(0);
 }
 

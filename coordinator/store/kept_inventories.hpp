@@ -37,4 +37,7 @@ class KeptInventories {
     std::filesystem::path file_of(std::string_view operation) const;
 };
 
+// In place of an operation's id: what ZooKeeper had, kept for longer than any other.
+inline constexpr std::string_view kBeforeMigration = "migration";
+
 }  // namespace ballast::coordinator

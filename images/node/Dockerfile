@@ -1,4 +1,4 @@
-# One Kafka broker or ZooKeeper server. `images/build --context FOLDER` makes the folder to build it
+# One broker, controller or ZooKeeper server. `images/build --context FOLDER` makes the folder to build it
 # in; any builder takes that, and BASE may be any Debian 12.
 ARG BASE=debian:12-slim
 FROM ${BASE} AS parts
@@ -13,7 +13,7 @@ ARG REVISION=unknown
 ARG CREATED=unknown
 ARG KAFKA=unknown
 LABEL org.opencontainers.image.title="Ballast node" \
-      org.opencontainers.image.description="Apache Kafka ${KAFKA} with ZooKeeper, kept steady by Ballast" \
+      org.opencontainers.image.description="Apache Kafka ${KAFKA}, kept steady by Ballast" \
       org.opencontainers.image.licenses="Apache-2.0" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}" \

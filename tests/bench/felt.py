@@ -15,8 +15,8 @@ MOST_BUSY = 50  # percent of the machine before a roll, as in goals.json
 class Cluster(clusters.Ballast):
     """By this document, with that many partitions of each topic, 3 replicas each."""
 
-    def __init__(self, text, partitions_of):
-        super().__init__()
+    def __init__(self, text, partitions_of, kafka=clusters.KAFKA.name):
+        super().__init__(kafka=kafka)
         self.text = text
         self.partitions_of = partitions_of
 

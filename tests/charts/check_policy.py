@@ -13,6 +13,8 @@ from policy import RULES
 VARIANTS = {
     "default": [],
     "all options": ["--values", chart.ALL_OPTIONS],
+    "Kafka 4": ["--set", "kafka.version=4.4.0"],
+    "controllers": ["--set", "kafka.version=4.4.0,controllers.replicas=3,networkPolicy.enabled=true"],
     "smallest": ["--set", "kafka.replicas=1,zookeeper.replicas=1,pdb.create=false"],
 }
 

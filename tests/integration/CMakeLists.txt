@@ -93,15 +93,23 @@ ballast_integration_test(apply_test SOURCES apply_test.cpp changes_test.cpp TIME
 ballast_integration_run(apply_test.EachChange apply_test TIMEOUT 2400 SLOW
   ENVIRONMENT GTEST_FILTER=*DoesEachChange*)
 ballast_integration_test(kafka_upgrade_test SOURCES kafka_upgrade_test.cpp TIMEOUT 1200 SLOW)
-ballast_integration_test(controllers_test SOURCES controllers_test.cpp TIMEOUT 900)
+ballast_integration_test(controllers_test SOURCES controllers_test.cpp TIMEOUT 900
+  ENVIRONMENT GTEST_FILTER=-*OwnNodes*)
+target_compile_definitions(controllers_test PRIVATE BALLAST_SOURCES="${PROJECT_SOURCE_DIR}")
 ballast_integration_run(controllers_test.own_nodes controllers_test TIMEOUT 1200 SLOW
   ENVIRONMENT BALLAST_CONTROLLERS=3)
 foreach(kafka 4.0.2 4.2.2)
   ballast_integration_run(controllers_test.${kafka} controllers_test TIMEOUT 900 SLOW
-    ENVIRONMENT BALLAST_KAFKA=${kafka})
+    ENVIRONMENT BALLAST_KAFKA=${kafka} GTEST_FILTER=-*OwnNodes*)
 endforeach()
-ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900)
-ballast_integration_share(migration_test 1200 *ThereIsAWayBack*)
+ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900
+  ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice*)
+ballast_integration_run(migration_test.back migration_test TIMEOUT 1800 SLOW
+  ENVIRONMENT GTEST_FILTER=*GoesBack*)
+ballast_integration_run(migration_test.kills migration_test TIMEOUT 2400 SLOW
+  ENVIRONMENT GTEST_FILTER=*OutlivesKills*)
+ballast_integration_run(migration_test.tls migration_test TIMEOUT 1200 SLOW
+  ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice* BALLAST_TLS=1)
 ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900)
 ballast_integration_test(tls_move_test SOURCES tls_move_test.cpp TIMEOUT 3600 SLOW)
 ballast_integration_test(tls_listeners_test SOURCES tls_listeners_test.cpp TIMEOUT 900)
@@ -185,5 +193,11 @@ foreach(machines 3 6)
   add_test(NAME machines_test.${machines}
     COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/machines_test ${machines})
   set_tests_properties(machines_test.${machines} PROPERTIES LABELS "integration;slow" PROCESSORS 2
+    TIMEOUT 1200 SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
+endforeach()
+foreach(way born migrated)
+  add_test(NAME machines_quorum_test.${way}
+    COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/machines_quorum_test ${way})
+  set_tests_properties(machines_quorum_test.${way} PROPERTIES LABELS "integration;slow" PROCESSORS 2
     TIMEOUT 1200 SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
 endforeach()

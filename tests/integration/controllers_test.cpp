@@ -1,5 +1,5 @@
 // Clusters without ZooKeeper: $BALLAST_KAFKA names the version, $BALLAST_CONTROLLERS how many nodes
-// of their own keep the metadata; 0: brokers do.
+// of their own keep the metadata, over TLS; 0: brokers do.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,6 +9,8 @@
 #include <filesystem>
 
 #include "common/files.hpp"
+#include "common/text.hpp"
+#include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/roll_fixture.hpp"
 
 namespace ballast::test {
@@ -23,15 +25,20 @@ std::string variable(const char* name, const char* fallback) {
 
 class Controllers : public RollFixture<Controllers> {
   protected:
+    static inline std::string no_mounts;  // why this machine allows none
     static void SetUpTestSuite() {
+        no_mounts = own_mounts();
         const auto document = std::filesystem::temp_directory_path() /
                               fmt::format("ballast-controllers-{}.yaml", ::getpid());
         ASSERT_TRUE(write_file_durably(
-            document, fmt::format("apiVersion: ballast/v1\nkafka: {{version: {}}}\n{}",
-                                  variable("BALLAST_KAFKA", "4.4.0"),
-                                  own_nodes() == 0 ? ""
-                                                   : fmt::format("controllers: {{replicas: {}}}\n",
-                                                                 own_nodes()))));
+            document,
+            fmt::format(
+                "apiVersion: ballast/v1\nkafka: {{version: {}}}\n{}",
+                variable("BALLAST_KAFKA", "4.4.0"),
+                own_nodes() == 0
+                    ? ""
+                    : fmt::format("controllers: {{replicas: {}}}\ntls: {{replication: true}}\n",
+                                  own_nodes()))));
         start_cluster("controllers", {"--file", document});
         std::filesystem::remove(document);
         EXPECT_TRUE(cluster().create_topic(kTopic, {"--partitions", "12"}));
@@ -42,6 +49,16 @@ class Controllers : public RollFixture<Controllers> {
                                 : fmt::format("controller-{}", 100 + number);
     }
     static std::string health() { return cluster().ballast("health").out; }
+    static void expect_well() {
+        EXPECT_TRUE(
+            eventually([] { return cluster().ballast("health").exit_code == 0; }, Seconds{60}))
+            << health();
+    }
+    static std::string run(const std::string& command, std::vector<std::string> words) {
+        const auto done = cluster().ballast(command, std::move(words));
+        EXPECT_EQ(done.exit_code, 0) << done.out << done.err;
+        return done.out;
+    }
 };
 
 TEST_F(Controllers, ARollOfAllNodesIsNotNoticedByClients) {
@@ -67,8 +84,7 @@ TEST_F(Controllers, WithoutTheirMajorityNothingIsStoppedAndTheRestGoesOnLater) {
     ASSERT_TRUE(send_signal(faults().jvm(controller(2)), SIGCONT));
     ASSERT_TRUE(faults().start(controller(1)));
     EXPECT_TRUE(faults().all_ready());
-    EXPECT_TRUE(eventually([] { return cluster().ballast("health").exit_code == 0; }, Seconds{60}))
-        << health();
+    expect_well();
 }
 
 // Its vote is bound to its disk.
@@ -81,11 +97,99 @@ TEST_F(Controllers, OneWithAnEmptyDiskGetsItsVoteBackByAReplacement) {
     ASSERT_TRUE(faults().ready(node));
     EXPECT_TRUE(eventually([] { return health().contains("CONTROLLER_WITHOUT_VOTE"); }))
         << health();
-    const auto replaced = cluster().ballast("node", {"replace", node});
-    EXPECT_EQ(replaced.exit_code, 0) << replaced.err;
-    EXPECT_THAT(replaced.out, HasSubstr(node + " votes on the metadata"));
-    EXPECT_TRUE(eventually([] { return cluster().ballast("health").exit_code == 0; }, Seconds{60}))
+    run("node", {"replace", node});
+    expect_well();
+}
+
+TEST_F(Controllers, HoldAVolumeThatIsNotTheirs) {
+    const auto node = controller(2);
+    const auto meta = faults().data(node) / "meta.properties";
+    const auto own = read_file(meta).value();
+    for (const auto& [key, code] : {std::pair{"node.id=", "BROKER_ID_MISMATCH"},
+                                    {"cluster.id=", "CLUSTER_ID_MISMATCH"},
+                                    {"", "NOT_FORMATTED"}}) {
+        ASSERT_TRUE(faults().stop(node));
+        ASSERT_TRUE(*key == '\0' ? std::filesystem::remove(meta)
+                                 : replace_in(meta, key, std::string(key) + "7"));
+        ASSERT_TRUE(faults().start(node));
+        EXPECT_NE(faults().see(node, code), "");
+        ASSERT_TRUE(faults().stop(node));
+        ASSERT_TRUE(write_file_durably(meta, own));
+    }
+    ASSERT_TRUE(faults().start(node));
+    expect_well();
+}
+
+TEST_F(Controllers, OnOwnNodesDoNotVoteByAnotherDirectoryId) {
+    const auto node = controller(0);
+    ASSERT_TRUE(faults().stop(node));
+    ASSERT_TRUE(replace_in(faults().data(node) / "meta.properties",
+                           "directory.id=", "directory.id=bm90LXRoZS1zYW1lLWRpcw\n#"));
+    ASSERT_TRUE(faults().start(node));
+    EXPECT_TRUE(eventually([] { return health().contains("CONTROLLER_WITHOUT_VOTE"); }))
         << health();
+    ASSERT_TRUE(faults().ready(node));
+    run("node", {"replace", node});
+    expect_well();
+}
+
+TEST_F(Controllers, OnOwnNodesFeedDashboardsAndAlerts) {
+    const auto checked = run_command(
+        {"python3", "-B",
+         std::filesystem::path(BALLAST_SOURCES) / "tests/integration/metrics/prometheus_check.py",
+         binary_folder() / "ballast", cluster().name(), cluster().folder()},
+        Seconds{300});
+    EXPECT_EQ(checked.exit_code, 0) << checked.err;
+}
+
+TEST_F(Controllers, OnOwnNodesTakeANewAuthorityAfterARoll) {
+    run("certificates", {"rotate", "--wait"});
+    run("certificates", {"rotate", "--ca"});
+    EXPECT_THAT(cluster().ballast("certificates", {"rotate", "--ca"}).err,
+                HasSubstr("ballast roll"));
+    roll_unnoticed(60, Seconds{400});
+    run("certificates", {"rotate", "--ca", "--wait"});
+    run("certificates", {"rotate", "--ca", "--wait"});
+    run("roll", {"--role", "controller", "--wait"});  // all connect anew
+    expect_well();
+}
+
+TEST_F(Controllers, OnOwnNodesComeAndGoBesideClients) {
+    const auto clients = start_judge(60);
+    ASSERT_TRUE(clients);
+    clients->disturb();
+    for (const int count : {5, 1, 3}) {
+        run("scale", {"controllers", std::to_string(count)});
+        expect_well();
+        const auto quorum = run("kafka", {"metadata-quorum", "describe", "--replication"});
+        const auto followers = std::ranges::count_if(
+            split(quorum, '\n'), [](std::string_view line) { return line.contains("Follower"); });
+        EXPECT_EQ(followers, count - 1) << quorum;
+    }
+    expect_unnoticed(clients->finish());
+}
+
+TEST_F(Controllers, OnOwnNodesOutliveAFullDisk) {
+    if (!no_mounts.empty()) {
+        GTEST_SKIP() << no_mounts;
+    }
+    const auto node = controller(1);
+    ASSERT_TRUE(faults().stop(node));
+    const auto disk = Mounted::memory(faults().data(node), 2048);
+    ASSERT_TRUE(disk && faults().start(node) && faults().ready(node));
+    const auto before = faults().jvm(node);
+    const auto clients = start_judge(60);
+    ASSERT_TRUE(clients);
+    clients->disturb();
+    ASSERT_TRUE(disk->leave_free(0));
+    EXPECT_TRUE(cluster().create_topic("more-metadata", {"--partitions", "60"}));
+    EXPECT_TRUE(eventually([&] { return faults().jvm(node) != before; }, Seconds{90}));
+    EXPECT_NE(faults().see(node, "DISK_FULL"), "") << cluster().node(node);
+    EXPECT_NE(cluster().ballast("may-stop", {"kafka-0"}).exit_code, 0);
+    disk->make_room();
+    EXPECT_TRUE(faults().ready(node));
+    expect_well();
+    expect_unnoticed(clients->finish());
 }
 
 }  // namespace

@@ -76,17 +76,17 @@ TEST_F(Scale, OutAndInIsNotNoticedByClients) {
     EXPECT_THAT(run("rebalance", {"--dry-run"}).out, HasSubstr("no replica has to move"));
     EXPECT_THAT(assignment(), AllOf(HasSubstr("3"), HasSubstr("4")));
 
-    const auto other = run("scale", {"kafka", "4", "--remove", "kafka-0"});
+    const auto other = run("scale", {"kafka", "4", "--remove", "kafka-0", "--remove", "kafka-1"});
     EXPECT_EQ(other.exit_code, 4);
-    EXPECT_THAT(other.err, HasSubstr("the last ones go: kafka-4"));
-    const auto fewer = run("scale", {"kafka", "4", "--remove", "kafka-4", "--purge"});
+    EXPECT_THAT(other.err, HasSubstr("names more than go"));
+    const auto fewer = run("scale", {"kafka", "4", "--remove", "kafka-1", "--purge"});
     EXPECT_EQ(fewer.exit_code, 0) << fewer.out << fewer.err;
     EXPECT_EQ(cluster().status()["nodes"].size(), 5U);
-    EXPECT_FALSE(std::filesystem::exists(cluster().node_folder("kafka-4")));
+    EXPECT_FALSE(std::filesystem::exists(cluster().node_folder("kafka-1")));
     EXPECT_THAT(limits(), Not(HasSubstr("throttled")));
     for (const auto line : split(assignment(), '\n')) {
         EXPECT_THAT(std::string(line.substr(std::min(line.find("Replicas:"), line.size()))),
-                    Not(HasSubstr("4")));
+                    Not(HasSubstr("1")));
     }
     EXPECT_TRUE(eventually([] { return run("health", {}).exit_code == 0; }, Seconds{60}));
     expect_unnoticed(clients->finish());

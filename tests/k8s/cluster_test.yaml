@@ -5,3 +5,5 @@ kafka:
     - {name: external, port: 9094, type: nodeport, advertised: "10.99.0.1:32090+{id}"}
 zookeeper:
   jvm: {options: ["-XX:TieredStopAtLevel=1"]}
+controllers:
+  jvm: {options: ["-XX:TieredStopAtLevel=1"]}

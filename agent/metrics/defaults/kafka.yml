@@ -20,6 +20,14 @@ rules:
     labels:
       "$4": "$5"
 
+  # The metadata log, where there is no ZooKeeper.
+  - pattern: "kafka.server<type=raft-metrics><>(current-leader|current-epoch|high-watermark|log-end-offset|commit-latency-avg):"
+    name: kafka_server_raftmetrics_$1
+    type: GAUGE
+  - pattern: "kafka.server<type=broker-metadata-metrics><>(.+):"
+    name: kafka_server_brokermetadatametrics_$1
+    type: GAUGE
+
   # Meters are counters; their rates are Prometheus' work.
   - pattern: kafka.(\w+)<type=(.+), name=(.+)PerSec\w*, (.+)=(.+), (.+)=(.+)><>Count
     name: kafka_$1_$2_$3_total

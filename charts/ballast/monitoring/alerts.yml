@@ -51,6 +51,32 @@ groups:
         annotations:
           summary: The request handlers of {{ $labels.instance }} are idle {{ $value | humanizePercentage }} of the time
           description: Below 30 % requests begin to wait. Look at disks and at what clients ask for.
+  - name: controllers
+    rules:
+      - alert: KafkaMetadataErrors
+        expr: >-
+          kafka_controller_kafkacontroller_metadataerrorcount > 0
+          or kafka_server_brokermetadatametrics_metadata_load_error_count > 0
+          or kafka_server_brokermetadatametrics_metadata_apply_error_count > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} could not apply a change of the metadata"
+          description: What it knows of the cluster is wrong. Restart such nodes one at a time, by `ballast roll --node`.
+      - alert: KafkaMetadataBehind
+        expr: kafka_server_brokermetadatametrics_last_applied_record_lag_ms > 60000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has had no news from the controllers for a minute"
+          description: It holds up the clean stop of every other broker. `ballast health` shows the controllers.
+      - alert: KafkaControllerVotes
+        expr: ballast_cluster_findings{code=~"CONTROLLERS_NO_SPARE|CONTROLLER_WITHOUT_VOTE"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Not all controllers vote ({{ $labels.code }})
+          description: "`ballast health` names the node and the command that mends it."
   - name: zookeeper
     rules:
       - alert: ZooKeeperSlow

@@ -105,6 +105,22 @@ ZOOKEEPER = [
         ("Garbage collection, share of time", "percentunit", {"{{instance}} {{gc}}": f"rate(jvm_gc_collection_seconds_sum{{{NODE}}}[$__rate_interval])"}),
     ]),
 ]
+CONTROLLERS = [
+    ("How it is", [
+        ("Leaders", "none", {"": f"sum(kafka_controller_kafkacontroller_activecontrollercount{{{JOB}}})"}, {0: "red", 1: "green", 2: "red"}),
+        ("Id of the leader", "none", {"": f"max(kafka_server_raftmetrics_current_leader{{{JOB}}})"}, {0: "text"}),
+        ("Fenced brokers", "none", {"": f"max(kafka_controller_kafkacontroller_fencedbrokercount{{{JOB}}})"}, {0: "green", 1: "orange"}),
+        ("Metadata errors", "none", {"": f"sum(kafka_controller_kafkacontroller_metadataerrorcount{{{JOB}}})"}, {0: "green", 1: "red"}),
+    ]),
+    ("Metadata log", [
+        ("Epoch, one more with each election", "none", {"{{instance}}": f"kafka_server_raftmetrics_current_epoch{{{JOB}}}"}),
+        ("Committed offset", "none", {"{{instance}}": f"kafka_server_raftmetrics_high_watermark{{{JOB}}}"}),
+        ("Commit latency, average", "ms", {"{{instance}}": f"kafka_server_raftmetrics_commit_latency_avg{{{JOB}}}"}),
+        ("Age of a controller's metadata", "ms", {"{{instance}}": f"kafka_controller_kafkacontroller_lastappliedrecordlagms{{{JOB}}}"}),
+        ("Age of a broker's metadata", "ms", {"{{instance}}": f"kafka_server_brokermetadatametrics_last_applied_record_lag_ms{{{JOB}}}"}),
+        ("Heartbeats of brokers that timed out", "none", {"{{instance}}": f"kafka_controller_kafkacontroller_timedoutbrokerheartbeatcount{{{JOB}}}"}),
+    ]),
+]
 COORDINATOR = [
     ("Verdict", [
         ("UNSAFE", "none", {"": f"max(ballast_cluster_verdict{{{JOB},verdict=\"UNSAFE\"}})"}, {0: "green", 1: "red"}),
@@ -135,6 +151,7 @@ DASHBOARDS = {
     "cluster": ("Kafka cluster", CLUSTER, "kafka_server_replicamanager_leadercount"),
     "broker": ("Kafka broker", BROKER, "kafka_server_replicamanager_leadercount"),
     "zookeeper": ("ZooKeeper", ZOOKEEPER, "zookeeper_numaliveconnections"),
+    "controllers": ("Kafka controllers", CONTROLLERS, "kafka_server_raftmetrics_current_epoch"),
     "coordinator": ("Ballast coordinator", COORDINATOR, "ballast_coordinator_info"),
 }
 

@@ -7,6 +7,22 @@
 {{- $name -}}
 {{- end }}
 
+{{/* The roles that have pods, each with its first id. Kafka 4 has no ZooKeeper. */}}
+{{- define "ballast.roles" -}}
+kafka: 0
+{{- if and .Values.zookeeper.replicas (hasPrefix "3." .Values.kafka.version) }}
+zookeeper: 1
+{{- end }}
+{{- if (.Values.controllers).replicas }}
+controller: 100
+{{- end }}
+{{- end }}
+
+{{/* Of the values and the document, for a part's name. */}}
+{{- define "ballast.section" -}}
+{{- eq . "controller" | ternary "controllers" . -}}
+{{- end }}
+
 {{/* The templates below take a list: the root, and a part of the cluster as "kafka" is one. */}}
 
 {{/* What finds a part's pods. It can never change. */}}
@@ -36,7 +52,7 @@ labels:
 
 {{- define "ballast.image" -}}
 {{- $root := first . -}}
-{{- $part := last . -}}
+{{- $part := include "ballast.section" (last .) -}}
 {{- $image := $root.Values.image -}}
 {{- $tag := $image.tag | default $root.Chart.AppVersion -}}
 {{- if (index $root.Values $part).image -}}
@@ -58,6 +74,7 @@ labels:
 {{- $ports := dict
   "kafka" (dict "clients" 9092 "replication" 9091 "agent" 7443 "probes" 7080 "metrics" 9404)
   "zookeeper" (dict "clients" 2181 "quorum" 2888 "election" 3888 "agent" 7443 "probes" 7080 "metrics" 9404)
+  "controller" (dict "quorum" 9088 "agent" 7443 "probes" 7080 "metrics" 9404)
   "coordinator" (dict "api" 8443 "metrics" 9404) -}}
 {{- toYaml (index $ports .) -}}
 {{- end }}

@@ -1,7 +1,7 @@
 {{/* What all pods have; these templates take the root and a part. */}}
 {{- define "ballast.pod" -}}
 {{- $root := first . -}}
-{{- $values := index $root.Values (last .) -}}
+{{- $values := index $root.Values (include "ballast.section" (last .)) -}}
 enableServiceLinks: false
 securityContext:
   {{- toYaml $root.Values.podSecurityContext | nindent 2 }}
@@ -24,7 +24,7 @@ tolerations:
 
 {{/* Where nothing else is said, on different machines and in different zones if there are any. */}}
 {{- define "ballast.spread" -}}
-{{- $values := index (first .) "Values" (last .) -}}
+{{- $values := index (first .) "Values" (include "ballast.section" (last .)) -}}
 affinity:
   {{- with $values.affinity }}
   {{- toYaml . | nindent 2 }}

@@ -7,11 +7,20 @@
 {{- end -}}
 {{- end -}}
 {{- $nodes := list -}}
+{{- $quorum := "" -}}
+{{- $roles := include "ballast.roles" . | fromYaml -}}
+{{- if not $roles.zookeeper -}}
+{{- $_ := set $document "zookeeper" (dict "replicas" 0) -}}
+{{- /* Both count at the cluster's birth alone. The id is 16 bytes in base64, the same at each install. */ -}}
+{{- $id := .Values.clusterId | default (printf "%sA" (printf "%s.%s.%s" $name .Release.Namespace .Values.clusterDomain | sha256sum | trunc 21)) -}}
+{{- $voting := empty $roles.controller | ternary (lt (int .Values.kafka.replicas) 3 | ternary 1 3) 0 -}}
+{{- $quorum = printf "\"cluster_id\": %q, \"voting_brokers\": %d, " $id $voting -}}
+{{- end -}}
 {{- if and .Values.kafka.racks (include "ballast.rack_label" .) -}}
 {{- fail "kafka.racks and kafka.rack.topologyKey both say the brokers' racks: give the list, or the label of the machines, not both" -}}
 {{- end -}}
-{{- range $role, $first_id := dict "kafka" 0 "zookeeper" 1 -}}
-{{- $values := index $.Values $role -}}
+{{- range $role, $first_id := $roles -}}
+{{- $values := index $.Values (include "ballast.section" $role) -}}
 {{- $part := omit $values "image" "resources" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "storage" "rack" "secrets" -}}
 {{- with omit $values.storage "size" "firstSize" "class" -}}
 {{- $_ := set $part "storage" . -}}
@@ -23,7 +32,7 @@
 {{- end -}}
 {{- $_ := set $part "listeners" $listeners -}}
 {{- end -}}
-{{- $_ := set $document $role $part -}}
+{{- $_ := set $document (include "ballast.section" $role) $part -}}
 {{- range $index := until (int $values.replicas) -}}
 {{- $id := add $first_id $index -}}
 {{- $address := printf "%s-%s-%d.%s-%s.%s.svc.%s" $name $role $id $name $role $.Release.Namespace $.Values.clusterDomain -}}
@@ -38,7 +47,7 @@ data:
   cluster.yaml: |
     {{- toYaml $document | nindent 4 }}
   nodes.json: |
-    {"schema": 1, "cluster": {{ quote $name }}, "coordinator": "{{ $name }}-coordinator.{{ .Release.Namespace }}.svc", "nodes": [
+    {"schema": 1, "cluster": {{ quote $name }}, "coordinator": "{{ $name }}-coordinator.{{ .Release.Namespace }}.svc", {{ $quorum }}"nodes": [
     {{- range $index, $node := $nodes }}{{ if $index }},{{ end }}
       {{ toJson $node }}
     {{- end }}

@@ -1,7 +1,7 @@
 {{- /* Who reaches which port. Kubelets always reach the pods of their node. */ -}}
 {{- if .Values.networkPolicy.enabled }}
 {{- $cluster := dict "app.kubernetes.io/name" "ballast" "app.kubernetes.io/instance" (include "ballast.name" .) }}
-{{- range $part := list "kafka" "zookeeper" "coordinator" }}
+{{- range $part := append (include "ballast.roles" . | fromYaml | keys | sortAlpha) "coordinator" }}
 {{- $ports := include "ballast.ports" $part | fromYaml }}
 ---
 apiVersion: networking.k8s.io/v1
@@ -30,6 +30,7 @@ spec:
         {{- end }}
         {{- if eq $part "kafka" }}
         - {port: 9089} # where brokers meet once they have moved while they ran
+        - {port: 9088} # of those that are controllers, too
         {{- end }}
     {{- end }}
     {{- if eq $part "kafka" }}

@@ -1,8 +1,8 @@
-{{- /* Kafka's and ZooKeeper's pods, and the headless Services that give them their names. */ -}}
+{{- /* The pods of each role, and the headless Services that give them their names. */ -}}
 {{- $name := include "ballast.name" . -}}
-{{- range $role, $first_id := dict "kafka" 0 "zookeeper" 1 }}
+{{- range $role, $first_id := include "ballast.roles" . | fromYaml }}
 {{- $part := list $ $role }}
-{{- $values := index $.Values $role }}
+{{- $values := index $.Values (include "ballast.section" $role) }}
 {{- $logs_in := and (eq $role "kafka") (eq "kubernetes" (dig "vault" "login" "" ($.Values.secrets | default dict))) }}
 ---
 apiVersion: v1

@@ -10,5 +10,5 @@ spec:
       app.kubernetes.io/name: ballast
       app.kubernetes.io/instance: {{ include "ballast.name" . }}
     matchExpressions:
-      - {key: app.kubernetes.io/component, operator: In, values: [kafka, zookeeper]}
+      - {key: app.kubernetes.io/component, operator: In, values: [kafka, zookeeper, controller]}
 {{- end }}

@@ -38,7 +38,7 @@ rules:
     verbs: [get, list, watch]
   - apiGroups: [apps]
     resources: [statefulsets/scale]
-    resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper]
+    resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper, {{ $name }}-controller]
     verbs: [get, update, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -104,11 +104,6 @@ Result<QuorumLayout> ClusterStart::lay_out_quorum(const std::vector<NodeIdentity
             layout.controllers = static_cast<int>(node.quorum.controllers.size());
         }
         layout.are_born = layout.are_born || (node.role == Role::controller && !node.birth);
-        if (node.role == Role::kafka) {
-            layout.brokers_know = layout.brokers_know || node.quorum.is_used();
-            layout.brokers_left_zookeeper =
-                layout.brokers_left_zookeeper || node.has_left_zookeeper();
-        }
     }
     if (layout.cluster_id.empty() && document::has_zookeeper(wanted_)) {
         TRY(layout.cluster_id, keep_cluster_id(place_.folder));  // controllers take ZooKeeper's

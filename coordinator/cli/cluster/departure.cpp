@@ -7,6 +7,7 @@
 #include <boost/asio/io_context.hpp>
 #include <chrono>
 
+#include "common/document/migration.hpp"
 #include "common/files.hpp"
 #include "common/roles.hpp"
 #include "coordinator/cli/cluster/addresses.hpp"
@@ -58,7 +59,56 @@ Result<void> stop(const ClusterFolder& folder, std::vector<StopTarget> targets,
                              : Result<void>();
 }
 
-// Its records and logs stay, where no node is looked for; or go, from there.
+Result<void> leave(const ClusterFolder& folder, Role role, const document::Document& after,
+                   bool purge, Terminal& terminal) {
+    const SystemClock clock;
+    SystemProcesses processes;
+    auto lock = FileLock::take(folder.lock());
+    if (!lock) {
+        return std::unexpected(
+            in_context(std::move(lock).error(), "another `up` or `down` works on this cluster"));
+    }
+    TRY(auto nodes, read_nodes(folder));
+    const auto leaves = [&](const NodeIdentity& node) {
+        return node.role == role && !has_node(after, role, node.id);
+    };
+    std::vector<StopTarget> targets;
+    for (const auto& node : nodes) {
+        const auto home = folder.node(node.name);
+        if (leaves(node) && processes.find_init(home).state != InitFact::State::none) {
+            targets.push_back({node, home});
+        }
+    }
+    if (!targets.empty()) {
+        TRY_VOID(stop(folder, std::move(targets), processes, clock, terminal));
+    }
+    for (const auto& node : nodes) {
+        if (leaves(node)) {
+            TRY_VOID(put_aside(folder, node.name, purge));
+        }
+    }
+    std::erase_if(nodes, leaves);
+    TRY_VOID(change_document(
+        folder, after,
+        {.at = to_rfc3339(clock.wall()),
+         .by = "scale",
+         .reason = fmt::format("ballast scale {} {}", to_string(role), replicas_of(after, role))}));
+    TRY(const auto record, read_record(folder));
+    TRY_VOID(write_coordinator(folder, record.name, coordinator_address(record.block), nodes));
+    TRY_VOID(stop_init(folder.coordinator(), "the coordinator", processes, clock,
+                       clock.steady() + kCoordinator));
+    TRY_VOID(start_coordinator(folder, program_folder(), processes));
+    return {};
+}
+
+}  // namespace
+
+int part_with(const ClusterFolder& folder, Role role, const document::Document& after, bool purge,
+              Terminal& terminal) {
+    const auto done = leave(folder, role, after, purge, terminal);
+    return done ? kExitDone : print_error(terminal, done.error());
+}
+
 Result<void> put_aside(const ClusterFolder& folder, const std::string& name, bool purge) {
     const auto removed = folder.root / "removed";
     TRY_VOID(make_folders(removed, 0700));
@@ -73,62 +123,6 @@ Result<void> put_aside(const ClusterFolder& folder, const std::string& name, boo
     }
     return error ? fail(ErrorKind::io, fmt::format("{}: {}", place.string(), error.message()))
                  : Result<void>();
-}
-
-Result<void> leave(const ClusterFolder& folder, Role role, const std::vector<std::string>& names,
-                   int left, bool purge, Terminal& terminal) {
-    const SystemClock clock;
-    SystemProcesses processes;
-    auto lock = FileLock::take(folder.lock());
-    if (!lock) {
-        return std::unexpected(
-            in_context(std::move(lock).error(), "another `up` or `down` works on this cluster"));
-    }
-    TRY(auto nodes, read_nodes(folder));
-    std::vector<StopTarget> targets;
-    for (const auto& node : nodes) {
-        const auto home = folder.node(node.name);
-        if (std::ranges::find(names, node.name) != names.end() &&
-            processes.find_init(home).state != InitFact::State::none) {
-            targets.push_back({node, home});
-        }
-    }
-    if (!targets.empty()) {
-        TRY_VOID(stop(folder, std::move(targets), processes, clock, terminal));
-    }
-    std::erase_if(nodes, [&](const NodeIdentity& node) {
-        return std::ranges::find(names, node.name) != names.end();
-    });
-    for (const auto& name : names) {
-        std::error_code error;
-        if (std::filesystem::exists(folder.node(name).root, error)) {
-            TRY_VOID(put_aside(folder, name, purge));
-        }
-    }
-    TRY(auto document, read_cluster_document(folder));
-    const ByRole<int*> counts{.kafka = &document.kafka.replicas,
-                              .zookeeper = &document.zookeeper.replicas,
-                              .controller = &document.controllers.replicas};
-    *counts[role] = left;
-    TRY_VOID(
-        change_document(folder, document,
-                        {.at = to_rfc3339(clock.wall()),
-                         .by = "scale",
-                         .reason = fmt::format("ballast scale {} {}", to_string(role), left)}));
-    TRY(const auto record, read_record(folder));
-    TRY_VOID(write_coordinator(folder, record.name, coordinator_address(record.block), nodes));
-    TRY_VOID(stop_init(folder.coordinator(), "the coordinator", processes, clock,
-                       clock.steady() + kCoordinator));
-    TRY_VOID(start_coordinator(folder, program_folder(), processes));
-    return {};
-}
-
-}  // namespace
-
-int part_with(const ClusterFolder& folder, Role role, const std::vector<std::string>& names,
-              int left, bool purge, Terminal& terminal) {
-    const auto done = leave(folder, role, names, left, purge, terminal);
-    return done ? kExitDone : print_error(terminal, done.error());
 }
 
 }  // namespace ballast::cli

@@ -9,11 +9,13 @@
 
 namespace ballast::cli {
 
-// Stops them, keeps their folders under removed/ unless `purge` says that they go, too, and tells
-// document and coordinator that `left` of their role remain. Nobody needs them any more: brokers
-// hold no replica, ZooKeeper servers are no members. Broken off at any moment, the same call goes
-// on. The command's exit code; blocks.
-int part_with(const ClusterFolder& folder, Role role, const std::vector<std::string>& names,
-              int left, bool purge, Terminal& terminal);
+// Stops those that `after` has not, keeps their folders under removed/ unless `purge` says that
+// they go, too, and tells the coordinator. Nobody needs them any more: brokers hold no replica, the
+// others have no vote. Broken off at any moment, the same call goes on. The exit code; blocks.
+int part_with(const ClusterFolder& folder, Role role, const document::Document& after, bool purge,
+              Terminal& terminal);
+
+// The folder of a node that has ended goes to removed/, or with `purge` for good. Errors: io.
+Result<void> put_aside(const ClusterFolder& folder, const std::string& name, bool purge);
 
 }  // namespace ballast::cli

@@ -38,7 +38,8 @@ std::string helm_command(const HelmRelease& release, LocalCommand command) {
         case LocalCommand::scale:
             return fmt::format(
                 "`helm upgrade {} CHART -n {} --set kafka.replicas=N` changes the number of its "
-                "brokers; that of its ZooKeeper servers cannot change yet",
+                "brokers, controllers.replicas that of its controllers; that of its ZooKeeper "
+                "servers cannot change yet",
                 name, name_space);
     }
     return {};
@@ -61,7 +62,7 @@ std::string machines_command(const std::string& name, LocalCommand command) {
                 "/var/lib/ballast/{})",
                 name);
         case LocalCommand::scale:
-            return "the number of its ZooKeeper servers cannot change yet";
+            break;  // makes their archives
     }
     return {};
 }

@@ -11,6 +11,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "common/document/members.hpp"
 #include "common/files.hpp"
 #include "common/roles.hpp"
 #include "coordinator/cli/cluster/addresses.hpp"
@@ -46,9 +47,10 @@ std::vector<NodeIdentity> lay_out_nodes(const document::Document& document,
     }
     const auto members = [&](Role role, int count) {
         std::vector<KafkaQuorum::Member> all;
-        for (int i = 0; i < count; ++i) {
-            const int id = kRoles[role].first_id + i;
-            all.push_back({id, node_address(input.block, role, id)});
+        for (const int id : ids_of(document, role)) {
+            if (std::ssize(all) < count) {
+                all.push_back({id, node_address(input.block, role, id)});
+            }
         }
         return all;
     };
@@ -71,14 +73,7 @@ std::vector<NodeIdentity> lay_out_nodes(const document::Document& document,
         node.kafka_home = input.kafka_home;
         node.java_home = java;
         node.zookeepers = peers;
-        node.quorum = quorum;
-        if (is_migrating(document) && role == Role::kafka) {
-            node.quorum = input.quorum.brokers_know ? quorum : KafkaQuorum{};
-            node.zookeepers =
-                input.quorum.brokers_left_zookeeper ? std::vector<ZooKeeperPeer>{} : peers;
-        } else if (role == Role::zookeeper) {
-            node.quorum = {};
-        }
+        node.quorum = runs_kafka(role) ? quorum : KafkaQuorum{};
         node.birth = role == Role::controller ? !input.quorum.are_born : input.birth;
         node.archive_dir = input.archives;
         node.secrets_dir = input.secrets / node.name;
@@ -90,7 +85,7 @@ std::vector<NodeIdentity> lay_out_nodes(const document::Document& document,
     for (int i = 0; i < own_nodes; ++i) {
         add(Role::controller, kRoles[Role::controller].first_id + i, input.controller_java);
     }
-    for (int id = 0; id < document.kafka.replicas; ++id) {
+    for (const int id : ids_of(document, Role::kafka)) {
         add(Role::kafka, id, input.kafka_java);
     }
     return nodes;

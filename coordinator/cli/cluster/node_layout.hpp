@@ -17,9 +17,6 @@ struct QuorumLayout {
     // Among the brokers, the first ones, where controllers have no nodes of their own.
     int controllers = 0;
     bool are_born = false;  // those on nodes of their own have served
-    // On the way from ZooKeeper: what brokers know by now.
-    bool brokers_know = false;
-    bool brokers_left_zookeeper = false;
 };
 // Of a cluster that begins: three bear the loss of one, two do not.
 int first_controllers(int brokers);

@@ -30,6 +30,7 @@ std::vector<NodeIdentity> node_identities(const ClusterNodes& cluster) {
                          .kafka_home = kKafkaHome,
                          .java_home = kJavaHome,
                          .zookeepers = cluster.zookeepers(),
+                         .quorum = cluster.quorum_for(node.role),
                          .ports = node.ports});
     }
     return nodes;

@@ -7,6 +7,7 @@
 #include <cstdlib>
 
 #include "common/address.hpp"
+#include "common/document/migration.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/cluster/path_rules.hpp"
 #include "coordinator/cli/display_width.hpp"
@@ -114,6 +115,9 @@ Result<WantedDocument> apply_flags(const UpOptions& options, const std::string& 
                     "one that runs with it moves by `ballast migrate kraft`");
     }
     document.name = name;
+    if (is_migrating(document) && !is_migrating(base)) {
+        document.controllers.migration = document::kPrepared.name;
+    }
     if (options.listen) {
         TRY_VOID(add_outside_listener(*options.listen, document));
     }

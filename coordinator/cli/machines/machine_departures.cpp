@@ -9,6 +9,7 @@
 #include "common/partition_name.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/cluster/coordinator_process.hpp"
+#include "coordinator/cli/cluster/departure.hpp"
 #include "coordinator/cli/cluster/log_directory.hpp"
 #include "coordinator/cli/machines/machine_units.hpp"
 
@@ -80,7 +81,10 @@ Result<std::vector<std::string>> end_former_nodes(const std::filesystem::path& h
         } else {
             TRY_VOID(stop_init(place, node.name, processes, clock, clock.steady() + kNodeEnds));
         }
-        TRY_VOID(forget(keys));  // the last: until then another try goes on
+        TRY_VOID(forget(keys));          // the last: until then another try goes on
+        if (node.role != Role::kafka) {  // the next one of its name begins empty
+            TRY_VOID(put_aside(folder, node.name, false));
+        }
         ended.push_back(node.name);
     }
     return ended;

@@ -56,10 +56,18 @@ struct Installation {
 Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
                     const std::filesystem::path& home) {
     TRY_VOID(check_same(record, home));
+    // The coordinator keeps the document in force there: the same archive again takes nothing back.
+    const auto installed = home / "installed.yaml";
     for (const auto& [name, content] : files) {
         const auto file = home / name;
+        if (name == "cluster.yaml" && read_file(installed) == content && read_file(file)) {
+            continue;
+        }
         TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
         TRY([[maybe_unused]] const bool written, update_file_durably(file, content, kPrivateFile));
+    }
+    if (files.contains("cluster.yaml")) {
+        TRY_VOID(update_file_durably(installed, files.at("cluster.yaml"), kPrivateFile));
     }
     // Agents that run look there for the coordinator's address; the rest counts from a node's next
     // start on.
@@ -79,7 +87,8 @@ void make_machine_archives(const MachineRecord& record, const MachinePrograms& p
     std::vector<ToolCommand> commands;
     for (const auto role : kZooKeepersRoles) {
         const auto is_of_role = [role](const std::string& node) {
-            return node.starts_with(fmt::format("{}-", to_string(role)));
+            return node.starts_with(to_string(Role::zookeeper)) !=
+                   runs_kafka(role);  // controllers share the brokers'
         };
         if (std::ranges::any_of(record.nodes, is_of_role)) {
             commands.push_back(

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include <set>
+#include "common/document/migration.hpp"
 #include "common/roles.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/cluster/node_layout.hpp"
@@ -13,34 +15,49 @@ namespace {
 
 std::vector<ClusterNode> nodes_of(const document::Document& document) {
     std::vector<ClusterNode> nodes;
-    const auto add = [&nodes](Role role, int count) {
-        for (int i = 0; i < count; ++i) {
-            const int id = kRoles[role].first_id + i;
+    for (const auto role : {Role::zookeeper, Role::controller, Role::kafka}) {
+        for (const int id : ids_of(document, role)) {
             nodes.push_back({.name = node_name(role, id), .role = role, .id = id, .address = {}});
         }
-    };
-    add(Role::zookeeper, document.zookeeper.replicas);
-    add(Role::kafka, document.kafka.replicas);
+    }
     return nodes;
 }
 
-// In turn, the first of each role on the first machine.
+// New ones in turn, the first of each role on the first machine; or on the next one that is free.
 std::map<std::string, std::string> deal_out(const std::vector<ClusterNode>& nodes,
-                                            const Machines& machines) {
+                                            const Machines& machines, const ClusterNodes& before) {
     std::map<std::string, std::string> machine_of;
+    std::set<std::pair<Role, std::string>> taken;
+    const auto& all = machines.all;
+    for (const auto& node : nodes) {
+        const auto* const known = before.named(node.name);
+        const auto stays = known == nullptr
+                               ? all.end()
+                               : std::ranges::find(all, known->address, &Machine::address);
+        if (stays != all.end()) {
+            machine_of[node.name] = stays->name;
+            taken.emplace(node.role, stays->name);
+        }
+    }
     for (const auto& node : nodes) {
         const auto turn = static_cast<std::size_t>(node.id - kRoles[node.role].first_id);
-        machine_of[node.name] = machines.all[turn % machines.all.size()].name;
+        for (std::size_t next = 0; !machine_of.contains(node.name); ++next) {
+            const auto& name = all[(turn + next) % all.size()].name;
+            if (taken.emplace(node.role, name).second || next == all.size()) {
+                machine_of[node.name] = name;
+            }
+        }
     }
     return machine_of;
 }
 
 Result<std::map<std::string, std::string>> machine_of_each(const std::vector<ClusterNode>& nodes,
-                                                           const Machines& machines) {
+                                                           const Machines& machines,
+                                                           const ClusterNodes& before) {
     const auto listed = std::ranges::count_if(
         machines.all, [](const Machine& machine) { return !machine.nodes.empty(); });
     if (listed == 0) {
-        return deal_out(nodes, machines);
+        return deal_out(nodes, machines, before);
     }
     std::map<std::string, std::string> machine_of;
     for (const auto& machine : machines.all) {
@@ -85,9 +102,9 @@ Result<void> take_racks(const Machines& machines, const ClusterNodes& cluster,
     }
     document.kafka.racks.clear();
     for (const auto& node : cluster.nodes) {
-        if (node.role == Role::kafka) {  // by id
+        if (node.role == Role::kafka) {  // by id, also over a gap
             const auto machine = std::ranges::find(machines.all, node.address, &Machine::address);
-            document.kafka.racks.push_back(machine->rack);
+            document.kafka.racks.resize(static_cast<std::size_t>(node.id) + 1, machine->rack);
         }
     }
     return {};
@@ -95,7 +112,8 @@ Result<void> take_racks(const Machines& machines, const ClusterNodes& cluster,
 
 }  // namespace
 
-Result<MachineLayout> lay_out(const document::Document& document, const Machines& machines) {
+Result<MachineLayout> lay_out(const document::Document& document, const Machines& machines,
+                              const ClusterNodes& before) {
     MachineLayout layout{.document = document,
                          .cluster = {.cluster = document.name,
                                      .coordinator = {},
@@ -103,7 +121,7 @@ Result<MachineLayout> lay_out(const document::Document& document, const Machines
                                      .born_together = true},
                          .nodes = {},
                          .coordinator = machines.coordinator};
-    TRY(const auto machine_of, machine_of_each(layout.cluster.nodes, machines));
+    TRY(const auto machine_of, machine_of_each(layout.cluster.nodes, machines, before));
     for (const auto& machine : machines.all) {
         layout.nodes[machine.name] = {};
     }
@@ -119,9 +137,7 @@ Result<MachineLayout> lay_out(const document::Document& document, const Machines
                     ErrorKind::invalid,
                     fmt::format("{} would have {} and {}, which listen on the same ports: {} "
                                 "{} nodes need as many machines",
-                                machine.name, name, node.name,
-                                node.role == Role::kafka ? document.kafka.replicas
-                                                         : document.zookeeper.replicas,
+                                machine.name, name, node.name, replicas_of(document, node.role),
                                 to_string(node.role)));
             }
         }
@@ -129,9 +145,8 @@ Result<MachineLayout> lay_out(const document::Document& document, const Machines
     }
     // A broker's agent has the usual ports, also where a ZooKeeper server comes or goes.
     for (auto& node : layout.cluster.nodes) {
-        if (node.role == Role::zookeeper) {
-            node.ports = kSecondAgent;
-        }
+        node.ports = ByRole<AgentPorts>{
+            .kafka = {}, .zookeeper = kSecondAgent, .controller = kThirdAgent}[node.role];
     }
     layout.cluster.coordinator =
         std::ranges::find(machines.all, machines.coordinator, &Machine::name)->address;

@@ -19,8 +19,10 @@ struct MachineLayout {
     std::string coordinator;                                // the machine that has it
 };
 
-// A machine has at most one broker and one ZooKeeper server: both listen on its one address.
+// A machine has at most one node of each role: all listen on its one address.
+// Where hosts.yaml names no nodes, those of `before` stay on their machines.
 // Errors: invalid, with what the machines and the document do not agree in.
-Result<MachineLayout> lay_out(const document::Document& document, const Machines& machines);
+Result<MachineLayout> lay_out(const document::Document& document, const Machines& machines,
+                              const ClusterNodes& before = {});
 
 }  // namespace ballast::cli

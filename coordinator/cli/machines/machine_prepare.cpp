@@ -2,10 +2,13 @@
 
 #include <fmt/format.h>
 
+#include "common/document/members.hpp"
 #include "common/files.hpp"
+#include "common/kafka/uuid.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/document_file.hpp"
 #include "coordinator/cli/cluster/helm_release.hpp"
+#include "coordinator/cli/cluster/node_layout.hpp"
 #include "coordinator/cli/cluster/placed_cluster.hpp"
 #include "coordinator/cli/machines/journal_copy.hpp"
 
@@ -31,23 +34,71 @@ Result<Hosts> read_hosts(const PrepareInputs& inputs) {
     return hosts;
 }
 
-// What a cluster that is there by now may not lose; brokers only where `check_empty` says so.
-Result<void> check_change(const ClusterFolder& folder, const document::Document& wanted,
-                          const decltype(PrepareInputs::check_empty)& check_empty) {
-    if (!has_zookeeper(wanted)) {
-        return fail(ErrorKind::refused,
-                    "without ZooKeeper a cluster is on one machine only so far: write `kafka: "
-                    "{version: 3.9.2}`, which has it");
-    }
+// False: there is no cluster in it yet.
+Result<bool> has_machines(const ClusterFolder& folder) {
     std::error_code error;
-    if (!std::filesystem::exists(folder.document(), error)) {
-        return {};
-    }
-    if (!is_on_machines(folder)) {
+    const bool is_there = std::filesystem::exists(folder.document(), error);
+    if (is_there && !is_on_machines(folder)) {
         return fail(ErrorKind::refused,
                     fmt::format("{} is a cluster of this machine: give the new one another name",
                                 folder.root.string()));
     }
+    return is_there;
+}
+
+Result<document::Document> wanted_on_machines(const PrepareInputs& inputs) {
+    if (inputs.decided) {
+        return *inputs.decided;
+    }
+    TRY(const auto file, open_document(inputs.document));
+    TRY(auto reading, read_document(file, nullptr));
+    if (!inputs.name.empty() || reading.document.name.empty()) {
+        reading.document.name = inputs.name.empty() ? "demo" : inputs.name;
+    }
+    return std::move(reading.document);
+}
+
+// None of a new cluster. The coordinator's folder is written last: without it no archive has left.
+Result<ClusterNodes> placed_nodes(const ClusterFolder& folder) {
+    std::error_code error;
+    if (!std::filesystem::exists(folder.coordinator_identity(), error)) {
+        return ClusterNodes{};
+    }
+    TRY(const auto present, read_cluster_document(folder));
+    TRY(const auto text,
+        read_file(
+            folder.node(node_name(Role::kafka, ids_of(present, Role::kafka).front())).nodes()));
+    return parse_cluster_nodes(text);
+}
+
+// Its id, and which brokers vote, stay as the cluster was born.
+Result<void> add_quorum(const ClusterNodes& before, const std::string& running_id,
+                        MachineLayout& layout) {
+    const auto& document = layout.document;
+    if (has_zookeeper(document) && !is_migrating(document)) {
+        return {};
+    }
+    auto& cluster = layout.cluster;
+    if (before.nodes.empty()) {
+        cluster.cluster_id = kafka::Uuid::random().text();
+        cluster.voting_brokers =
+            document.controllers.replicas > 0 ? 0 : first_controllers(document.kafka.replicas);
+        return {};
+    }
+
+    cluster.cluster_id = before.cluster_id.empty() ? running_id : before.cluster_id;
+    cluster.voting_brokers = before.voting_brokers;
+    if (cluster.voting_brokers > document.kafka.replicas) {
+        return fail(ErrorKind::refused,
+                    fmt::format("kafka.replicas: {} brokers are controllers, too, and stay",
+                                cluster.voting_brokers));
+    }
+    return {};
+}
+
+// What a cluster that is there by now may not lose; brokers only where `check_empty` says so.
+Result<void> check_change(const ClusterFolder& folder, const document::Document& wanted,
+                          const decltype(PrepareInputs::check_empty)& check_empty) {
     TRY(const auto present, read_cluster_document(folder));
     auto forbidden = document::forbidden_changes(present, wanted);
     std::erase_if(forbidden, [&](const document::Problem& problem) {
@@ -57,7 +108,7 @@ Result<void> check_change(const ClusterFolder& folder, const document::Document&
         return fail(ErrorKind::refused, document::to_lines(forbidden));
     }
     return check_empty && wanted.kafka.replicas < present.kafka.replicas
-               ? check_empty(folder, wanted.kafka.replicas)
+               ? check_empty(folder, wanted)
                : Result<void>();
 }
 
@@ -77,21 +128,25 @@ void add_former_machines(const ClusterFolder& folder, MachineLayout& layout) {
 
 Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     TRY(const auto folders, user_folders());
-    TRY(const auto file, open_document(inputs.document));
-    TRY(auto reading, read_document(file, nullptr));
-    if (!inputs.name.empty() || reading.document.name.empty()) {
-        reading.document.name = inputs.name.empty() ? "demo" : inputs.name;
-    }
-    if (inputs.brokers > 0) {
-        reading.document.kafka.replicas = inputs.brokers;
-    }
+    TRY(auto document, wanted_on_machines(inputs));
     TRY(const auto hosts, read_hosts(inputs));
-    TRY(auto layout, lay_out(reading.document, hosts.machines));
-    const auto name = layout.cluster.cluster;
+    const auto name = document.name;
     ClusterIndex index(folders.data);
     const ClusterFolder folder{inputs.dir.empty() ? canonical_folder(index.default_folder(name))
                                                   : canonical_folder(inputs.dir)};
-    TRY_VOID(check_change(folder, layout.document, inputs.check_empty));
+    TRY(const bool is_there, has_machines(folder));
+    const bool is_new_wish = is_there && !inputs.decided;
+    if (is_new_wish) {
+        TRY(const auto present, read_cluster_document(folder));
+        document =
+            with_replicas(document, Role::kafka, document.kafka.replicas, present.kafka.removed);
+    }
+    TRY(const auto before, placed_nodes(folder));
+    TRY(auto layout, lay_out(document, hosts.machines, before));
+    TRY_VOID(add_quorum(before, inputs.cluster_id, layout));
+    if (is_new_wish) {
+        TRY_VOID(check_change(folder, layout.document, inputs.check_empty));
+    }
     TRY_VOID(make_folders(folder.root, kPrivateFolder));
     add_former_machines(folder, layout);
     if (!inputs.without_journal) {
@@ -145,7 +200,7 @@ Result<void> add_cluster_of(const std::filesystem::path& archive, const std::str
     ClusterIndex index(folders.data);
     const ClusterFolder folder{canonical_folder(index.default_folder(name))};
     // The authority's own machine has seen to the rest.
-    TRY_VOID(check_change(folder, document, [](const auto&, int) { return Result<void>(); }));
+    TRY_VOID(has_machines(folder));
     for (const auto& [file, content] : files) {
         TRY_VOID(make_folders((folder.root / file).parent_path(), kPrivateFolder));
         TRY([[maybe_unused]] const bool written,

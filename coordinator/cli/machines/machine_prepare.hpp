@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include <optional>
 #include "coordinator/cli/machines/machine_files.hpp"
 
 namespace ballast::cli {
@@ -19,9 +20,11 @@ struct PrepareInputs {
     // The machine that shall have the coordinator, in `hosts` too from then on; empty: as it says.
     std::string coordinator;
     bool without_journal = false;  // the machine that had the coordinator is lost
-    int brokers = 0;               // that there shall be; 0: as the document says
-    // Whether the brokers from this id on hold no partition, so that they may go. Errors: refused.
-    std::function<Result<void>(const ClusterFolder&, int first)> check_empty = {};
+    // In place of the file: the one in force, with a change that its caller has made safe.
+    std::optional<document::Document> decided = {};
+    std::string cluster_id = {};  // of a cluster that runs
+    // Whether the brokers that it has not hold no partition, so that they may go. Errors: refused.
+    std::function<Result<void>(const ClusterFolder&, const document::Document&)> check_empty = {};
 };
 
 struct PreparedMachines {

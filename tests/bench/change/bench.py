@@ -11,8 +11,7 @@ from felt import Cluster, TOPIC, measure, show
 DOCUMENT = """apiVersion: ballast/v1
 name: bench
 kafka:
-  replicas: 3
-zookeeper:
+  version: {}
   replicas: 3
 """
 PARTITIONS = {TOPIC: 12, "still": 88}
@@ -28,11 +27,12 @@ def main():
     parser.add_argument("--runs", type=int, default=5)
     parser.add_argument("--before", type=int, default=15, help="seconds without any disturbance, before each change")
     parser.add_argument("--rate", type=int, default=80, help="records a second")
+    parser.add_argument("--kafka", default="3.9.2", help="4.4.0: without ZooKeeper")
     options = parser.parse_args()
     variants = {"by hand": itertools.repeat(BY_HAND), "restart": applied("queued.max.requests", (600, 700)),
                 "dynamic": applied("num.io.threads", (9, 10))}
     runs = {name: [] for name in variants}
-    cluster = Cluster(DOCUMENT, PARTITIONS)
+    cluster = Cluster(DOCUMENT.format(options.kafka), PARTITIONS, options.kafka)
     try:
         cluster.start()
         cluster.settle()

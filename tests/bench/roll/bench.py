@@ -20,10 +20,9 @@ PARTITIONS = {TOPIC: 12, "still": 288}
 DOCUMENT = """apiVersion: ballast/v1
 name: bench
 kafka:
+  version: {}
   replicas: 6
   racks: [a, b, c]
-zookeeper:
-  replicas: 3
 """
 
 
@@ -33,10 +32,11 @@ def main():
     parser.add_argument("--before", type=int, default=30, help="seconds without any disturbance, before each roll")
     parser.add_argument("--rate", type=int, default=80, help="records a second; one partition is watched for each 20")
     parser.add_argument("--only", choices=VARIANTS, action="append", help="variants; default: all")
+    parser.add_argument("--kafka", default="3.9.2", help="4.4.0: without ZooKeeper")
     options = parser.parse_args()
     chosen = options.only or list(VARIANTS)
     runs = {name: [] for name in chosen}
-    cluster = Cluster(DOCUMENT, PARTITIONS)
+    cluster = Cluster(DOCUMENT.format(options.kafka), PARTITIONS, options.kafka)
     try:
         cluster.start()
         cluster.settle()

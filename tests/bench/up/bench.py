@@ -10,20 +10,24 @@ import time
 import clusters
 import report
 
+OF_BALLAST = {"Ballast": clusters.Ballast,
+              "Kafka 4": lambda: clusters.Ballast(kafka="4.4.0"),
+              "Kafka 4, 3+3": lambda: clusters.Ballast("--controllers", "3", kafka="4.4.0")}
+
 
 def judge(bootstrap, topic, min_isr):
     """Returns when a record was acknowledged by that many replicas."""
     subprocess.run([clusters.BIN / "ready_judge", bootstrap, topic, str(min_isr)], check=True)
 
 
-def measure(cluster):
+def measure(cluster, with_readiness):
     """Seconds of the start and of one broker's restart, and how soon readiness was seen."""
     started = time.monotonic()
     cluster.start()
     judge(cluster.bootstrap, "ready", 2)
     up = time.monotonic() - started
     cluster.finish_start()
-    readiness = list(cluster.readiness_delays()) if isinstance(cluster, clusters.Ballast) else []
+    readiness = list(cluster.readiness_delays()) if with_readiness else []
     judge(cluster.bootstrap, "restart", 3)  # all three are in sync
     cluster.prepare_restart()
     started = time.monotonic()
@@ -32,9 +36,8 @@ def measure(cluster):
     return up, time.monotonic() - started, readiness
 
 
-def warm_up():
+def warm_up(cluster):
     """Ballast's own archives are made, and the machine's caches filled, outside the measurement."""
-    cluster = clusters.Ballast()
     try:
         cluster.start()
         cluster.finish_start()
@@ -44,14 +47,13 @@ def warm_up():
 
 def run_all(runs, archives):
     """The columns alternate, so that what the machine does meanwhile meets all of them."""
-    columns = {"bare": clusters.Bare, "bare + archive": lambda: clusters.Bare(archives),
-               "Ballast": clusters.Ballast}
+    columns = {"bare": clusters.Bare, "bare + archive": lambda: clusters.Bare(archives)} | OF_BALLAST
     up, restart, readiness = {c: [] for c in columns}, {c: [] for c in columns}, []
     for run in range(runs):
         for column, make in columns.items():
             cluster = make()
             try:
-                times = measure(cluster)
+                times = measure(cluster, column == "Ballast")
             finally:
                 cluster.stop()
             up[column].append(times[0])
@@ -68,7 +70,8 @@ def main():
     with tempfile.TemporaryDirectory(prefix="ballast-bench-") as folder:
         archives, seconds = clusters.make_archives(folder)
         print("archives, made once: " + ", ".join(f"{role} {took:.1f} s" for role, took in seconds.items()))
-        warm_up()
+        for make in OF_BALLAST.values():
+            warm_up(make())
         up, restart, readiness = run_all(runs, archives)
     shown = {
         "up": report.figures(up),

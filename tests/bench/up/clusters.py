@@ -133,7 +133,8 @@ def cpu_seconds(pids):
 class Ballast:
     """`ballast up` into a folder of its own; stop() purges it."""
 
-    def __init__(self, *arguments):
+    def __init__(self, *arguments, kafka=KAFKA.name):
+        self.kafka = kafka
         self.arguments = arguments
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="ballast-bench-"))
         self.cluster = self.folder / "bench"
@@ -143,8 +144,8 @@ class Ballast:
 
     def start(self):
         self.process = subprocess.Popen(
-            [BIN / "ballast", "up", *self.names, "--kafka-home", KAFKA, "--java-home", JAVA_HOME,
-             *self.arguments], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+            [BIN / "ballast", "up", *self.names, "--kafka", self.kafka, "--kafka-home", KAFKA.with_name(self.kafka),
+             "--java-home", JAVA_HOME, *self.arguments], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
 
     @property
     def bootstrap(self):

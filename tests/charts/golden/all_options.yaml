@@ -136,6 +136,7 @@ apiVersion: v1
 data:
 - broker.json
 - cluster.json
+- controllers.json
 - coordinator.json
 - zookeeper.json
 kind: ConfigMap
@@ -324,6 +325,7 @@ spec:
     - port: 9092
     - port: 9091
     - port: 9089
+    - port: 9088
   - from:
     - namespaceSelector:
         matchLabels:
@@ -467,6 +469,7 @@ spec:
       values:
       - kafka
       - zookeeper
+      - controller
     matchLabels:
       app.kubernetes.io/instance: orders
       app.kubernetes.io/name: ballast
@@ -487,6 +490,7 @@ metadata:
 spec:
   groups:
   - kafka
+  - controllers
   - zookeeper
   - ballast
 ---
@@ -573,6 +577,7 @@ rules:
   resourceNames:
   - orders-kafka
   - orders-zookeeper
+  - orders-controller
   resources:
   - statefulsets/scale
   verbs:

@@ -233,6 +233,7 @@ spec:
       values:
       - kafka
       - zookeeper
+      - controller
     matchLabels:
       app.kubernetes.io/instance: demo
       app.kubernetes.io/name: ballast
@@ -320,6 +321,7 @@ rules:
   resourceNames:
   - demo-kafka
   - demo-zookeeper
+  - demo-controller
   resources:
   - statefulsets/scale
   verbs:

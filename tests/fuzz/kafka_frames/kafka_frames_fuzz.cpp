@@ -164,6 +164,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             break;
         case 35:
             static_cast<void>(decode_describe_quorum(frame));
+            static_cast<void>(decode_update_features(frame));
             break;
         case 36:
             static_cast<void>(decode_describe_controllers(frame));

@@ -51,6 +51,14 @@ def ballast(command, *words):
     return subprocess.run([BALLAST, command, *CLUSTER, *words], capture_output=True, text=True, check=False)
 
 
+def is_of_other_quorum(text):
+    """A cluster has ZooKeeper or controllers, and no figures of the other."""
+    return "controllers.json" in text if HAS_ZOOKEEPER else "zookeeper" in text.lower()
+
+
+HAS_ZOOKEEPER = "zookeeper-1" in ballast("status").stdout
+
+
 def addresses():
     nodes = [node["address"] for node in json.loads(ballast("status", "-o", "json").stdout)["nodes"]]
     return [*nodes, ".".join([*nodes[0].split(".")[:2], "0.1"])]  # the coordinator's
@@ -122,13 +130,15 @@ class Check(unittest.TestCase):
             for target in self.prometheus.ask("targets").get("activeTargets", [])})
 
     def test_2_every_panel_has_data(self):
-        panels = list(check_monitoring.expressions(ROOT / "charts/ballast/monitoring"))
+        panels = [panel for panel in check_monitoring.expressions(ROOT / "charts/ballast/monitoring")
+                  if not is_of_other_quorum(panel[0])]
         self.assertGreater(len(panels), 50)
         self.eventually([], lambda: [panel for panel in panels
                                      if panel[0] not in EMPTY and not self.prometheus.has_data(panel[1])])
 
     def test_2_names_of_strimzi_are_there(self):
-        self.eventually([], lambda: [name for name in STRIMZI if not self.prometheus.has_data(name)])
+        self.eventually([], lambda: [name for name in STRIMZI
+                                     if not is_of_other_quorum(name) and not self.prometheus.has_data(name)])
 
     def test_3_alerts_are_silent_until_a_broker_is_down(self):
         rules = [rule for group in self.prometheus.ask("rules")["groups"] for rule in group["rules"]]

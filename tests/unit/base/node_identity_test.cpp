@@ -83,5 +83,19 @@ TEST(NodeIdentity, RolesHaveNames) {
     EXPECT_FALSE(parse_role(""));
 }
 
+TEST(Peers, ChangeWhatTheyNameAndNeverTheCluster) {
+    const Peers told{.quorum =
+                         KafkaQuorum{.cluster_id = "id", .controllers = {{100, "a"}, {101, "b"}}}};
+    const auto broker =
+        with_peers({.zookeepers = {{1, "z"}}}, parse_peers(to_json(told)).value()).value();
+    EXPECT_EQ(broker.quorum.controller_addresses(), "a,b");
+    EXPECT_EQ(broker.zookeepers.size(), 1U);
+    EXPECT_EQ(with_peers(broker, {.quorum = KafkaQuorum{.cluster_id = "other"}}).error().code,
+              "OTHER_CLUSTER");
+    EXPECT_FALSE(parse_peers(R"({"zookeepers":[]})"));
+    EXPECT_FALSE(
+        parse_peers(R"({"quorum":{"cluster_id":"a\nb","controllers":[{"id":1,"address":"a"}]}})"));
+}
+
 }  // namespace
 }  // namespace ballast

@@ -208,10 +208,9 @@ bool is_shared(const Command& command) {
 }
 
 TEST(Args, TakesTheStepsOfAMigration) {
-    using enum MigrateOptions::Step;
-    EXPECT_EQ(command<MigrateOptions>("migrate kraft").step, go_on);
+    EXPECT_EQ(command<MigrateOptions>("migrate kraft").goal, "kraft");
     EXPECT_TRUE(command<MigrateOptions>("migrate kraft --dry-run").dry_run);
-    EXPECT_EQ(command<MigrateOptions>("migrate revert").step, revert);
+    EXPECT_EQ(command<MigrateOptions>("migrate revert").goal, "revert");
     EXPECT_FALSE(command<MigrateOptions>("migrate finalize").yes);
     EXPECT_TRUE(command<MigrateOptions>("migrate finalize --yes").yes);
 }

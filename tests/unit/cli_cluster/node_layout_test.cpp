@@ -65,8 +65,8 @@ TEST(NodeLayout, GivesControllersOfTheirOwnIdsThatNoBrokerHas) {
     EXPECT_FALSE(nodes[3].quorum.has_controller(0));
 }
 
-// `ballast up` in the midst of a migration must not put brokers back.
-TEST(NodeLayout, OnTheWayFromZooKeeperLeavesBrokersWhereTheyAre) {
+// Their document says which of the two they use.
+TEST(NodeLayout, OnTheWayFromZooKeeperGivesBrokersBothKindsOfPeers) {
     auto document = document::new_document("3.9.2");
     document.zookeeper.replicas = 1;
     document.controllers.replicas = 3;
@@ -80,16 +80,9 @@ TEST(NodeLayout, OnTheWayFromZooKeeperLeavesBrokersWhereTheyAre) {
     EXPECT_TRUE(begun[1].quorum.is_used() && begun[1].zookeepers.size() == 1) << "it copies";
     EXPECT_TRUE(begun[1].birth) << "controllers begin, though the cluster is old";
     EXPECT_FALSE(begun[4].birth);
-    EXPECT_FALSE(begun[4].quorum.is_used());
-    const auto copied = lay_out({.cluster_id = "id", .are_born = true, .brokers_know = true});
+    const auto copied = lay_out({.cluster_id = "id", .are_born = true});
     EXPECT_FALSE(copied[1].birth);
     EXPECT_TRUE(copied[4].quorum.has_controller(100) && copied[4].zookeepers.size() == 1);
-    const auto left = lay_out({.cluster_id = "id",
-                               .are_born = true,
-                               .brokers_know = true,
-                               .brokers_left_zookeeper = true});
-    EXPECT_TRUE(left[4].has_left_zookeeper());
-    EXPECT_FALSE(left[1].has_left_zookeeper()) << "ZooKeeper gets every change still";
 }
 
 TEST(SecretsFolder, IsInMemoryAndDiffersByBlock) {

@@ -68,5 +68,16 @@ TEST(MachineInstall, PutsNoMachineOverAnother) {
     EXPECT_EQ(read_file(home.path() / "keys/kafka-0/node.key").value(), "a");
 }
 
+TEST(MachineInstall, OfTheSameArchiveAgainKeepsTheDocumentInForce) {
+    const test::TemporaryFolder home;
+    const auto document = home.path() / "cluster.yaml";
+    ASSERT_TRUE(unpack({{"cluster.yaml", "first"}}, kRecord, home.path()));
+    ASSERT_TRUE(write_file_durably(document, "applied since"));
+    ASSERT_TRUE(unpack({{"cluster.yaml", "first"}}, kRecord, home.path()));
+    EXPECT_EQ(read_file(document), "applied since");
+    ASSERT_TRUE(unpack({{"cluster.yaml", "second"}}, kRecord, home.path()));
+    EXPECT_EQ(read_file(document), "second");
+}
+
 }  // namespace
 }  // namespace ballast::cli

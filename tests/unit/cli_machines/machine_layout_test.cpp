@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include "common/document/members.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -68,6 +69,17 @@ TEST(MachineLayout, TakesTheMachinesRacks) {
     EXPECT_THAT(refusal({}, racked), HasSubstr("b has no rack"));
     racked.all[1].rack = "west";
     EXPECT_THAT(lay_out({}, racked)->document.kafka.racks, ElementsAre("east", "west", "east"));
+}
+
+TEST(MachineLayout, LeavesNodesWhereTheyAreWhenAMachineInTheMiddleGoes) {
+    const auto four = with_replicas(document::new_document("4.4.0"), Role::kafka, 4);
+    const auto before = lay_out(four, machines({"a", "b", "c", "d"})).value().cluster;
+    const auto three = with_replicas(four, Role::kafka, 3, {"kafka-1"});
+    const auto after =
+        lay_out(with_replicas(three, Role::kafka, 4), machines({"a", "c", "d", "e"}), before)
+            .value();
+    EXPECT_THAT(after.nodes.at("c"), ElementsAre("kafka-2"));
+    EXPECT_THAT(after.nodes.at("e"), ElementsAre("kafka-4"));
 }
 
 }  // namespace

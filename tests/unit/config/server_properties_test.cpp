@@ -72,7 +72,7 @@ TEST(ServerProperties, OfABrokerThatIsAControllerToo) {
     EXPECT_EQ(all.at("controller.quorum.bootstrap.servers"),
               "127.10.2.1:9088,127.10.2.2:9088,127.10.2.3:9088");
     EXPECT_THAT(all.at("listeners"), HasSubstr(",CONTROLLER://127.10.2.2:9088"));
-    EXPECT_THAT(all.at("advertised.listeners"), testing::Not(HasSubstr("CONTROLLER")));
+    EXPECT_THAT(all.at("advertised.listeners"), HasSubstr("CONTROLLER://127.10.2.2:9088"));
     EXPECT_THAT(all.at("listener.security.protocol.map"), HasSubstr("CONTROLLER:SASL_PLAINTEXT"));
     for (const auto* key : {"broker.id", "zookeeper.connect", "zookeeper.session.timeout.ms",
                             "controlled.shutdown.max.retries"}) {

@@ -106,7 +106,8 @@ TEST(OperationRequest, SaysWhereItIsWrong) {
     const std::string upgrade = R"({"kind":"agent-upgrade","nodes":["kafka-1"],"sha256":")" + kSha;
     const std::pair<std::string, const char*> cases[] = {
         {R"({"kind":"scale"})",
-         "/kind: roll, restart, agent-upgrade, apply or rebalance is wanted"},
+         "/kind: roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes or "
+         "remove-votes is wanted"},
         {R"({"kind":"roll","binary":"/a"})", "/binary: unknown member"},
         {R"({"kind":"restart"})", "/nodes"},
         {R"({"kind":"restart","nodes":[]})", "/nodes"},

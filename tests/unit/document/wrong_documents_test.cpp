@@ -50,8 +50,8 @@ constexpr Wrong kQuorums[] = {
      "there is ZooKeeper", "ballast migrate kraft"},
     {"TwoControllers", "kafka: {version: 4.4.0}\ncontrollers:\n  replicas: 2\n", 4,
      "controllers.replicas", "2 controllers cannot be", "1, 3, 5"},
-    {"TlsBetweenBrokersAlone", "kafka: {version: 4.4.0}\ntls:\n  replication: true\n", 4,
-     "tls.replication", "controllers meet in clear", "leave it out"},
+    {"APhaseWithoutAMigration", "kafka: {version: 4.4.0}\ncontrollers:\n  migration: moved\n", 4,
+     "controllers.migration", "in no phase 'moved'", "leave it out"},
     {"AListenerWhereControllersMeet",
      "kafka:\n  version: 4.4.0\n  listeners:\n    - {name: controller, port: 9095, type: name, "
      "advertised: \"a.example:9095+{id}\"}\n",

@@ -75,5 +75,17 @@ TEST(InventoryChanges, SayWhereNoAuthorizerIsAsked) {
                 ElementsAre(HasSubstr("no authorizer")));
 }
 
+TEST(LostSince, NamesWhatIsGoneOrChangedAndNothingNew) {
+    const Inventory before{.topics = {{"orders", {3, 3, {{"retention.ms", "1"}}}}},
+                           .logins = {"alice SCRAM-SHA-512"}};
+    auto present = before;
+    present.topics["later"] = {};
+    EXPECT_TRUE(lost_since(before, present).empty());
+    present.topics["orders"].config.clear();
+    present.logins.clear();
+    EXPECT_EQ(lost_since(before, present),
+              (std::vector<std::string>{"topic orders", "login alice SCRAM-SHA-512"}));
+}
+
 }  // namespace
 }  // namespace ballast::coordinator

@@ -15,14 +15,18 @@ bool is_command(OrderKind kind) {
         case OrderKind::claim:
         case OrderKind::restart:
         case OrderKind::upgrade_agent:
+        case OrderKind::stop:
             return true;
         case OrderKind::elect:  // goes to Kafka's controller
         case OrderKind::offer:
         case OrderKind::canary:
+        case OrderKind::hand_back:
         case OrderKind::set:  // to Kafka, as all below
         case OrderKind::move:
         case OrderKind::limit:
         case OrderKind::limit_topics:
+        case OrderKind::add_vote:
+        case OrderKind::remove_vote:
             return false;
     }
     return false;
@@ -35,7 +39,7 @@ TEST(Orders, OfACoordinatorAreVerbsOfTheAgent) {
     for (const auto kind :
          {OrderKind::claim, OrderKind::restart, OrderKind::elect, OrderKind::canary,
           OrderKind::upgrade_agent, OrderKind::offer, OrderKind::set, OrderKind::move,
-          OrderKind::limit, OrderKind::limit_topics}) {
+          OrderKind::limit, OrderKind::limit_topics, OrderKind::stop}) {
         if (!is_command(kind)) {
             continue;
         }

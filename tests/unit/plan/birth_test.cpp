@@ -22,7 +22,8 @@ NodeView server(int id, std::optional<bool> born, std::chrono::seconds age = 0s)
 }
 Result<bool> judge(std::vector<NodeView> nodes) {
     nodes.push_back({.name = "kafka-0", .role = Role::kafka});  // it says nothing, and need not
-    return judge_birth({.cluster = "demo", .now = kNow, .nodes = std::move(nodes)});
+    return judge_birth({.cluster = "demo", .now = kNow, .nodes = std::move(nodes)},
+                       Role::zookeeper);
 }
 
 TEST(Birth, IsWhenAllServersSayThatNoneEverServed) {

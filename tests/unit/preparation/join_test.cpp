@@ -3,7 +3,9 @@
 #include <fcntl.h>
 #include <sys/file.h>
 
+#include "agent/node/controller_retirement.hpp"
 #include "agent/node/machine_rack.hpp"
+#include "agent/node/preparation.hpp"
 #include "common/replication_password.hpp"
 #include "tests/unit/base/scripted_calls.hpp"
 #include "tests/unit/preparation/support.hpp"
@@ -215,6 +217,35 @@ TEST_F(Join, BrokenOffAnywhereIsFinishedByTheNext) {
             return;
         }
     }
+}
+
+TEST_F(Join, KnowsWhichBrokersVoteAndLeavesTheirBirthToTheCoordinator) {
+    const auto before = read_file(inputs_.nodes).value();
+    test::put(inputs_.nodes,
+              R"({"schema":1,"cluster":"demo","cluster_id":"id","voting_brokers":1,"nodes":[
+        {"name":"kafka-0","role":"kafka","id":0,"address":"a"},
+        {"name":"kafka-1","role":"kafka","id":1,"address":"b"}]})");
+    test::put(inputs_.born, "a claim");
+    inputs_.name = "kafka-0";
+    EXPECT_EQ(joined().quorum.controller_addresses(), "a");
+    EXPECT_TRUE(joined().birth);
+    test::put(inputs_.nodes, before);
+    EXPECT_EQ(joined().quorum.cluster_id, "id") << "an older list takes no controllers away";
+}
+
+TEST_F(Join, LeadsToNoStartWithoutTheControllersOfItsDocument) {
+    test::put(inputs_.document,
+              "apiVersion: ballast/v1\ncontrollers: {replicas: 3, migration: moved}\n");
+    inputs_.name = "kafka-0";
+    EXPECT_EQ(check_start({.folders = inputs_.folder, .identity = joined()}).error().code,
+              "CONTROLLERS_UNKNOWN");
+}
+
+TEST_F(Join, LeadsToNoStartOnARetiredVolume) {
+    joined();
+    ASSERT_TRUE(retire_controller(inputs_.folder, inputs_.folder.volume() / "data"));
+    EXPECT_EQ(check_start({.folders = inputs_.folder, .identity = joined()}).error().code,
+              "CONTROLLER_RETIRED");
 }
 
 }  // namespace

@@ -1,0 +1,57 @@
+#include "agent/relay/peer_login.hpp"
+
+#include <boost/asio/this_coro.hpp>
+
+#include "agent/config/listener_security.hpp"
+#include "agent/secrets/agent_credentials.hpp"
+#include "common/clock.hpp"
+#include "common/files.hpp"
+#include "common/replication_password.hpp"
+#include "common/text.hpp"
+#include "common/time_left.hpp"
+
+namespace ballast::agent {
+namespace {
+
+// Without an authority: in clear.
+Result<PeerLogin> read_peer_login(std::uint16_t port, const std::filesystem::path& password,
+                                  const std::filesystem::path& authority) {
+    TRY(const auto secret, read_file(password));
+    PeerLogin login{.port = port, .password = std::string(trim(secret)), .tls = {}};
+    if (!authority.empty()) {
+        TRY(login.tls, tls::client_context({.ca = authority, .certificate = {}, .key = {}}));
+    }
+    return login;
+}
+
+}  // namespace
+
+Result<PeerLogin> PeerLogin::for_brokers(const NodeFolder& folders,
+                                         const document::BrokersListener& listener) {
+    return read_peer_login(listener.port, replication_password(folders),
+                           listener.tls ? folders.ca_certificate() : "");
+}
+
+Result<PeerLogin> PeerLogin::for_controllers(const NodeIdentity& controller) {
+    const auto& secrets = controller.secrets_dir;
+    std::error_code error;
+    const bool has_tls = std::filesystem::exists(secrets / kControllerTls, error);
+    return read_peer_login(ports::kController, secrets / kControllerPassword,
+                           has_tls ? secrets / kOwnStore.authority : "");
+}
+
+boost::asio::awaitable<Result<kafka::Connection>> log_in_as_peer(PeerLogin login, std::string host,
+                                                                 std::string address,
+                                                                 std::chrono::milliseconds limit) {
+    const auto until = SystemClock().steady() + limit;
+    kafka::Connection connection(co_await boost::asio::this_coro::executor, "ballast-agent");
+    if (login.tls) {
+        connection.use_tls(login.tls, host);
+    }
+    CO_TRY_VOID(co_await connection.connect(std::move(address), login.port, limit));
+    CO_TRY_VOID(co_await connection.authenticate_plain(kBrokerUser, std::move(login.password),
+                                                       time_left(until)));
+    co_return connection;
+}
+
+}  // namespace ballast::agent

@@ -1,0 +1,25 @@
+// Which nodes a document has.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/document/document.hpp"
+#include "common/node_identity.hpp"
+
+namespace ballast::document {
+
+int replicas_of(const Document& document, Role role);
+// Ascending; those of brokers may have gaps.
+std::vector<int> ids_of(const Document& document, Role role);
+bool has_node(const Document& document, Role role, int id);
+
+// The last ones go, after the brokers that are `named`. The first controllers beside ZooKeeper
+// begin a migration; the last node of either role ends it.
+Document with_replicas(Document document, Role role, int count,
+                       const std::vector<std::string>& named = {});
+
+// Their names.
+std::vector<std::string> nodes_only_in(const Document& one, const Document& other, Role role);
+
+}  // namespace ballast::document

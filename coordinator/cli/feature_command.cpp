@@ -1,0 +1,73 @@
+#include "coordinator/cli/feature_command.hpp"
+
+#include <fmt/format.h>
+
+#include "common/document/protocol_version.hpp"
+#include "common/kafka/features.hpp"
+#include "coordinator/cli/any_broker.hpp"
+#include "coordinator/cli/coordinator_questions.hpp"
+
+namespace ballast::cli {
+namespace {
+
+namespace net = boost::asio;
+using FeatureLevels = std::vector<kafka::FeatureLevel>;
+
+net::awaitable<Result<FeatureLevels>> ask_levels(kafka::Exchange& exchange,
+                                                 kafka::CallLimit /*limit*/) {
+    co_return exchange.api_versions().features;
+}
+
+net::awaitable<Result<void>> raise_level(kafka::Exchange& exchange, kafka::CallLimit limit,
+                                         kafka::FeatureLevel feature) {
+    CO_TRY(const auto answer,
+           co_await exchange.exchange(kafka::ApiKey::update_features, 1,
+                                      kafka::encode_raise_feature(feature, limit.time), limit));
+    co_return kafka::decode_update_features(answer);
+}
+
+// It might be the way back to the older version.
+Result<void> check_no_operation(const ClusterChoice& choice) {
+    TRY(const auto answer, ask(choice, {.target = "/v1/operations"}));
+    for (const auto& operation : answer["operations"]) {
+        if (operation["state"] != "DONE" && operation["state"] != "CANCELLED") {
+            return fail(ErrorKind::refused,
+                        operation["id"].asString() + " is under way: wait for its end");
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<void> raise_features(const UpgradeOptions& options, const document::Document& present,
+                            const ClusterChoice& choice, Terminal& terminal) {
+    TRY_VOID(check_no_operation(choice));
+    TRY(const auto levels, ask_any_broker<FeatureLevels>(choice, ask_levels));
+    const auto minor = document::minor_version(present.kafka.version);
+    const auto higher = kafka::levels_above(kafka::release_levels(minor), levels);
+    if (higher.empty()) {
+        terminal.write(fmt::format("all features are those of Kafka {} already\n", minor));
+    }
+    for (const auto& feature : higher) {
+        if (feature.name == kafka::kEligibleLeaders && !options.eligible_leaders) {
+            terminal.write(
+                fmt::format("{} stays off: --eligible-leaders turns it on\n", feature.name));
+            continue;
+        }
+        const auto raise = [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
+            return raise_level(exchange, limit, feature);
+        };
+        if (const auto raised =
+                options.dry_run ? Result<void>() : ask_any_broker<void>(choice, raise);
+            !raised) {
+            return std::unexpected(in_context(raised.error(), feature.name));
+        }
+        terminal.write(fmt::format("{}: {} -> {}{}\n", feature.name,
+                                   kafka::level_of(levels, feature.name), feature.level,
+                                   options.dry_run ? " (dry run)" : ""));
+    }
+    return {};
+}
+
+}  // namespace ballast::cli

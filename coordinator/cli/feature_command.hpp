@@ -1,0 +1,13 @@
+// `upgrade finalize` without ZooKeeper: feature levels rise one by one, and nobody restarts.
+#pragma once
+
+#include "common/document/document.hpp"
+#include "coordinator/cli/commands.hpp"
+
+namespace ballast::cli {
+
+// To those of the document's Kafka. Can be repeated. Errors: refused, and as ask_any_broker().
+Result<void> raise_features(const UpgradeOptions& options, const document::Document& present,
+                            const ClusterChoice& choice, Terminal& terminal);
+
+}  // namespace ballast::cli

@@ -1,0 +1,163 @@
+#include "coordinator/cli/node_count.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/agent_api/at_once.hpp"
+#include "common/document/migration.hpp"
+#include "common/kafka/broker_questions.hpp"
+#include "common/roles.hpp"
+#include "coordinator/cli/any_broker.hpp"
+#include "coordinator/cli/cluster/agents.hpp"
+#include "coordinator/cli/cluster/departure.hpp"
+#include "coordinator/cli/cluster/document_offer.hpp"
+#include "coordinator/cli/cluster/exit_codes.hpp"
+#include "coordinator/cli/cluster/helm_release.hpp"
+#include "coordinator/cli/cluster/up.hpp"
+#include "coordinator/cli/coordinator_questions.hpp"
+#include "coordinator/cli/errors.hpp"
+#include "coordinator/cli/interrupt_wait.hpp"
+#include "coordinator/cli/prepared_archives.hpp"
+
+namespace ballast::cli {
+namespace {
+
+constexpr std::chrono::hours kInstallation{24};  // by a person, on each machine
+
+// Empty where the cluster is not in Kubernetes.
+std::string helm_upgrade(const NodeCount& wanted, const ClusterFolder& folder) {
+    const auto release = read_release(folder).value_or(std::nullopt);
+    return release
+               ? fmt::format(
+                     "helm upgrade {} CHART -n {} --reset-then-reuse-values --set {}.replicas={}",
+                     release->name, release->name_space,
+                     wanted.role == Role::controller ? "controllers" : to_string(wanted.role),
+                     wanted.count)
+               : std::string();
+}
+
+// As the coordinator tells, once its machine has the new list of nodes.
+bool all_serve(const NodeCount& wanted, const ClusterFolder& folder) {
+    const auto answer = ask({.dir = folder.root}, {.target = "/v1/nodes"});
+    return answer && std::ranges::count_if((*answer)["nodes"], [&](const Json::Value& node) {
+                         return node["role"].asString() == to_string(wanted.role) &&
+                                node["state"] == "SERVING";
+                     }) >= wanted.count;
+}
+
+Result<void> add_on_machines(const NodeCount& wanted, const ClusterFolder& folder,
+                             Terminal& terminal) {
+    TRY_VOID(write_archives(wanted, folder, terminal));
+    terminal.write(
+        fmt::format("\n`ballast node install ARCHIVE`, on each machine with a new node and on the "
+                    "coordinator's\nwaiting until {} {} nodes serve ...\n",
+                    wanted.count, to_string(wanted.role)));
+    return repeat_until(kInstallation, [&] { return all_serve(wanted, folder); })
+               ? Result<void>()
+               : fail(ErrorKind::refused, "broken off: run it again to go on");
+}
+
+}  // namespace
+
+Result<void> write_archives(const NodeCount& wanted, const ClusterFolder& folder,
+                            Terminal& terminal) {
+    const ClusterChoice choice{.dir = folder.root};
+    TRY(const auto present, document_in_force(choice));
+    TRY(const auto metadata, ask_any_broker<kafka::Metadata>(
+                                 choice, [](kafka::Exchange& exchange, kafka::CallLimit limit) {
+                                     return kafka::ask_metadata(exchange, {}, limit);
+                                 }));
+    if (wanted.role == Role::kafka && wanted.count < present.kafka.replicas) {
+        TRY_VOID(release_brokers(folder, wanted.applied_to(present)));
+    }
+    TRY(const auto made,
+        prepare_machines({.hosts = wanted.hosts.empty() ? folder.hosts() : wanted.hosts,
+                          .output = wanted.archives,
+                          .dir = folder.root,
+                          .decided = wanted.applied_to(present),
+                          .cluster_id = metadata.cluster_id}));
+    terminal.write(archive_table(made, terminal));
+    return {};
+}
+
+int add_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal) {
+    if (const auto helm = helm_upgrade(wanted, folder); !helm.empty()) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused,
+             "in Kubernetes the chart adds the pods; run this again once they are ready",
+             {}},
+            helm);
+    }
+    if (is_on_machines(folder)) {
+        if (const auto added = add_on_machines(wanted, folder, terminal); !added) {
+            return report_error(terminal, added.error());
+        }
+    } else {
+        UpOptions up{.name = {}, .dir = folder.root, .grows = true};
+        *ByRole<std::optional<int>*>{&up.brokers, &up.zookeepers, &up.controllers}[wanted.role] =
+            wanted.count;
+        if (const int code = run_up(up, terminal); code != kExitDone) {
+            return code;
+        }
+    }
+    offer_document(folder);
+    return kExitDone;
+}
+
+int remove_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal) {
+    if (const auto helm = helm_upgrade(wanted, folder); !helm.empty()) {
+        terminal.write(
+            fmt::format("the {} pods are not needed any more: {}\n", to_string(wanted.role), helm));
+        return kExitDone;
+    }
+    if (is_on_machines(folder)) {
+        if (const auto written = write_archives(wanted, folder, terminal); !written) {
+            return report_error(terminal, written.error());
+        }
+        terminal.write(
+            "\n`ballast node install ARCHIVE`: first where a node goes, which ends it there, then "
+            "on the coordinator's machine\n");
+    } else {
+        const auto present = read_cluster_document(folder);
+        const int code = present ? part_with(folder, wanted.role, wanted.applied_to(*present),
+                                             wanted.purge, terminal)
+                                 : report_error(terminal, present.error());
+        if (code != kExitDone) {
+            return code;
+        }
+        terminal.write(
+            fmt::format("what the nodes that went had is {}\n",
+                        wanted.purge ? "deleted" : "in " + (folder.root / "removed").string()));
+    }
+    offer_document(folder);
+    return kExitDone;
+}
+
+Result<void> tell_zookeepers(const ClusterFolder& folder) {
+    TRY(const auto nodes, read_nodes(folder));
+    TRY(const auto agents, agents_of(folder));
+    std::vector<ZooKeeperPeer> servers;
+    for (const auto& node : nodes) {
+        if (node.role == Role::zookeeper) {
+            servers.push_back({node.id, node.address});
+        }
+    }
+    const auto answers =
+        agent_api::ask_each<void>(agents, nodes, [&](agent_api::Agent& agent, std::size_t) {
+            return agent_api::tell_peers(agent, {.zookeepers = servers}, agent_api::kCommandLimit);
+        });
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        if (!answers[i]) {
+            return answers[i].error().kind == ErrorKind::not_found
+                       ? fail(ErrorKind::refused, nodes[i].name +
+                                                      " needs a newer agent: `ballast agent "
+                                                      "upgrade`, then run this again")
+                       : std::unexpected(in_context(answers[i].error(), nodes[i].name));
+        }
+    }
+    return {};
+}
+
+}  // namespace ballast::cli

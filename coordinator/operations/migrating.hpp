@@ -1,0 +1,13 @@
+// Turns of a migration: restarts as in a roll, behind the gate of each phase. On the way back the
+// controllers end together, and hand over to ZooKeeper. Pure.
+#pragma once
+
+#include "coordinator/operations/turns.hpp"
+
+namespace ballast::coordinator {
+
+std::optional<Batch> next_in_migration(Operation& operation, Attention& attention,
+                                       const Situation& now, Step& step);
+bool follow_migration(Operation& operation, Attention& attention, const Situation& now, Step& step);
+
+}  // namespace ballast::coordinator

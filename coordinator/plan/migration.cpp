@@ -1,0 +1,275 @@
+#include "coordinator/plan/migration.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "common/document/protocol_version.hpp"
+#include "common/roles.hpp"
+#include "coordinator/plan/ensemble.hpp"
+#include "coordinator/plan/evidence.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+using document::Document;
+using document::MigrationPhase;
+using Blockers = std::vector<Blocker>;
+using Copy = ControllerView::Copy;
+
+Blocker of_node(const char* code, const NodeView& node, std::string_view what) {
+    return {.code = code, .message = fmt::format("{} {}", node.name, what), .node = node.name};
+}
+
+Blocker no_way_back() {
+    return {.code = "MIGRATION_FINALIZED",
+            .message = "there is no way back any more: `ballast migrate finalize` has begun"};
+}
+
+bool some_broker_has(const ClusterView& view, MetadataFrom from) {
+    return std::ranges::any_of(nodes_of(view, Role::kafka), [from](const NodeView* node) {
+        return node->metadata_from == from;
+    });
+}
+
+bool has_arrived(const Document& present, const ClusterView& view, const MigrationPhase& phase) {
+    return present.controllers.migration == phase.name &&
+           std::ranges::all_of(nodes_of_phase(view, phase), [&](const std::string& name) {
+               return runs_in_phase(*find_node(view, name), phase);
+           });
+}
+
+void check_agents(const ClusterView& view, Blockers& refused) {
+    for (const auto& node : view.nodes) {
+        if (runs_kafka(node.role) && !is_fresh(view, node.heard)) {
+            refused.push_back(not_heard(node));
+        } else if (runs_kafka(node.role) && !node.controllers) {
+            refused.push_back(
+                of_node("AGENT_TOO_OLD", node, "needs a newer agent: ballast agent upgrade"));
+        }
+    }
+}
+
+void check_document(const Document& present, Blockers& refused) {
+    const auto protocol = document::protocol_version(present);
+    if (document::minor_version(present.kafka.version) != "3.9" || protocol != "3.9") {
+        refused.push_back(
+            {.code = "OLD_PROTOCOL",
+             .message = fmt::format(
+                 "a migration takes Kafka 3.9 in version and protocol; this cluster has {} and {}: "
+                 "ballast upgrade --to 3.9.2, then ballast upgrade finalize",
+                 present.kafka.version, protocol)});
+        return;
+    }
+    if (present.security.replication_moves || present.security.zookeeper_moves) {
+        refused.push_back({.code = "CHANGE_UNFINISHED",
+                           .message = "a change of `tls` is half done: apply it again first"});
+    }
+    const auto at_the_end =
+        with_replicas(with_replicas(present, Role::controller, 3), Role::zookeeper, 0);
+    for (const auto& problem : document::check(at_the_end)) {
+        refused.push_back(
+            {.code = "INVALID_DOCUMENT", .message = "without ZooKeeper: " + to_string(problem)});
+    }
+}
+
+// The controllers wait for every broker that any assignment names, for ever.
+void check_brokers(const ClusterView& view, Blockers& refused) {
+    for (const auto id : view.kafka.partitions.brokers()) {
+        if (find_broker(view, id) == nullptr) {
+            refused.push_back(
+                {.code = "BROKER_GONE",
+                 .message = fmt::format("broker {} has replicas and is not in the cluster: give "
+                                        "them to others first (ballast rebalance --plan)",
+                                        id)});
+        }
+    }
+    for (const auto* const node : nodes_of(view, Role::kafka)) {
+        if (is_fresh(view, node->heard) && !node->ready) {
+            refused.push_back(
+                of_node("BROKER_DOWN", *node, "does not serve, and all brokers have to"));
+        } else if (node->offline_log_dirs > 0) {
+            refused.push_back(
+                of_node("LOG_DIR_OFFLINE", *node,
+                        "has a log directory offline, which ends a broker during a migration"));
+        }
+    }
+}
+
+void check_zookeeper_is_level(const ClusterView& view, Blockers& refused) {
+    const auto* const leader = leading_controller(view);
+    if (leader == nullptr || leader->controller.copy == Copy::not_known) {
+        refused.push_back(
+            {.code = "CONTROLLERS_LEADER_UNKNOWN",
+             .message = "no controller tells that it leads, and whether ZooKeeper has all changes",
+             .unknown = true});
+    } else if (leader->controller.copy == Copy::done && leader->controller.zookeeper_lag != 0) {
+        refused.push_back({.code = "ZOOKEEPER_BEHIND",
+                           .message = "ZooKeeper lacks the last changes of the controllers",
+                           .unknown = true});
+    }
+}
+
+void plan_forward(const Document& present, const ClusterView& view, MigrationPlan& plan) {
+    const auto& phase = present.controllers.migration;
+    if (phase == document::kFinalized.name || has_arrived(present, view, document::kMoved)) {
+        return;
+    }
+    if (phase == document::kReverted.name) {
+        plan.refused.push_back(
+            {.code = "MIGRATION_REVERTED",
+             .message = "the last one is being taken back: finish `ballast migrate revert` first"});
+    }
+    check_document(present, plan.refused);
+    check_brokers(view, plan.refused);
+    if (!is_migrating(present)) {
+        plan.phases.push_back(&document::kPrepared);
+    }
+    if (some_broker_has(view, MetadataFrom::zookeeper)) {
+        plan.phases.push_back(&document::kCopying);
+    }
+    plan.phases.push_back(&document::kMoved);
+}
+
+void plan_back(const Document& present, const ClusterView& view, MigrationPlan& plan) {
+    // The controllers know it, too, where the document is of an old archive.
+    const bool has_ended =
+        std::ranges::any_of(nodes_of(view, Role::controller), [](const NodeView* node) {
+            return runs_in_phase(*node, document::kFinalized) ||
+                   node->controller.copy == Copy::ended;
+        });
+    if (has_ended || present.controllers.migration == document::kFinalized.name) {
+        plan.refused.push_back(no_way_back());
+    } else if (is_migrating(present)) {
+        if (some_broker_has(view, MetadataFrom::controllers)) {
+            plan.phases.push_back(&document::kCopying);
+        }
+        plan.phases.push_back(&document::kReverted);
+    }
+}
+
+// Kafka itself does not look whether all brokers have left (KAFKA-20960).
+void plan_end(const Document& present, const ClusterView& view, MigrationPlan& plan) {
+    if (has_arrived(present, view, document::kFinalized)) {
+        return;
+    }
+    plan.phases.push_back(&document::kFinalized);
+    if (present.controllers.migration == document::kFinalized.name) {
+        return;  // it is decided
+    }
+    if (!has_arrived(present, view, document::kMoved)) {
+        plan.refused.push_back(
+            {.code = "BROKERS_WITH_ZOOKEEPER",
+             .message = "not all brokers have left ZooKeeper: first ballast migrate kraft",
+             .unknown = !plan.refused.empty()});
+        return;
+    }
+    check_brokers(view, plan.refused);
+    check_zookeeper_is_level(view, plan.refused);
+    if (const auto* const leader = leading_controller(view);
+        leader != nullptr && leader->controller.zookeeper_brokers != 0) {
+        plan.refused.push_back({.code = "BROKERS_WITH_ZOOKEEPER",
+                                .message = "the controllers still count brokers with ZooKeeper",
+                                .unknown = true});
+    }
+}
+
+}  // namespace
+
+std::optional<MigrationGoal> parse_migration_goal(std::string_view word) {
+    const auto* const at = std::ranges::find(kMigrationGoals, word);
+    return at == kMigrationGoals.end()
+               ? std::nullopt
+               : std::optional(static_cast<MigrationGoal>(at - kMigrationGoals.begin()));
+}
+
+MigrationPlan plan_migration(const Document& present, const ClusterView& view, MigrationGoal goal) {
+    MigrationPlan plan;
+    if (has_zookeeper(present)) {
+        constexpr std::array kPlanners{plan_forward, plan_back, plan_end};
+        check_agents(view, plan.refused);
+        kPlanners.at(static_cast<std::size_t>(goal))(present, view, plan);
+    } else if (goal == MigrationGoal::revert) {
+        plan.refused.push_back(no_way_back());
+    } else if (goal == MigrationGoal::finalize &&
+               std::ranges::count(view.nodes, std::optional(MetadataFrom::both),
+                                  &NodeView::metadata_from) > 0) {
+        plan.refused.push_back(
+            {.code = "CONTROLLERS_WITH_ZOOKEEPER",
+             .message =
+                 "controllers still write to ZooKeeper: first ballast roll --role controller"});
+    }
+    return plan;
+}
+
+std::vector<std::string> nodes_of_phase(const ClusterView& view, const MigrationPhase& phase) {
+    const bool of_brokers = &phase != &document::kFinalized;
+    const bool of_controllers = !of_brokers || &phase == &document::kReverted;
+    std::vector<std::string> names;
+    for (const auto& node : view.nodes) {
+        if (ByRole<bool>{
+                .kafka = of_brokers, .zookeeper = false, .controller = of_controllers}[node.role]) {
+            names.push_back(node.name);
+        }
+    }
+    return names;
+}
+
+bool runs_in_phase(const NodeView& node, const MigrationPhase& phase) {
+    return node.metadata_from == (node.role == Role::kafka ? phase.brokers : phase.controllers);
+}
+
+KafkaQuorum quorum_in(const ClusterView& view) {
+    KafkaQuorum quorum{.cluster_id = view.kafka.cluster_id};
+    for (const auto& node : view.nodes) {
+        if (runs_kafka(node.role)) {
+            (node.role == Role::kafka ? quorum.brokers : quorum.controllers)
+                .push_back({node.id, node.address});
+        }
+    }
+    return quorum.controllers.empty() ? KafkaQuorum{} : quorum;
+}
+
+Blockers controllers_not_known(const ClusterView& view) {
+    const auto addresses = quorum_in(view).controller_addresses();
+    Blockers waits;
+    for (const auto& node : view.nodes) {
+        if (node.role == Role::kafka && node.controllers != addresses) {
+            waits.push_back(
+                of_node("CONTROLLERS_UNKNOWN", node, "is told where the controllers are"));
+        } else if (node.role == Role::controller && !node.ready) {
+            waits.push_back(
+                of_node("CONTROLLERS_NO_SPARE", node, "does not serve: " + node.reason));
+        }
+    }
+    return waits;
+}
+
+Blockers metadata_not_copied(const ClusterView& view) {
+    const auto* const leader = leading_controller(view);
+    if (leader != nullptr && leader->controller.copy == Copy::done) {
+        return {};
+    }
+    return {{.code = "METADATA_NOT_COPIED",
+             .message = "the controllers have not copied ZooKeeper's metadata yet; if that lasts: "
+                        "ballast logs --grep KRaftMigrationDriver"}};
+}
+
+Blockers zookeeper_cannot_take_over(const ClusterView& view) {
+    auto waits = ensemble_blockers(ensemble_of(view, Role::zookeeper));
+    check_agents(view, waits);
+    for (const auto& node : view.nodes) {
+        if (node.role == Role::kafka && node.metadata_from == MetadataFrom::controllers) {
+            waits.push_back(
+                of_node("BROKER_WITHOUT_ZOOKEEPER", node, "could not go on without controllers"));
+        }
+    }
+    // Without a broker they have copied nothing; who has stopped all of them accepts what it lacks.
+    if (has_controllers(view) && some_broker_has(view, MetadataFrom::both)) {
+        check_zookeeper_is_level(view, waits);
+    }
+    return waits;
+}
+
+}  // namespace ballast::coordinator

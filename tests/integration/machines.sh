@@ -1,0 +1,131 @@
+# Machines as network namespaces, and clients that watch their cluster.
+# shellcheck shell=bash disable=SC2034,SC2154,SC2317  # $here and $machines are the test's
+
+work=$(mktemp -d /tmp/ballast-machines-XXXXXX)
+export PATH=${BALLAST_BIN:-$here/../../build/release/bin}:$PATH XDG_DATA_HOME=$work/operator BALLAST_CLUSTER=machines
+failed=0
+coordinator=a
+clients=
+version=3.9.2
+
+on_exit() {
+  pkill -KILL -f -- "$work/" || true
+  rm -rf "$work" /dev/shm/ballast-0/machines-0
+}
+trap on_exit EXIT
+
+say() {
+  printf '%s %s\n' "$(date +%T)" "$*"
+}
+
+# check WHAT command...: says whether it holds.
+check() {
+  local what=$1
+  shift
+  if "$@" >"$work/said" 2>&1; then
+    say "ok      $what"
+  else
+    say "FAILED  $what"
+    tail -n 30 "$work/said"
+    failed=1
+  fi
+}
+
+make_machine() { # NAME NUMBER: it is 10.77.0.NUMBER
+  ip netns add "$1"
+  ip link add "to-$1" type veth peer name eth0 netns "$1"
+  ip link set "to-$1" master bridge up
+  ip -n "$1" link set lo up
+  ip -n "$1" addr add "10.77.0.$2/24" dev eth0
+  ip -n "$1" link set eth0 up
+}
+
+make_machines() { # a 10.77.0.1, b 10.77.0.2 and so on; the operator is 10.77.0.9
+  local number=0 machine
+  mkdir -p /run/netns
+  mount -t tmpfs none /run/netns
+  ip link add bridge type bridge
+  ip addr add 10.77.0.9/24 dev bridge
+  ip link set bridge up
+  for machine in "${machines[@]}"; do
+    number=$((number + 1))
+    make_machine "$machine" "$number"
+  done
+}
+
+write_hosts() { # MACHINE...
+  local number=0 machine
+  echo 'hosts:' >"$work/hosts.yaml"
+  for machine in "$@"; do
+    number=$((number + 1))
+    echo "  $machine: {address: 10.77.0.$number, rack: r$(((number - 1) % 3 + 1))}" >>"$work/hosts.yaml"
+  done
+  echo "coordinator: $coordinator" >>"$work/hosts.yaml"
+}
+
+prepare() { # MACHINE...
+  printf 'apiVersion: ballast/v1\nname: machines\nkafka: {version: %s, replicas: %s}\n' "$version" "$#" >"$work/cluster.yaml"
+  write_hosts "$@"
+  ballast nodes prepare "$work/cluster.yaml" "$work/hosts.yaml" --output "$work/archives"
+}
+
+on() { # MACHINE command...
+  ip netns exec "$@"
+}
+
+install() {
+  on "$1" ballast node install "$work/archives/machines-$1.tar.gz" --dir "$work/$1"
+}
+
+# Within two minutes. Nothing is out of sync, and any node may go next.
+well() {
+  local end=$((SECONDS + 120))
+  until ballast status >/dev/null 2>&1 && ballast health >/dev/null 2>&1; do
+    [ "$SECONDS" -lt "$end" ] || { ballast status; ballast health; return 1; }
+    sleep 0.5
+  done
+}
+
+shows() { # whatever its exit code is
+  { ballast status || true; } | grep -q -- "$1"
+}
+
+waits_for_all() { # no ensemble begins before all its servers are there
+  local end=$((SECONDS + 30))
+  until shows 'nothing is heard of zookeeper-3'; do
+    [ "$SECONDS" -lt "$end" ] || { ballast status; return 1; }
+    sleep 0.5
+  done
+}
+
+start_clients() {
+  ballast topic create judged --partitions 6 --replication-factor 3 --config min.insync.replicas=2 >/dev/null 2>&1 || true
+  rm -f "$work/report"
+  ballast canary run --topic judged >"$work/report" 2>"$work/clients.log" &
+  clients=$!
+  local end=$((SECONDS + 60))
+  until grep -qs ' records a second ' "$work/report"; do # all its clients are at work
+    [ "$SECONDS" -lt "$end" ] || return 0 # its end tells why
+    sleep 0.2
+  done
+}
+
+clients_noticed_nothing() {
+  local code=0
+  kill -INT "$clients"
+  wait "$clients" || code=$?
+  cat "$work/clients.log" "$work/report"
+  return "$code"
+}
+
+# One that is lost is missed until the others have noticed, which a limit of 5 s may not outlast.
+clients_lost_nothing() {
+  clients_noticed_nothing >"$work/felt" || true # no pipe: only this shell can wait for them
+  cat "$work/felt"
+  grep -q ' 0 failed, 0 lost, 0 twice' "$work/felt"
+}
+
+lose_machine() {
+  pkill -KILL -f -- "$work/$1/"
+  while pgrep -f -- "$work/$1/" >/dev/null; do sleep 0.1; done
+}

@@ -1,0 +1,156 @@
+# The release `demo` of the chart, and clients that watch it; source after rig.sh.
+# shellcheck shell=bash disable=SC2034,SC2154,SC2317  # $here and $steps are the test's
+
+chart=$here/../../charts/ballast
+program=${BALLAST_BIN:-$here/../../build/release/bin}/ballast
+cluster='app.kubernetes.io/instance=demo,app.kubernetes.io/component!=test'
+nodes=$cluster',app.kubernetes.io/component!=coordinator'
+failed=0
+pods=7 # with the coordinator
+
+kube() {
+  in_node kubectl "$@"
+}
+
+ballast() {
+  kube exec deploy/demo-coordinator -c coordinator -- ballast "$@"
+}
+
+say() {
+  printf '%s %s\n' "$(date +%T)" "$*"
+}
+
+# check WHAT command...: says whether it holds.
+check() {
+  local what=$1
+  shift
+  if "$@" >"$work/said" 2>&1; then
+    say "ok      $what"
+  else
+    say "FAILED  $what"
+    tail -n 20 "$work/said"
+    failed=1
+  fi
+}
+
+helm_demo() { # install or upgrade, and more options
+  in_node helm "$1" demo "$chart" --values "$here/cluster_test.yaml" "${@:2}" >/dev/null
+  kube rollout status deploy/demo-coordinator --timeout=120s >/dev/null # its pod may be another
+}
+
+uids() {
+  kube get pods --selector "$cluster" -o 'jsonpath={range .items[*]}{.metadata.name}={.metadata.uid} {end}'
+}
+
+ready() { # all pods of the cluster
+  kube rollout status deploy/demo-coordinator --timeout=120s
+  local end=$((SECONDS + 180))
+  until [ "$(kube get pods --selector "$cluster" -o name | wc -l)" -ge "$pods" ]; do
+    [ "$SECONDS" -lt "$end" ] || { kube get pods; return 1; }
+    sleep 0.2
+  done
+  kube wait pod --selector "$cluster" --for=condition=Ready --timeout=300s
+}
+
+settled() { # nothing is out of sync, and any node may go next
+  local end=$((SECONDS + 180))
+  until ballast health >/dev/null 2>&1; do
+    [ "$SECONDS" -lt "$end" ] || { ballast health; return 1; }
+    sleep 1
+  done
+}
+
+# The judge runs beside the pods, as a client that knows their names and the operator's certificate.
+start_clients() {
+  rm -rf "$work/cluster"
+  kube exec deploy/demo-coordinator -c coordinator -- tar -C /data/ballast -cf - demo | tar -C "$work" -xf -
+  ballast topic create judged --partitions 12 --replication-factor 3 --config min.insync.replicas=2 >/dev/null 2>&1 || true
+  in_cluster "$program" canary run --dir "$work/demo" --topic judged >"$work/report" 2>"$work/clients.log" &
+  clients=$!
+  sleep 3
+}
+
+# With the cluster's names.
+in_cluster() {
+  # shellcheck disable=SC2016  # for the shell inside
+  in_node unshare --mount --propagation private sh -c 'mount --bind "$0" /etc/resolv.conf && exec "$@"' "$RIG_RUN/resolv.conf" "$@"
+}
+
+# Nothing was refused, lost or doubled. The judge ends when it is told to, and reads all back.
+clients_noticed_nothing() {
+  pkill -INT --parent "$clients" 2>/dev/null || kill -INT "$clients"
+  local code=0
+  wait "$clients" || code=$?
+  cat "$work/clients.log" "$work/report"
+  grep -i stall "$work/report" >&3 || true
+  return "$code"
+}
+
+delete_each() {
+  local pod
+  for pod in "$@"; do
+    kube delete pod "$pod" >/dev/null
+    ready >/dev/null
+  done
+}
+
+delete_at_once() {
+  kube delete pod "$@" >/dev/null
+  ready >/dev/null
+}
+
+has_topic() {
+  ballast topic list | grep -w "$1"
+}
+
+# Volumes without a claim become new ones: a local one is not emptied by Kubernetes.
+empty_released_volumes() {
+  local volume
+  for volume in $(kube get pv -o 'jsonpath={range .items[?(@.status.phase=="Released")]}{.metadata.name} {end}'); do
+    in_mounts find "$RIG_RUN/volumes/${volume#local-}" -mindepth 1 -delete
+    kube patch pv "$volume" --type json --patch '[{"op": "remove", "path": "/spec/claimRef"}]' >/dev/null
+  done
+}
+
+# wipe OPTIONS -- POD...: the claims and pods, so that these come back with empty volumes.
+wipe() {
+  local options=()
+  while [ "$1" != -- ]; do
+    options+=("$1")
+    shift
+  done
+  shift
+  empty_released_volumes
+  kube delete --wait=false "${@/#/pvc/data-}"
+  kube delete "${options[@]}" "${@/#/pod/}"
+}
+
+on_exit() {
+  [ "$was_up" = yes ] || "$here/down"
+  rm -rf "$work"
+}
+
+# run_steps KAFKA [STEP...]: all $steps, with an image of that Kafka beside the default one; or only
+# those named, on the node and images that are there.
+run_steps() {
+  local step
+  [ "$(id -u)" -eq 0 ] || { echo "skipped: this needs root"; exit 77; }
+  [ -z "$(missing_programs)" ] || { echo "skipped: tests/k8s/build was not run"; exit 77; }
+  exec 3>&1
+  work=$(mktemp -d)
+  was_up=yes
+  trap on_exit EXIT
+  if [ $# -gt 1 ]; then
+    steps=("${@:2}")
+  else
+    node_pid >/dev/null || was_up=no
+    start_with_images "$work"
+    "$here/../../images/build" --kafka "$1" --yes --output "$work/other" node
+    in_node ctr images import "$work/other/ballast-node.tar"
+  fi
+  for step in "${steps[@]}"; do
+    say "== $step"
+    "$step"
+  done
+  exit "$failed"
+}
