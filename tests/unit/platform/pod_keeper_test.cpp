@@ -144,7 +144,7 @@ TEST_F(PodKeeperTest, ChangesTheNumberOfBrokers) {
     ASSERT_TRUE(run_here(keeper.resize(larger, {.wish = "7", .names = {"kafka-1"}})));
     EXPECT_TRUE(pods("kafka").isNull()) << "one";
     look(keeper);
-    EXPECT_THAT(anew_, HasSubstr("other brokers"));
+    EXPECT_THAT(anew_, HasSubstr("other nodes"));
     EXPECT_TRUE(pods("kafka").isNull());
 
     files_ = larger;
