@@ -68,6 +68,8 @@ TEST_F(Controllers, ARollOfAllNodesIsNotNoticedByClients) {
 TEST_F(Controllers, OneThatIsKilledComesBackAndNobodyElseStopsMeanwhile) {
     const auto before = jvms();
     ASSERT_TRUE(send_signal(faults().jvm(controller(0)), SIGKILL));
+    ASSERT_TRUE(
+        eventually([&] { return faults().jvm(controller(0)) != before.at(controller(0)); }));
     EXPECT_TRUE(faults().all_ready());
     for (const auto& [node, pid] : jvms()) {
         EXPECT_EQ(pid != before.at(node), node == controller(0)) << node;
