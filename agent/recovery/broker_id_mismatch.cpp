@@ -34,16 +34,19 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         return std::nullopt;
     }
     const auto owner = *dir->meta->broker_id;
+    const bool is_of_controller = identity.quorum.is_used() && owner >= kRoles.controller.first_id;
+    const auto name =
+        fmt::format("{}-{}", kRoles[is_of_controller ? Role::controller : Role::kafka].name, owner);
+    const auto* const key = identity.quorum.is_used() ? "node.id" : "broker.id";
     return StartVerdict{
         .step = StartStep::hold,
         .finding = {.code = std::string(kCode),
-                    .reason =
-                        fmt::format("{} is the volume of kafka-{} (broker.id {}), this node "
-                                    "is {} (broker.id {})",
-                                    dir->path.string(), owner, owner, identity.name, identity.id),
-                    .next_step = fmt::format("give kafka-{} and {} their own volumes back; do not "
+                    .reason = fmt::format(
+                        "{0} is the volume of {1} ({2} {3}), this node is {4} ({2} {5})",
+                        dir->path.string(), name, key, owner, identity.name, identity.id),
+                    .next_step = fmt::format("give {} and {} their own volumes back; do not "
                                              "edit meta.properties",
-                                             owner, identity.name)},
+                                             name, identity.name)},
         .look_again = kLookAgain,
         .action = {}};
 }

@@ -23,6 +23,16 @@ TEST(BrokerIdMismatch, NamesTheOwnerOfTheVolume) {
     EXPECT_THAT(verdict->finding.next_step, HasSubstr("do not edit meta.properties"));
 }
 
+TEST(BrokerIdMismatch, NamesAControllerAsSuch) {
+    auto facts = test::broker_with_data();
+    facts.identity.quorum = {.cluster_id = facts.dirs.front().meta->cluster_id,
+                             .controllers = {{101, "127.10.4.2"}}};
+    facts.dirs.front().meta->broker_id = 101;
+    EXPECT_EQ(
+        decide_start(facts).value().finding.reason,
+        "/data is the volume of controller-101 (node.id 101), this node is kafka-0 (node.id 0)");
+}
+
 TEST(BrokerIdMismatch, IsNothingForItsOwnOrAnUnknownId) {
     auto facts = test::broker_with_data();
     EXPECT_FALSE(decide_start(facts));
