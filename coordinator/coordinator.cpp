@@ -238,11 +238,11 @@ net::awaitable<Result<std::vector<SettingDrift>>> Coordinator::find_drift_now(
 
 // Of replicas that move. Somebody else's slows brokers down for ever.
 bool Coordinator::is_our_limit(const std::string& setting, std::int32_t broker) const {
-    return setting.ends_with(".replication.throttled.rate") &&
-           std::ranges::any_of(operations_.book().all(), [&](const Operation& operation) {
-               const auto& limited = operation.moves.limited_brokers;
-               return std::ranges::find(limited, broker) != limited.end();
-           });
+    return std::ranges::any_of(operations_.book().all(), [&](const Operation& operation) {
+        const auto& limited = operation.moves.limited_brokers;
+        return is_move_limit(setting, operation.moves.on_disks != nullptr) &&
+               std::ranges::find(limited, broker) != limited.end();
+    });
 }
 
 net::awaitable<std::map<std::int32_t, DiskUse>> Coordinator::read_disks() {

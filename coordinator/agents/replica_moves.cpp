@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 #include "common/kafka/describe_log_dirs.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
@@ -19,6 +20,7 @@ namespace {
 constexpr std::int16_t kUnknownTopic = 3;
 constexpr std::array kRates{"leader.replication.throttled.rate",
                             "follower.replication.throttled.rate"};
+constexpr std::array kDiskRates{"replica.alter.log.dirs.io.max.bytes.per.second"};
 
 class AskedBroker {
   public:
@@ -75,6 +77,29 @@ kafka::ConfigChange change(const char* name, const std::string& value) {
         .value = value};
 }
 
+kafka::IncrementalAlterConfigs with_rate(std::span<const char* const> settings, std::int32_t broker,
+                                         std::int64_t rate) {
+    kafka::IncrementalAlterConfigs request{
+        .resources = {
+            {.resource = {kafka::ResourceType::broker, std::to_string(broker)}, .changes = {}}}};
+    for (const auto* name : settings) {
+        request.resources.front().changes.push_back(
+            change(name, rate == 0 ? "" : std::to_string(rate)));
+    }
+    return request;
+}
+
+Result<void> check_partitions(const std::vector<kafka::PartitionResult>& partitions) {
+    for (const auto& partition : partitions) {
+        if (partition.error != 0 && partition.error != kUnknownTopic) {
+            return std::unexpected(
+                in_context(kafka::check_error(partition.error, partition.message).error(),
+                           partition.topic + "-" + std::to_string(partition.partition)));
+        }
+    }
+    return {};
+}
+
 }  // namespace
 
 net::awaitable<Result<DiskUse>> read_disk_use(
@@ -82,7 +107,7 @@ net::awaitable<Result<DiskUse>> read_disk_use(
     milliseconds limit) {
     AskedBroker kafka(agent, RelayChannel::Use::reads, limit);
     CO_TRY_VOID(co_await kafka.begin());
-    CO_TRY(const auto answer,
+    CO_TRY(auto answer,
            co_await kafka.ask(ApiKey::describe_log_dirs, kafka::encode_describe_log_dirs(topics),
                               kafka::decode_describe_log_dirs));
     CO_TRY_VOID(kafka::check_error(answer.error, {}));
@@ -90,6 +115,7 @@ net::awaitable<Result<DiskUse>> read_disk_use(
     for (const auto& directory : answer.directories) {
         add(directory, use);
     }
+    use.directories = std::move(answer);
     co_return use;
 }
 
@@ -104,26 +130,33 @@ net::awaitable<Result<void>> move_replicas(agent_api::Agent& agent,
                               kafka::encode_alter_partition_reassignments(request),
                               kafka::decode_alter_partition_reassignments));
     CO_TRY_VOID(kafka::check_error(answer.error, answer.message));
-    for (const auto& partition : answer.partitions) {
-        if (partition.error != 0 && partition.error != kUnknownTopic) {
-            co_return std::unexpected(
-                in_context(kafka::check_error(partition.error, partition.message).error(),
-                           partition.topic + "-" + std::to_string(partition.partition)));
-        }
-    }
-    co_return Result<void>{};
+    co_return check_partitions(answer.partitions);
+}
+
+net::awaitable<Result<void>> move_on_disks(agent_api::Agent& agent,
+                                           std::vector<kafka::LogDirMoves> request,
+                                           milliseconds limit) {
+    AskedBroker kafka(agent, RelayChannel::Use::changes, limit);
+    CO_TRY_VOID(co_await kafka.begin());
+    CO_TRY(const auto partitions, co_await kafka.ask(ApiKey::alter_replica_log_dirs,
+                                                     kafka::encode_alter_replica_log_dirs(request),
+                                                     kafka::decode_alter_replica_log_dirs));
+    co_return check_partitions(partitions);
 }
 
 net::awaitable<Result<void>> limit_moves(agent_api::Agent& agent, std::int32_t broker,
                                          std::int64_t rate, milliseconds limit) {
-    kafka::IncrementalAlterConfigs request{
-        .resources = {
-            {.resource = {kafka::ResourceType::broker, std::to_string(broker)}, .changes = {}}}};
-    for (const auto* name : kRates) {
-        request.resources.front().changes.push_back(
-            change(name, rate == 0 ? "" : std::to_string(rate)));
-    }
-    return alter(agent, std::move(request), limit);
+    return alter(agent, with_rate(kRates, broker, rate), limit);
+}
+
+net::awaitable<Result<void>> limit_moves_on_disks(agent_api::Agent& agent, std::int32_t broker,
+                                                  std::int64_t rate, milliseconds limit) {
+    return alter(agent, with_rate(kDiskRates, broker, rate), limit);
+}
+
+bool is_move_limit(std::string_view setting, bool on_disks) {
+    return on_disks ? std::ranges::count(kDiskRates, setting) > 0
+                    : std::ranges::count(kRates, setting) > 0;
 }
 
 net::awaitable<Result<void>> count_moves(agent_api::Agent& agent,

@@ -11,6 +11,7 @@
 
 #include "common/agent_api/agent.hpp"
 #include "common/kafka/alter_partition_reassignments.hpp"
+#include "common/kafka/alter_replica_log_dirs.hpp"
 #include "common/kafka/topic_partitions.hpp"
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/plan/topic_limit.hpp"
@@ -27,10 +28,21 @@ boost::asio::awaitable<Result<void>> move_replicas(agent_api::Agent& agent,
                                                    kafka::AlterPartitionReassignments request,
                                                    std::chrono::milliseconds limit);
 
+// Of the broker whose directories these are. Errors likewise.
+boost::asio::awaitable<Result<void>> move_on_disks(agent_api::Agent& agent,
+                                                   std::vector<kafka::LogDirMoves> request,
+                                                   std::chrono::milliseconds limit);
+
 // Of this broker, in bytes a second for all replicas that count as moving; 0: none any more.
 boost::asio::awaitable<Result<void>> limit_moves(agent_api::Agent& agent, std::int32_t broker,
                                                  std::int64_t rate,
                                                  std::chrono::milliseconds limit);
+// Likewise, for all that it copies between its directories.
+boost::asio::awaitable<Result<void>> limit_moves_on_disks(agent_api::Agent& agent,
+                                                          std::int32_t broker, std::int64_t rate,
+                                                          std::chrono::milliseconds limit);
+// That setting is one of these limits.
+bool is_move_limit(std::string_view setting, bool on_disks);
 // Those that count from now on; without replicas: none. A topic that is gone is no error.
 boost::asio::awaitable<Result<void>> count_moves(agent_api::Agent& agent,
                                                  const std::vector<TopicLimit>& topics,

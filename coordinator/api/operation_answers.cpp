@@ -55,7 +55,7 @@ Json::Value seconds_left(const Operation& operation, const Step& step, WallTime 
 
 Json::Value moves_value(const Operation& operation, const MoveProgress& moved) {
     Json::Value out;
-    out["partitions"] = count_value(operation.moves.all->size());
+    out["partitions"] = count_value(operation.moves.count());
     out["partitions_done"] = count_value(moved.partitions_done);
     out["bytes"] = Json::Int64{moved.bytes.all};
     out["bytes_done"] = Json::Int64{moved.bytes.done};

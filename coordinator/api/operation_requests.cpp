@@ -58,8 +58,10 @@ Result<void> check_members(const JsonView& view, OperationKind kind) {
                               "max_parallel", "allow_unavailable", "kind", "reason",
                               "progress_deadline_seconds", "supersede"});
         case OperationKind::rebalance:
-            return view.only({"leave", "exclude", "topic", "replicas", "leaders", "plan",
-                              "throttle", "kind", "reason", "supersede"});
+            return view.only({"leave", "exclude", "topic", "replicas", "leaders", "plan", "disks",
+                              "empty", "throttle", "kind", "reason", "supersede"});
+        case OperationKind::disks:
+            return wrong("/kind: rebalance is wanted, with /disks");
         case OperationKind::settings:
             break;
     }

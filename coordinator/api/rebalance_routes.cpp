@@ -82,6 +82,16 @@ Json::Value to_answer(const RebalancePlan& plan, const ClusterView& view, Moment
         }
         out["partitions"].append(std::move(entry));
     }
+    for (const auto& move : plan.disk_moves) {
+        Json::Value entry;
+        entry["node"] = fmt::format("kafka-{}", move.broker);
+        entry["topic"] = move.topic;
+        entry["partition"] = move.partition;
+        entry["from"] = move.from;
+        entry["to"] = move.to;
+        entry["bytes"] = Json::Int64{move.bytes};
+        out["on_disks"].append(std::move(entry));
+    }
     out["later"] = count_value(plan.later);
     out["bytes"] = Json::Int64{plan.bytes};
     out["least_bytes"] = Json::Int64{plan.bound};
@@ -135,6 +145,15 @@ Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
     if (root.isMember("plan")) {
         TRY(options.given, read_given(root["plan"]));
     }
+    TRY(options.empty, view.string_or("empty", ""));
+    TRY(options.disks, view.boolean_or("disks", false));
+    options.disks = options.disks || !options.empty.empty();
+    if (options.disks && (!options.leave.empty() || !options.topic.empty() || options.leaders ||
+                          !options.given.empty())) {
+        return wrong(
+            "/disks: replicas stay on their brokers then; leave, topic, leaders and plan are for "
+            "another rebalance");
+    }
     if (root.isMember("replicas") != !options.topic.empty()) {
         return wrong("/replicas: is wanted with /topic, and only then");
     }
@@ -174,8 +193,15 @@ net::awaitable<std::expected<OperationRequest, Refusal>> settle_rebalance(ApiPar
         co_return refuse(is_known ? "NOT_SAFE" : "NOT_KNOWN", "no replica can move as things are",
                          std::move(plan.refused));
     }
-    if (plan.moves.empty()) {
-        co_return refuse("NOTHING_TO_DO", "brokers carry equal parts: no replica has to move");
+    if (plan.moves.empty() && plan.disk_moves.empty()) {
+        co_return refuse("NOTHING_TO_DO",
+                         fmt::format("{} carry equal parts: no replica has to move",
+                                     wanted.rebalance.disks ? "directories" : "brokers"));
+    }
+    if (wanted.rebalance.disks) {
+        wanted.work.kind = OperationKind::disks;
+        wanted.moves.on_disks =
+            std::make_shared<const std::vector<DiskMove>>(std::move(plan.disk_moves));
     }
     wanted.work.options.nodes = std::move(plan.nodes);
     wanted.moves.all = std::make_shared<const std::vector<PartitionMove>>(std::move(plan.moves));

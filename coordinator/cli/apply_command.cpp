@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/json.hpp"
 #include "common/text.hpp"
@@ -20,6 +21,8 @@
 #include "coordinator/cli/operation_watch.hpp"
 #include "coordinator/cli/overview/operation_pages.hpp"
 #include "coordinator/cli/revision_text.hpp"
+#include "coordinator/cli/scale_by_document.hpp"
+#include "coordinator/cli/scale_command.hpp"
 #include "coordinator/cli/table.hpp"
 
 namespace ballast::cli {
@@ -131,6 +134,7 @@ struct Question {
     Coordinator coordinator;
     Json::Value document;  // the members that name it: `document`, `against`
     Json::Value diff;
+    std::optional<ScaleOptions> scale;
 };
 
 Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterChoice& choice,
@@ -145,7 +149,29 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     TRY(question.diff, ask_coordinator(question.coordinator, {.method = "POST",
                                                               .target = "/v1/diff",
                                                               .body = to_json(question.document)}));
+    question.scale = scale_meant(question.diff, wanted.document);
+    if (question.scale) {
+        question.diff =
+            judged_as_scale(question.diff, *question.scale, check_scale(*question.scale, choice));
+    }
     return question;
+}
+
+// A file from before the cluster grew asks for fewer, too.
+int scale_as_applied(ScaleOptions scale, const ApplyOptions& options, const ClusterChoice& choice,
+                     Terminal& terminal) {
+    const auto present = document_in_force(choice);
+    if (!present) {
+        return report_error(terminal, present.error());
+    }
+    const auto role = parse_role(scale.role).value_or(Role::controller);
+    if (scale.count < replicas_of(*present, role) && !options.yes &&
+        !terminal.confirm("Nodes leave the cluster.", "yes")) {
+        return report_error(terminal, {ErrorKind::refused, "not confirmed: nothing is changed", {}},
+                            "type yes when asked, or give --yes");
+    }
+    scale.wait = options.wait;
+    return run_scale(scale, choice, terminal);
 }
 
 // Of the newest revision that had another one.
@@ -214,6 +240,9 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     }
     if (options.dry_run) {
         return kExitDone;
+    }
+    if (question->scale) {
+        return scale_as_applied(*question->scale, options, choice, terminal);
     }
     const auto any = [&](const char* consequence) {
         return std::ranges::any_of(question->diff["changes"], [&](const Json::Value& change) {

@@ -13,7 +13,8 @@ Command rebalance(const Reader& read) {
         .topic = read.text("topic").value_or(""),
         .replicas = read.integer("replication-factor").value_or(0),
         .leaders = read.flag("leaders"),
-        .disks = read.path() == "rebalance" && read.flag("disks"),
+        .disks =
+            read.path() == "rebalance" && (read.flag("disks") || read.text("empty").has_value()),
         .empty = read.path() == "rebalance" ? read.text("empty").value_or("") : "",
         .plan = read.text("plan").value_or(""),
         .throttle = read.text("throttle").value_or("auto"),

@@ -99,8 +99,7 @@ CommandSpec rebalance() {
         .options = with_choice(
             {{.name = "disks",
               .value = flag(),
-              .help = "only make the directories of each broker equally full, one replica at a "
-                      "time"},
+              .help = "only make the directories of each broker equally full; waits for the end"},
              {.name = "empty",
               .value = value(ValueKind::text, "DIR"),
               .help = "likewise, and this directory of brokers gives all it has to the others, "
@@ -113,6 +112,8 @@ CommandSpec rebalance() {
         .examples = {{"ballast rebalance --dry-run", ""},
                      {"ballast rebalance --throttle 50MB/s --wait", ""},
                      {"ballast rebalance --leave kafka-2", "before its machine goes"},
+                     {"ballast rebalance --empty /mnt/disk2 --throttle 100MB/s",
+                      "before that disk is replaced"},
                      {"ballast rebalance --topic orders --replication-factor 3", ""}},
         .exit_codes = {{0, "begun, or nothing has to move; with --wait: done"},
                        {1, "no such broker or topic; with --wait: it was paused or cancelled"},

@@ -12,7 +12,6 @@
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/cluster/node_layout.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
-#include "coordinator/cli/disk_command.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/interrupt_wait.hpp"
 #include "coordinator/cli/operation_show.hpp"
@@ -40,6 +39,16 @@ Result<Json::Value> request_of(const RebalanceOptions& options) {
     request["leave"] = texts(options.leave);
     request["exclude"] = texts(options.exclude);
     request["leaders"] = options.leaders;
+    if (options.disks) {
+        if (!options.leave.empty() || !options.topic.empty() || options.leaders ||
+            !options.plan.empty()) {
+            return fail(ErrorKind::invalid,
+                        "with --disks and --empty replicas stay on their brokers: --leave, "
+                        "--topic, --leaders and --plan are for another rebalance");
+        }
+        request["disks"] = true;
+        request["empty"] = options.empty;
+    }
     if (options.topic.empty() != (options.replicas == 0)) {
         return fail(ErrorKind::invalid, "--topic and --replication-factor go together");
     }
@@ -62,6 +71,30 @@ std::string percent(const Json::Value& part) {
     return fmt::format("{:.0f} %", 100 * part.asDouble());
 }
 
+std::string refusal_lines(const Json::Value& plan, const Terminal& terminal) {
+    std::string out;
+    for (const auto& blocker : plan["refused"]) {
+        out += fmt::format("  refused: {}  {}\n",
+                           terminal.paint(Colour::red, text_member(blocker, "code")),
+                           text_member(blocker, "message"));
+    }
+    return out;
+}
+
+std::string disks_page(const Json::Value& plan, const Terminal& terminal) {
+    if (!plan["refused"].empty()) {
+        return refusal_lines(plan, terminal);
+    }
+    std::string out;
+    for (const auto& move : plan["on_disks"]) {
+        out += fmt::format("{}: {}-{} ({}) from {} to {}\n", text_member(move, "node"),
+                           text_member(move, "topic"), move["partition"].asInt(),
+                           rounded_size(move["bytes"].asInt64()), text_member(move, "from"),
+                           text_member(move, "to"));
+    }
+    return out.empty() ? "no replica has to move to another directory\n" : out;
+}
+
 std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
     std::string out;
     if (plan["partitions"].empty() && plan["refused"].empty()) {
@@ -81,12 +114,7 @@ std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
             out += fmt::format("{} more are left for the next one\n", plan["later"].asInt64());
         }
     }
-    for (const auto& blocker : plan["refused"]) {
-        out += fmt::format("  refused: {}  {}\n",
-                           terminal.paint(Colour::red, text_member(blocker, "code")),
-                           text_member(blocker, "message"));
-    }
-    return out;
+    return out + refusal_lines(plan, terminal);
 }
 
 }  // namespace
@@ -126,7 +154,7 @@ int plan_rebalance(const Json::Value& request, OutputFormat output, const Cluste
     if (!answer) {
         return report_error(terminal, answer.error());
     }
-    print(*answer, output, rebalance_page, terminal);
+    print(*answer, output, request.isMember("disks") ? disks_page : rebalance_page, terminal);
     return (*answer)["refused"].empty() ? kExitDone : kExitRefused;
 }
 
@@ -157,6 +185,30 @@ int begin_rebalance(Json::Value request, bool wait, OutputFormat output,
 }
 
 namespace {
+
+constexpr int kMostRounds = 5;
+
+// Kafka puts new partitions there meanwhile, since it has the fewest.
+int empty_directory(const Json::Value& request, const RebalanceOptions& options,
+                    const ClusterChoice& choice, Terminal& terminal) {
+    for (int round = 1; round <= kMostRounds; ++round) {
+        if (const int code = begin_rebalance(request, true, options.output, choice, terminal);
+            code != kExitDone) {
+            return code;
+        }
+        const auto plan = ask_for_plan(request, choice);
+        if (!plan) {
+            return report_error(terminal, plan.error());
+        }
+        if ((*plan)["held"].empty() && (*plan)["refused"].empty()) {
+            return kExitDone;
+        }
+    }
+    return report_error(
+        terminal, {ErrorKind::refused,
+                   options.empty + " is not empty: new replicas keep coming there; run it again",
+                   {}});
+}
 
 // By metadata and by their disks, where Kafka deletes a moment after the last replica has moved.
 Result<void> prove_empty(const Json::Value& request, const ClusterChoice& choice) {
@@ -205,7 +257,6 @@ int fill_brokers(const ScaleOptions& options, const ClusterChoice& choice, Termi
 // New partitions may come to them while the others leave.
 int empty_brokers(const std::vector<std::string>& brokers, const ScaleOptions& options,
                   const ClusterChoice& choice, Terminal& terminal) {
-    constexpr int kMostRounds = 5;
     const auto request = request_without(brokers);
     for (int round = 1;; ++round) {
         if (const int code = rebalance_for(options, request, true, choice, terminal);
@@ -221,15 +272,6 @@ int empty_brokers(const std::vector<std::string>& brokers, const ScaleOptions& o
 
 int run_rebalance(const RebalanceOptions& options, const ClusterChoice& choice,
                   Terminal& terminal) {
-    if (options.disks || !options.empty.empty()) {
-        if (options.throttle != "auto") {
-            return report_error(terminal, {ErrorKind::refused,
-                                           "--throttle is for moves between brokers; between "
-                                           "directories one replica moves at a time",
-                                           {}});
-        }
-        return level_all_disks(options, choice, terminal);
-    }
     auto request = request_of(options);
     if (!request) {
         return report_error(terminal, request.error());
@@ -239,7 +281,11 @@ int run_rebalance(const RebalanceOptions& options, const ClusterChoice& choice,
     }
     (*request)["throttle"] = options.throttle;
     (*request)["reason"] = options.reason;
-    return begin_rebalance(*std::move(request), options.wait, options.output, choice, terminal);
+    if (!options.empty.empty()) {
+        return empty_directory(*request, options, choice, terminal);
+    }
+    return begin_rebalance(*std::move(request), options.wait || options.disks, options.output,
+                           choice, terminal);
 }
 
 }  // namespace ballast::cli

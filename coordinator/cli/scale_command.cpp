@@ -1,4 +1,5 @@
-// scale kafka: more brokers, or fewer.
+#include "coordinator/cli/scale_command.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -129,32 +130,49 @@ Result<void> check_named(const ScaleOptions& options, Role role,
     return {};
 }
 
+struct Scaled {
+    ClusterFolder folder;
+    document::Document document;
+    Role role = Role::kafka;
+};
+
+Result<Scaled> what_is_scaled(const ScaleOptions& options, const ClusterChoice& choice) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    const bool has_machines = is_on_machines(folder);
+    if (!has_machines) {
+        TRY_VOID(check_is_local(folder, LocalCommand::scale));
+    }
+    TRY(const auto document,
+        has_machines ? document_in_force(choice) : read_cluster_document(folder));
+    const auto role = parse_role(options.role).value_or(Role::controller);  // "controllers"
+    TRY_VOID(check_count(options, role, document));
+    TRY_VOID(check_named(options, role, document));
+    TRY_VOID(check_voters(NodeCount::of(role, options).applied_to(document), folder));
+    return Scaled{folder, document, role};
+}
+
 }  // namespace
 
+Result<void> check_scale(const ScaleOptions& options, const ClusterChoice& choice) {
+    TRY(const auto scaled, what_is_scaled(options, choice));
+    const auto leaving = NodeCount::of(scaled.role, options).leaving(scaled.document);
+    if (scaled.role != Role::kafka || leaving.empty()) {
+        return {};
+    }
+    TRY(const auto plan, ask_for_plan(request_without(leaving), choice));
+    return plan["refused"].empty()
+               ? Result<void>()
+               : fail(ErrorKind::refused, plan["refused"][0]["message"].asString());
+}
+
 int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto folder = find_cluster(choice.name, choice.dir);
-    if (!folder) {
-        return report_error(terminal, folder.error());
-    }
-    const bool has_machines = is_on_machines(*folder);
-    if (const auto local = check_is_local(*folder, LocalCommand::scale); !local && !has_machines) {
-        return report_error(terminal, local.error());
-    }
-    const auto document = has_machines ? document_in_force(choice) : read_cluster_document(*folder);
-    if (!document) {
-        return report_error(terminal, document.error());
-    }
-    const auto role = parse_role(options.role).value_or(Role::controller);  // "controllers"
-    for (const auto& fits :
-         {check_count(options, role, *document), check_named(options, role, *document),
-          check_voters(NodeCount::of(role, options).applied_to(*document), *folder)}) {
-        if (!fits) {
-            return report_error(terminal, fits.error());
-        }
+    const auto scaled = what_is_scaled(options, choice);
+    if (!scaled) {
+        return report_error(terminal, scaled.error());
     }
     constexpr ByRole<decltype(&scale_brokers)> kScalers{
         .kafka = scale_brokers, .zookeeper = scale_zookeeper, .controller = scale_controllers};
-    return kScalers[role](options, choice, *folder, *document, terminal);
+    return kScalers[scaled->role](options, choice, scaled->folder, scaled->document, terminal);
 }
 
 }  // namespace ballast::cli

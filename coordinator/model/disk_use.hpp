@@ -7,6 +7,8 @@
 #include <unordered_map>
 #include <vector>
 
+#include "common/kafka/describe_log_dirs.hpp"
+
 namespace ballast::coordinator {
 
 struct DiskUse {
@@ -15,6 +17,7 @@ struct DiskUse {
     std::int64_t bytes = 0;                   // of all
     std::optional<std::int64_t> total_bytes;  // of its disks; empty: the broker does not tell
     std::optional<std::int64_t> free_bytes;
+    kafka::LogDirs directories = {};  // as it has told them
 };
 
 }  // namespace ballast::coordinator

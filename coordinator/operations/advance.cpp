@@ -13,9 +13,10 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr std::array<std::string_view, 14> kOrders{
-    "claim", "restart", "elect",        "canary", "upgrade_agent", "offer",    "set",
-    "move",  "limit",   "limit_topics", "stop",   "hand_back",     "add_vote", "remove_vote"};
+constexpr std::array<std::string_view, 15> kOrders{
+    "claim", "restart",   "elect",    "canary",      "upgrade_agent",
+    "offer", "set",       "move",     "limit",       "limit_topics",
+    "stop",  "hand_back", "add_vote", "remove_vote", "move_on_disks"};
 // An agent's refusals that waiting does not mend: of its clock or its disk, or since its broker
 // judges otherwise than the cluster's view does.
 constexpr std::array<std::string_view, 6> kNoRemedyButAPerson{
@@ -121,7 +122,7 @@ void note_answer(Attention& attention, const Order& order, const Result<OrderSta
         attention.quorum.problem = answer ? std::string() : answer.error().message;
         attention.quorum.is_handed_back = answer && order.kind == OrderKind::hand_back;
     }
-    if (order.kind == OrderKind::move) {
+    if (order.kind == OrderKind::move || order.kind == OrderKind::move_on_disks) {
         attention.moving.problem = refused ? answer.error().message : std::string();
     } else if (order.kind == OrderKind::limit && answer) {
         attention.moving.limits[order.broker] = order.limit;

@@ -17,6 +17,7 @@
 #include "common/kafka/topic_partitions.hpp"
 #include "common/result.hpp"
 #include "coordinator/model/cluster_view.hpp"
+#include "coordinator/model/disk_use.hpp"
 #include "coordinator/operations/operation.hpp"
 #include "coordinator/plan/finding.hpp"
 #include "coordinator/plan/topic_limit.hpp"
@@ -46,6 +47,7 @@ enum class OrderKind : std::uint8_t {
     hand_back,     // a ZooKeeper server's: from controllers that have ended to a broker
     add_vote,      // any broker's, for the controllers' leader
     remove_vote,
+    move_on_disks,  // a broker's: replicas begin to move between its directories
 };
 std::string_view to_string(OrderKind kind);
 
@@ -72,6 +74,8 @@ struct Order {
         bool operator==(const Controller&) const = default;
     };
     std::vector<Controller> controllers = {};  // that hand back, or whose vote changes
+    std::vector<DiskMove> disk_moves = {};     // by `to` alone
+    bool of_disks = false;                     // a limit for those
 
     bool operator==(const Order&) const = default;
 };
@@ -85,7 +89,18 @@ struct MoveAttention {
     SteadyTime adjusted{};
     SteadyTime ordered{};
     std::map<std::int32_t, std::int64_t> copied;  // bytes of what is under way, by who takes it
-    std::int64_t inbound = 0;                     // bytes a second that clients add meanwhile
+    std::int64_t inbound = 0;  // bytes a second of a broker's limit that clients' records take
+    struct Size {
+        std::int32_t broker = -1;  // that has told it
+        std::int64_t bytes = 0;
+    };
+    std::vector<Size> sizes;  // of each move's partition
+    SteadyTime sized{};       // then
+    struct Directories {
+        kafka::LogDirs told;
+        bool is_new = true;  // since the broker's last order
+    };
+    std::map<std::int32_t, Directories> directories;
     std::deque<std::pair<SteadyTime, std::int64_t>> pace;  // how many had been copied, and when
     std::string problem;  // what Kafka said to the last order; or empty
 };
@@ -185,8 +200,10 @@ struct Step {
     NamedPartitions catching_up;    // of the nodes in hand
     bool fenced = false;            // another coordinator is in charge
     MoveProgress moved = {};
-    // By who takes them: what is under way, to be measured.
-    std::map<std::int32_t, std::vector<kafka::TopicPartitions>> copying = {};
+    // To be measured between two steps.
+    using Asked = std::map<std::int32_t, std::vector<kafka::TopicPartitions>>;
+    Asked copying = {};  // what is under way, by who takes it
+    Asked written = {};  // all that moves, by who has every record of it
 };
 
 struct Situation {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "coordinator/operations/migrating.hpp"
+#include "coordinator/operations/moving_on_disks.hpp"
 #include "coordinator/operations/moving_replicas.hpp"
 #include "coordinator/operations/new_agents.hpp"
 #include "coordinator/operations/new_settings.hpp"
@@ -48,7 +49,7 @@ RollPlan one_by_one(const ClusterView& view, const RollOptions& options) {
     return plan;
 }
 
-constexpr std::array<Kind, 9> kKinds{{
+constexpr std::array<Kind, 10> kKinds{{
     {.name = "roll",
      .plan = plan_roll,
      .turns = {.one = "restarts",
@@ -114,6 +115,13 @@ constexpr std::array<Kind, 9> kKinds{{
                .first_failure = OperationEvent::failed,
                .choose = next_vote,
                .follow = follow_vote}},
+    {.name = "disks",
+     .plan = plan_moves,
+     .turns = {.one = "moves replicas between its directories",
+               .many = "move replicas between their directories",
+               .loads_nodes = true,
+               .choose = next_moves,
+               .follow = follow_moves_on_disks}},
 }};
 
 }  // namespace

@@ -22,9 +22,10 @@ constexpr std::chrono::seconds kOrderedAgain{2};  // an order that was not obeye
 constexpr std::chrono::milliseconds kFelt{300};
 
 bool moves_bytes(const Operation& operation) {
-    return std::ranges::any_of(*operation.moves.all, [](const PartitionMove& move) {
-        return copies_made(move.from, move.to) > 0;
-    });
+    return operation.moves.on_disks ||
+           std::ranges::any_of(*operation.moves.all, [](const PartitionMove& move) {
+               return copies_made(move.from, move.to) > 0;
+           });
 }
 
 std::vector<std::int32_t> brokers_of(const Operation& operation) {
@@ -33,13 +34,12 @@ std::vector<std::int32_t> brokers_of(const Operation& operation) {
         all.insert(move.from.begin(), move.from.end());
         all.insert(move.to.begin(), move.to.end());
     }
+    if (operation.moves.on_disks) {
+        for (const auto& move : *operation.moves.on_disks) {
+            all.insert(move.broker);
+        }
+    }
     return {all.begin(), all.end()};
-}
-
-const NodeView* serving(const ClusterView& view, std::int32_t id) {
-    const auto* const node = find_broker(view, id);
-    return node != nullptr && node->state == "SERVING" && is_fresh(view, node->heard) ? node
-                                                                                      : nullptr;
 }
 
 // Brokers send what others do not have yet; those that lose theirs go on unlimited, or they would
@@ -89,7 +89,7 @@ void adjust(const Operation& operation, MoveAttention& moving, const Situation& 
     const auto* const longest = find_longest_wait(now.view);
     const bool is_felt = longest != nullptr && *longest->clients_wait > kFelt;
     const auto rate = is_felt ? moving.rate / 2 : moving.rate / 2 * 3;
-    moving.rate = std::clamp(rate, std::max(kLeast, 2 * moving.inbound), kMost);
+    moving.rate = std::min(std::max({rate, kLeast, 2 * moving.inbound}), kMost);
 }
 
 bool may_order(MoveAttention& moving, const Situation& now) {
@@ -102,7 +102,7 @@ bool may_order(MoveAttention& moving, const Situation& now) {
 
 void order_topics(const Operation& operation, const Situation& now, bool none, Step& step) {
     const auto any = std::ranges::find_if(now.view.nodes, [&](const NodeView& node) {
-        return node.role == Role::kafka && serving(now.view, node.id) != nullptr;
+        return node.role == Role::kafka && serving_broker(now.view, node.id) != nullptr;
     });
     if (any != now.view.nodes.end()) {
         step.orders.push_back({.kind = OrderKind::limit_topics,
@@ -111,11 +111,21 @@ void order_topics(const Operation& operation, const Situation& now, bool none, S
     }
 }
 
-Order limit_of(const NodeView& node, std::int64_t rate) {
-    return {.kind = OrderKind::limit, .node = node.name, .broker = node.id, .limit = rate};
+Order limit_of(const Moves& moves, const NodeView& node, std::int64_t rate) {
+    return {.kind = OrderKind::limit,
+            .node = node.name,
+            .broker = node.id,
+            .limit = rate,
+            .of_disks = moves.on_disks != nullptr};
 }
 
 }  // namespace
+
+const NodeView* serving_broker(const ClusterView& view, std::int32_t id) {
+    const auto* const node = find_broker(view, id);
+    return node != nullptr && node->state == "SERVING" && is_fresh(view, node->heard) ? node
+                                                                                      : nullptr;
+}
 
 bool keep_limits(Operation& operation, Attention& attention, const Situation& now, Step& step) {
     if (!moves_bytes(operation)) {
@@ -124,25 +134,24 @@ bool keep_limits(Operation& operation, Attention& attention, const Situation& no
     auto& moving = attention.moving;
     adjust(operation, moving, now);
     const auto brokers = brokers_of(operation);
-    if (operation.moves.limited_brokers != brokers || !operation.moves.limited_topics) {
-        operation.moves.limited_brokers = brokers;
-        operation.moves.limited_topics = true;
-    }
+    operation.moves.limited_brokers = brokers;
+    operation.moves.limited_topics = !operation.moves.on_disks;
     std::vector<const NodeView*> without;
     for (const auto id : brokers) {
-        const auto* const node = serving(now.view, id);
+        const auto* const node = serving_broker(now.view, id);
         const auto at = moving.limits.find(id);
         if (node != nullptr && (at == moving.limits.end() || at->second != moving.rate)) {
             without.push_back(node);
         }
     }
-    const bool topics_stand = moving.topics == MoveAttention::Topics::limited;
+    const bool topics_stand =
+        !operation.moves.limited_topics || moving.topics == MoveAttention::Topics::limited;
     if ((!without.empty() || !topics_stand) && may_order(moving, now)) {
         if (!topics_stand) {
             order_topics(operation, now, false, step);
         }
         for (const auto* const node : without) {
-            step.orders.push_back(limit_of(*node, moving.rate));
+            step.orders.push_back(limit_of(operation.moves, *node, moving.rate));
         }
     }
     // A new rate need not have reached all.
@@ -163,7 +172,7 @@ bool lift_limits(Operation& operation, Attention& attention, const Situation& no
     });
     std::vector<const NodeView*> with;
     for (const auto id : moves.limited_brokers) {
-        if (const auto* const node = serving(now.view, id)) {
+        if (const auto* const node = serving_broker(now.view, id)) {
             with.push_back(node);
         }
     }
@@ -176,7 +185,7 @@ bool lift_limits(Operation& operation, Attention& attention, const Situation& no
             order_topics(operation, now, true, step);
         }
         for (const auto* const node : with) {
-            step.orders.push_back(limit_of(*node, 0));
+            step.orders.push_back(limit_of(operation.moves, *node, 0));
         }
     }
     return false;
@@ -186,9 +195,10 @@ std::vector<LeftLimit> limits_left(const std::deque<Operation>& operations, cons
     std::vector<LeftLimit> left;
     for (const auto& operation : operations) {
         for (const auto id : operation.moves.limited_brokers) {
-            const auto* const node = serving(now.view, id);
+            const auto* const node = serving_broker(now.view, id);
             if (is_over(operation.state) && node != nullptr) {
-                left.push_back({.operation = operation.id, .order = limit_of(*node, 0)});
+                left.push_back(
+                    {.operation = operation.id, .order = limit_of(operation.moves, *node, 0)});
             }
         }
     }

@@ -6,6 +6,9 @@
 
 namespace ballast::coordinator {
 
+// Null where it does not serve, or that is not known.
+const NodeView* serving_broker(const ClusterView& view, std::int32_t id);
+
 // Orders what is missing. True once the limits stand with all who serve: not before does a replica
 // move.
 bool keep_limits(Operation& operation, Attention& attention, const Situation& now, Step& step);

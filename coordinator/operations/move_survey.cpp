@@ -50,6 +50,7 @@ std::size_t MoveSurvey::count(MovePlace place) const {
 void MoveSurvey::look(const PartitionMove& move, const TopicEntry* topic) {
     const auto number = static_cast<std::uint32_t>(move.partition);
     takers_.emplace_back();
+    leaders_.emplace_back();
     if (topic == nullptr || number >= topic->count) {
         places_.push_back(MovePlace::there);
         return;
@@ -64,6 +65,9 @@ void MoveSurvey::look(const PartitionMove& move, const TopicEntry* topic) {
         if ((partition.removing >> i & 1U) == 0) {
             stay.push_back(id);
         }
+    }
+    if (partition.leader >= 0) {
+        leaders_.back() = all[static_cast<std::size_t>(partition.leader)];
     }
     for (const auto id : target(move)) {
         if (std::ranges::find(all, id) == all.end() || is_adding(partition, all, id)) {

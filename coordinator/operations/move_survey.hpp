@@ -33,6 +33,7 @@ class MoveSurvey {
     MovePlace place(std::size_t move) const { return places_[move]; }
     // Of the replicas that come, who has them not yet.
     const Ids& takers(std::size_t move) const { return takers_[move]; }
+    std::optional<std::int32_t> leader(std::size_t move) const { return leaders_[move]; }
     std::size_t count(MovePlace place) const;
     // Places in the table of those that are there and are led by another than the preferred one.
     const std::vector<std::size_t>& led_by_others() const { return led_by_others_; }
@@ -42,6 +43,7 @@ class MoveSurvey {
     const PartitionTable& table_;
     std::vector<MovePlace> places_;
     std::vector<Ids> takers_;
+    std::vector<std::optional<std::int32_t>> leaders_;
     std::vector<std::size_t> led_by_others_;
 
     void look(const PartitionMove& move, const TopicEntry* topic);

@@ -4,8 +4,12 @@
 #include <fmt/ranges.h>
 #include <json/value.h>
 
+#include <algorithm>
+#include <map>
+
 #include "common/json.hpp"
 #include "common/text.hpp"
+#include "coordinator/operations/move_survey.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -47,7 +51,67 @@ Result<PartitionMove> parse_line(const std::string& topic, std::string_view line
                          .bytes = *bytes};
 }
 
+// "3 7 0 1 1000": partition, broker, both directories by their places, bytes.
+void put_disk_moves(const std::vector<DiskMove>& moves, Json::Value& out) {
+    std::map<std::string, Json::ArrayIndex> places;
+    const auto place = [&](const std::string& path) {
+        const auto [at, is_new] = places.try_emplace(path, places.size());
+        if (is_new) {
+            out["directories"].append(path);
+        }
+        return at->second;
+    };
+    for (const auto& move : moves) {
+        const auto from = place(move.from);
+        const auto to = place(move.to);
+        auto& topic = out["on_disks"][move.topic];
+        topic.append(
+            fmt::format("{} {} {} {} {}", move.partition, move.broker, from, to, move.bytes));
+    }
+}
+
+Result<std::vector<DiskMove>> read_disk_moves(const Json::Value& value) {
+    TRY(const auto directories, JsonView(value).strings("directories"));
+    TRY(const auto topics, JsonView(value).object("on_disks"));
+    const auto known = std::ssize(directories);
+    std::vector<DiskMove> moves;
+    for (const auto& topic : value["on_disks"].getMemberNames()) {
+        TRY(const auto lines, topics.strings(topic.c_str()));
+        for (const auto& line : lines) {
+            std::vector<std::int64_t> numbers;
+            for (const auto part : split(line, ' ')) {
+                numbers.push_back(parse_integer(part).value_or(-1));
+            }
+            if (numbers.size() != 5 || std::ranges::min(numbers) < 0 ||
+                std::max(numbers[2], numbers[3]) >= known) {
+                return fail(ErrorKind::invalid,
+                            fmt::format("/moves/on_disks/{}: '{}' is no move", topic, line));
+            }
+            moves.push_back({.topic = topic,
+                             .partition = static_cast<std::int32_t>(numbers[0]),
+                             .from = directories[static_cast<std::size_t>(numbers[2])],
+                             .to = directories[static_cast<std::size_t>(numbers[3])],
+                             .bytes = numbers[4],
+                             .broker = static_cast<std::int32_t>(numbers[1])});
+        }
+    }
+    return moves;
+}
+
 }  // namespace
+
+std::int64_t Moves::bytes() const {
+    std::int64_t sum = 0;
+    for (const auto& move : *all) {
+        sum += move.bytes * copies_made(move.from, move.to);
+    }
+    if (on_disks) {
+        for (const auto& move : *on_disks) {
+            sum += move.bytes;
+        }
+    }
+    return sum;
+}
 
 Json::Value to_json_value(const Moves& moves) {
     Json::Value out;
@@ -58,6 +122,9 @@ Json::Value to_json_value(const Moves& moves) {
     out["topics"] = Json::Value(Json::objectValue);
     for (const auto& move : *moves.all) {
         out["topics"][move.topic].append(to_line(move));
+    }
+    if (moves.on_disks) {
+        put_disk_moves(*moves.on_disks, out);
     }
     return out;
 }
@@ -84,6 +151,10 @@ Result<Moves> read_moves(const Json::Value& value) {
         }
     }
     moves.all = std::make_shared<const std::vector<PartitionMove>>(std::move(all));
+    if (view.has("on_disks")) {
+        TRY(auto on_disks, read_disk_moves(value));
+        moves.on_disks = std::make_shared<const std::vector<DiskMove>>(std::move(on_disks));
+    }
     return moves;
 }
 

@@ -1,4 +1,5 @@
-// Replicas that an operation moves from broker to broker, as its journal has them.
+// Replicas that an operation moves from broker to broker or from disk to disk, as its journal has
+// them.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +24,12 @@ struct Moves {
     // The ledger: where a limit of ours may stand in Kafka. It is written before that is set.
     std::vector<std::int32_t> limited_brokers;
     bool limited_topics = false;
+    // Between the directories of brokers; `all` is empty then. Null: between brokers.
+    std::shared_ptr<const std::vector<DiskMove>> on_disks = {};
+
+    std::size_t count() const { return on_disks ? on_disks->size() : all->size(); }
+    // That are copied, as it was planned.
+    std::int64_t bytes() const;
 
     bool operator==(const Moves&) const = default;
 };

@@ -30,6 +30,7 @@ enum class OperationKind : std::uint8_t {
     migrate,        // from ZooKeeper to controllers, or back: a document for each phase
     add_votes,      // controllers that follow become voters
     remove_votes,
+    disks,  // replicas go from one directory of their broker to another
 };
 // As requests, answers and the journal have it; ids begin with it.
 std::string_view to_string(OperationKind kind);

@@ -18,6 +18,7 @@
 #include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/agents/replica_moves.hpp"
 #include "coordinator/operations/move_limits.hpp"
+#include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/operations/preferred_leaders.hpp"
@@ -188,28 +189,36 @@ struct OperationRunner::State {
         }
     }
 
-    // How much of what is under way has come: only who takes it knows.
-    net::awaitable<void> measure_copies() {
-        constexpr std::chrono::seconds kAgain{3};
-        const auto copying = step.copying;
-        if (copying.empty() || parts.clock.steady() < measured_again) {
-            if (copying.empty()) {
-                attention.moving.copied.clear();
-            }
-            co_return;
-        }
-        measured_again = parts.clock.steady() + kAgain;
-        std::map<std::int32_t, std::int64_t> copied;
-        for (const auto& [broker, topics] : copying) {
+    net::awaitable<std::map<std::int32_t, DiskUse>> read_disks(Step::Asked asked) {
+        std::map<std::int32_t, DiskUse> told;
+        for (const auto& [broker, topics] : asked) {
             auto* const agent = parts.agent(fmt::format("kafka-{}", broker));
-            if (agent == nullptr) {
+            if (agent == nullptr || serving_broker(parts.view(), broker) == nullptr) {
                 continue;
             }
-            if (const auto use = co_await read_disk_use(*agent, topics, times.answer)) {
-                copied[broker] = use->bytes;
+            if (auto use = co_await read_disk_use(*agent, topics, times.answer)) {
+                told[broker] = *std::move(use);
             }
         }
-        attention.moving.copied = std::move(copied);
+        co_return told;
+    }
+
+    net::awaitable<void> measure_moves(std::string id) {
+        constexpr std::chrono::seconds kAgain{3};
+        if (step.copying.empty()) {
+            attention.moving.copied.clear();
+        }
+        if (step.written.empty() || parts.clock.steady() < measured_again) {
+            co_return;
+        }
+        Measures measures;
+        measures.copying = co_await read_disks(step.copying);
+        measures.taken = parts.clock.steady();
+        measures.written = co_await read_disks(step.written);
+        measured_again = parts.clock.steady() + kAgain;
+        if (const auto* const operation = std::as_const(book).find(id)) {
+            note_measures(attention.moving, operation->moves, std::move(measures));
+        }
     }
 
     net::awaitable<Result<OrderState>> give(agent_api::Agent& agent, const Order& order,
@@ -352,7 +361,7 @@ struct OperationRunner::State {
             co_await parts.keep_inventory(id);
         }
         co_await take_step(id);
-        co_await measure_copies();
+        co_await measure_moves(id);
     }
 
     net::awaitable<void> run() {

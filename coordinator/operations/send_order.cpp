@@ -42,6 +42,21 @@ kafka::AlterPartitionReassignments to_request(const std::vector<PartitionMove>& 
     return request;
 }
 
+std::vector<kafka::LogDirMoves> to_request(const std::vector<DiskMove>& moves) {
+    std::map<std::string, std::map<std::string, std::vector<std::int32_t>>> directories;
+    for (const auto& move : moves) {
+        directories[move.to][move.topic].push_back(move.partition);
+    }
+    std::vector<kafka::LogDirMoves> request;
+    for (const auto& [directory, topics] : directories) {
+        request.push_back({.directory = directory, .topics = {}});
+        for (const auto& [topic, partitions] : topics) {
+            request.back().topics.push_back({.topic = topic, .partitions = partitions});
+        }
+    }
+    return request;
+}
+
 template <class Value>
 Result<OrderState> done(const Result<Value>& answer) {
     return answer ? Result<OrderState>(OrderState::done) : std::unexpected(answer.error());
@@ -85,8 +100,11 @@ net::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, const Ord
         }
         case OrderKind::move:
             co_return done(co_await move_replicas(agent, to_request(order.moves), limit));
+        case OrderKind::move_on_disks:
+            co_return done(co_await move_on_disks(agent, to_request(order.disk_moves), limit));
         case OrderKind::limit:
-            co_return done(co_await limit_moves(agent, order.broker, order.limit, limit));
+            co_return done(co_await (order.of_disks ? limit_moves_on_disks : limit_moves)(
+                agent, order.broker, order.limit, limit));
         case OrderKind::limit_topics:
             co_return done(co_await count_moves(agent, order.topics, limit));
         case OrderKind::add_vote:

@@ -25,7 +25,7 @@ constexpr std::string_view kWhileDown =
     "`ballast down`, then `ballast up --file DOCUMENT` takes it over";
 constexpr std::array<Rule, 21> kRules{{
     {"name:", "", "a cluster keeps its name"},
-    {"kafka.replicas:", "", kWhileDown},
+    {"kafka.replicas:", "", "apply this number alone, or `ballast scale kafka N`"},
     {"kafka.jvm.home:", "", kWhileDown},
     {"zookeeper.replicas:", "", "`ballast scale zookeeper N` changes the members one by one"},
     {"zookeeper.jvm.home:", "", kWhileDown},

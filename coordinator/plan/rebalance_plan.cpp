@@ -7,12 +7,11 @@
 #include <set>
 #include <utility>
 
+#include "coordinator/plan/disk_plan.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 namespace {
-
-constexpr std::int64_t kKeptFree = 10;  // a part of a disk: one of so many
 
 Blocker blocker(const char* code, std::string message, std::string node = {}) {
     return {.code = code, .message = std::move(message), .node = std::move(node)};
@@ -31,6 +30,9 @@ class Maker {
         }
         check_names();
         refuse_others_moves();
+        if (options_.disks) {
+            return plan_.refused.empty() ? plan_disks(view_, disks_, options_) : std::move(plan_);
+        }
         auto input = ReassignmentInput{.table = table_, .sizes = sizes(), .brokers = spaces()};
         choose_topics(input);
         if (!plan_.refused.empty()) {

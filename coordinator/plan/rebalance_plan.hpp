@@ -23,19 +23,22 @@ struct RebalanceOptions {
     bool leaders = false;  // alone: no replica moves
     // Somebody else's plan: replicas by partition. Empty: Ballast makes one.
     std::vector<PartitionMove> given = {};
+    bool disks = false;      // between the directories of each broker, not between brokers
+    std::string empty = {};  // one of these, that gives all it has to the others
 
     bool operator==(const RebalanceOptions&) const = default;
 };
 
 struct RebalancePlan {
     std::vector<PartitionMove> moves;
+    std::vector<DiskMove> disk_moves;
     std::size_t later = 0;  // partitions beyond what one operation moves
     std::int64_t bytes = 0;
     std::int64_t bound = 0;  // as in Reassignment
     Spread before;
     Spread after;
     std::vector<std::string> nodes;  // of which replicas come or go
-    // What brokers that shall leave still have, by metadata and on their disks.
+    // What brokers that shall leave still have, by metadata and on their disks; or a directory.
     NamedPartitions held;
     std::vector<Blocker> refused;
 };

@@ -1,7 +1,9 @@
 // Another document for a cluster that runs: taken, refused by Kafka, taken back.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <signal.h>
 
+#include <future>
 #include <string>
 
 #include "tests/integration/apply_fixture.hpp"
@@ -81,16 +83,37 @@ TEST_F(Apply, ANewDirectoryOfEachBrokerGetsItsPart) {
     ASSERT_EQ(filled.exit_code, 0) << filled.out << filled.err;
     const auto applied = apply("kafka.storage.dirs=[data, more]");
     ASSERT_EQ(applied.exit_code, 0) << applied.out << applied.err;
-    const auto levelled = cluster().ballast("rebalance", {"--disks"});
-    EXPECT_EQ(levelled.exit_code, 0) << levelled.err;
-    EXPECT_THAT(levelled.out, HasSubstr("kafka-2: full-"));
-    EXPECT_THAT(cluster().ballast("rebalance", {"--disks"}).out, Not(HasSubstr("full-")));
-    std::size_t moved = 0;
-    for (const auto& entry : std::filesystem::directory_iterator(cluster().node_folder("kafka-0") /
-                                                                 "volume" / "more")) {
-        moved += entry.path().filename().string().starts_with("full-") ? 1 : 0;
-    }
-    EXPECT_GE(moved, 3U) << "about half of twelve";
+    EXPECT_THAT(cluster().ballast("rebalance", {"--disks", "--dry-run"}).out,
+                HasSubstr("kafka-2: full-"));
+    const auto limits = [] {
+        return cluster()
+            .ballast("kafka", {"configs", "--describe", "--entity-type", "brokers"})
+            .out;
+    };
+    auto levelling = std::async(std::launch::async, [] {
+        return cluster().ballast("rebalance", {"--disks", "--throttle", "700KB/s"}, Seconds{300});
+    });
+    EXPECT_TRUE(eventually([&] { return limits().contains("io.max.bytes.per.second=700000"); },
+                           Seconds{60}));
+    EXPECT_TRUE(send_signal(coordinator(), SIGKILL));
+    const auto levelled = levelling.get();
+    EXPECT_EQ(levelled.exit_code, 0) << levelled.out << levelled.err;
+    EXPECT_THAT(limits(), Not(HasSubstr("io.max.bytes")));
+    EXPECT_THAT(cluster().ballast("rebalance", {"--disks", "--dry-run"}).out,
+                Not(HasSubstr("full-")));
+    const auto in_new_directory = [] {
+        return std::ranges::count_if(std::filesystem::directory_iterator(
+                                         cluster().node_folder("kafka-0") / "volume" / "more"),
+                                     [](const auto& entry) {
+                                         const auto name = entry.path().filename().string();
+                                         return name.starts_with("full-") &&
+                                                !name.ends_with("-delete");
+                                     });
+    };
+    EXPECT_GE(in_new_directory(), 3) << "about half of twelve";
+    const auto emptied = cluster().ballast("rebalance", {"--empty", "more"}, Seconds{300});
+    EXPECT_EQ(emptied.exit_code, 0) << emptied.out << emptied.err;
+    EXPECT_EQ(in_new_directory(), 0);
     EXPECT_TRUE(faults().lost().empty());
 }
 

@@ -56,11 +56,6 @@ class Overview : public FaultFixture<Overview> {
     static bool topic(std::vector<std::string> arguments) {
         return cluster().ballast("topic", std::move(arguments)).exit_code == 0;
     }
-    static pid_t coordinator() {
-        const auto init = read_json(cluster().folder() / "coordinator/run/init.json");
-        const auto children = run_command({"pgrep", "-P", init["pid"].asString()}).out;
-        return std::atoi(children.c_str());
-    }
 };
 
 TEST_F(Overview, OfAClusterThatIsWellAllowsAnyNodeAndPlansInOrder) {

@@ -76,6 +76,9 @@ TEST_F(Scale, OutAndInIsNotNoticedByClients) {
     EXPECT_THAT(run("rebalance", {"--dry-run"}).out, HasSubstr("no replica has to move"));
     EXPECT_THAT(assignment(), AllOf(HasSubstr("3"), HasSubstr("4")));
 
+    EXPECT_THAT(run("apply", {"--set", "kafka.replicas=4"}).err, HasSubstr("not confirmed"));
+    EXPECT_THAT(run("diff", {"--set", "kafka.replicas=2"}).out,
+                HasSubstr("refused: kafka.replicas: no broker that is left"));
     const auto other = run("scale", {"kafka", "4", "--remove", "kafka-0", "--remove", "kafka-1"});
     EXPECT_EQ(other.exit_code, 4);
     EXPECT_THAT(other.err, HasSubstr("names more than go"));
@@ -98,7 +101,10 @@ TEST_F(Scale, ZooKeeperServersComeAndGoBesideClients) {
     ASSERT_TRUE(clients);
     clients->disturb();
     for (const auto* const count : {"3", "5", "3"}) {
-        const auto scaled = run("scale", {"zookeeper", count});
+        // The number in the document is the same wish.
+        const auto scaled = count == std::string_view("5")
+                                ? run("apply", {"--set", "zookeeper.replicas=5"})
+                                : run("scale", {"zookeeper", count});
         ASSERT_EQ(scaled.exit_code, 0) << count << scaled.out << scaled.err;
         EXPECT_THAT(scaled.out, HasSubstr(std::string(count) + " ZooKeeper servers form"));
     }

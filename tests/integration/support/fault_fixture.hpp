@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <memory>
 #include <string>
 #include <utility>
@@ -32,6 +33,10 @@ class FaultFixture : public ::testing::Test {
     }
     static FaultCluster& faults() { return *owner(); }
     static const TestCluster& cluster() { return owner()->cluster(); }
+    static pid_t coordinator() {
+        const auto init = read_json(cluster().folder() / "coordinator/run/init.json");
+        return std::atoi(run_command({"pgrep", "-P", init["pid"].asString()}).out.c_str());
+    }
 
   private:
     static std::unique_ptr<FaultCluster>& owner() {

@@ -24,6 +24,7 @@ template <class Suite>
 class RollFixture : public FaultFixture<Suite> {
   protected:
     using FaultFixture<Suite>::cluster;
+    using FaultFixture<Suite>::coordinator;
     using FaultFixture<Suite>::faults;
 
     static constexpr const char* kTopic = "watched";
@@ -64,10 +65,6 @@ class RollFixture : public FaultFixture<Suite> {
             counts[node] = restarts_of(node);
         }
         return counts;
-    }
-    static pid_t coordinator() {
-        const auto init = read_json(cluster().folder() / "coordinator/run/init.json");
-        return std::atoi(run_command({"pgrep", "-P", init["pid"].asString()}).out.c_str());
     }
 
     std::unique_ptr<judge::Judge> start_judge(int records_per_second) const {

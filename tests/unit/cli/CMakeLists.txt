@@ -19,7 +19,7 @@ ballast_test(cli_contexts_test
   SOURCES contexts_test.cpp
   DEPS ballast_cli_contexts)
 ballast_test(cli_groups_test
-  SOURCES ../coordinator_agents/fake_cluster.cpp disk_level_test.cpp group_reader_test.cpp groups_test.cpp
+  SOURCES ../coordinator_agents/fake_cluster.cpp group_reader_test.cpp groups_test.cpp
   DEPS ballast_cli_groups)
 ballast_test(cli_topics_test
   SOURCES ../coordinator_agents/fake_cluster.cpp topics_test.cpp

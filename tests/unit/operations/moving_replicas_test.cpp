@@ -8,7 +8,9 @@
 #include <map>
 
 #include "common/json.hpp"
+#include "common/units.hpp"
 #include "coordinator/operations/move_limits.hpp"
+#include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/operations/operation_json.hpp"
 #include "tests/unit/plan/clusters.hpp"
@@ -180,6 +182,20 @@ class MovingReplicas : public ::testing::Test {
         }
         book = OperationBook(std::move(kept));
     }
+    // Each partition grows by a MiB a second, and none arrives.
+    void tick_while_clients_write(int count) {
+        for (int second = 1; second <= count; ++second) {
+            for (auto& one : cluster.partitions) {
+                one.left = count;
+            }
+            tick();
+            Measures measures{.taken = cluster.now};
+            for (const auto& [broker, topics] : step.written) {
+                measures.written[broker].partitions["t"].assign(kPartitions, second * kMebi);
+            }
+            note_measures(attention.moving, book.all().back().moves, std::move(measures));
+        }
+    }
     void expect_no_limit() const {
         EXPECT_THAT(cluster.limits, IsEmpty());
         EXPECT_EQ(cluster.senders + cluster.takers, "");
@@ -224,6 +240,20 @@ TEST_F(MovingReplicas, HaveTheLimitThatWasAskedFor) {
     EXPECT_EQ(cluster.limits.size(), 4U);
     EXPECT_TRUE(cluster.takers.starts_with("0:3,1:3")) << "those that come";
     EXPECT_TRUE(cluster.senders.starts_with("0:0,0:1,0:2,")) << "those that are there";
+}
+
+TEST_F(MovingReplicas, AreNeverSlowerThanClientsWrite) {
+    begin();
+    tick_while_clients_write(9);
+    EXPECT_EQ(attention.moving.inbound, 3 * kPartitions * kMebi) << "one leader, three that follow";
+    EXPECT_GT(cluster.limits.at(0), attention.moving.inbound);
+}
+
+TEST_F(MovingReplicas, TellOfALimitAtWhichTheyNeverArrive) {
+    begin(5 * kMebi);
+    tick_while_clients_write(5);
+    EXPECT_THAT(codes(step.waits), ::testing::Contains("THROTTLE_TOO_LOW"));
+    EXPECT_EQ(cluster.limits.at(0), 5 * kMebi);
 }
 
 TEST_F(MovingReplicas, SurviveTheirCoordinatorAtAnyMoment) {

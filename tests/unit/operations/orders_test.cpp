@@ -27,6 +27,7 @@ bool is_command(OrderKind kind) {
         case OrderKind::limit_topics:
         case OrderKind::add_vote:
         case OrderKind::remove_vote:
+        case OrderKind::move_on_disks:
             return false;
     }
     return false;

@@ -1,19 +1,19 @@
-#include "coordinator/cli/brokers/disk_level.hpp"
+#include "coordinator/plan/disk_level.hpp"
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdlib>
 #include <filesystem>
 #include <functional>
+#include <utility>
 
-namespace ballast::cli {
+namespace ballast::coordinator {
 namespace {
 
-constexpr std::int64_t kTolerance = 20;    // a part of an even one: one of so many
-constexpr std::int64_t kNotWorthIt = 100;  // likewise
-constexpr std::int64_t kKeptFree = 10;     // likewise, of a volume
+constexpr std::int64_t kDiskTolerance = 20;  // a part of an even one: one of so many
+constexpr std::int64_t kNotWorthIt = 100;    // likewise
 
-struct Replica {
+struct ReplicaOnDisk {
     std::string topic;
     std::int32_t partition;
     std::int64_t bytes;
@@ -25,22 +25,26 @@ struct Directory {
     std::int64_t volume = 0;  // its size; 0: not known
     std::int64_t even = 0;    // its part of all bytes, by that
     std::int64_t room = INT64_MAX;
-    std::vector<Replica> replicas;  // the largest first
+    std::vector<ReplicaOnDisk> replicas;  // the largest first
 
     std::int64_t excess() const { return bytes - even; }
 };
 
 bool is_called(const kafka::LogDir& disk, std::string_view name) {
+    while (name.size() > 1 && name.ends_with('/')) {  // as a shell completes it
+        name.remove_suffix(1);
+    }
     return !name.empty() &&
            (disk.path == name || std::filesystem::path(disk.path).filename() == name);
 }
 
-Directory read(const kafka::LogDir& disk) {
+Directory read_directory(const kafka::LogDir& disk, const std::vector<std::string>& exclude) {
     Directory directory{.path = disk.path, .replicas = {}};
     for (const auto& topic : disk.topics) {
+        const bool stays = std::ranges::find(exclude, topic.name) != exclude.end();
         for (const auto& partition : topic.partitions) {
             directory.bytes += partition.bytes;
-            if (!partition.future) {
+            if (!partition.future && !stays) {
                 directory.replicas.push_back({topic.name, partition.index, partition.bytes});
             }
         }
@@ -49,13 +53,13 @@ Directory read(const kafka::LogDir& disk) {
         directory.volume = disk.total_bytes;
         directory.room = disk.usable_bytes - disk.total_bytes / kKeptFree;
     }
-    std::ranges::sort(directory.replicas, std::greater{}, &Replica::bytes);
+    std::ranges::sort(directory.replicas, std::greater{}, &ReplicaOnDisk::bytes);
     return directory;
 }
 
 // The one that brings both nearest to their parts; not one with which they would only change
 // places: a few bytes written later would ask for it back.
-std::vector<Replica>::iterator best_to_move(Directory& most, const Directory& least) {
+std::vector<ReplicaOnDisk>::iterator best_to_move(Directory& most, const Directory& least) {
     const auto wanted = std::min(most.excess(), -least.excess());
     const auto not_worth_it = most.even / kNotWorthIt;
     auto best = most.replicas.end();
@@ -93,9 +97,10 @@ void share_out(std::vector<Directory>& directories, const std::vector<Directory>
 
 }  // namespace
 
-bool has_directory(const kafka::LogDirs& disks, std::string_view name) {
-    return std::ranges::any_of(disks.directories,
-                               [&](const kafka::LogDir& disk) { return is_called(disk, name); });
+const kafka::LogDir* find_directory(const kafka::LogDirs& disks, std::string_view name) {
+    const auto found = std::ranges::find_if(
+        disks.directories, [&](const kafka::LogDir& disk) { return is_called(disk, name); });
+    return found == disks.directories.end() ? nullptr : &*found;
 }
 
 bool is_copying(const kafka::LogDirs& disks) {
@@ -106,50 +111,50 @@ bool is_copying(const kafka::LogDirs& disks) {
     });
 }
 
-std::vector<DiskMove> level_disks(const kafka::LogDirs& disks, std::string_view leave) {
+std::vector<DiskMove> level_disks(const kafka::LogDirs& disks, std::string_view leave,
+                                  const std::vector<std::string>& exclude) {
     std::vector<Directory> directories;
     std::vector<Directory> leaving;
     for (const auto& disk : disks.directories) {
         const bool leaves = is_called(disk, leave);
         if (disk.error == 0) {
-            (leaves ? leaving : directories).push_back(read(disk));
+            (leaves ? leaving : directories).push_back(read_directory(disk, exclude));
         }
     }
     share_out(directories, leaving);
     std::vector<DiskMove> moves;
-    const auto move = [&](Directory& from, Directory& to, std::vector<Replica>::iterator replica) {
-        moves.push_back({.topic = replica->topic,
-                         .partition = replica->partition,
+    const auto move = [&](Directory& from, Directory& to, const ReplicaOnDisk& replica) {
+        moves.push_back({.topic = replica.topic,
+                         .partition = replica.partition,
                          .from = from.path,
                          .to = to.path,
-                         .bytes = replica->bytes});
-        from.bytes -= replica->bytes;
-        to.bytes += replica->bytes;
-        to.room -= replica->bytes;
-        from.replicas.erase(replica);
+                         .bytes = replica.bytes});
+        from.bytes -= replica.bytes;
+        to.bytes += replica.bytes;
+        to.room -= replica.bytes;
     };
     for (auto& directory : leaving) {
-        while (!directories.empty() && !directory.replicas.empty()) {
-            const auto least = std::ranges::min_element(directories, {}, &Directory::excess);
-            const auto fits = std::ranges::find_if(directory.replicas, [&](const Replica& replica) {
-                return replica.bytes <= least->room;
+        for (const auto& replica : directory.replicas) {
+            // The emptiest of those that have room for it.
+            const auto least = std::ranges::min_element(directories, {}, [&](const Directory& one) {
+                return std::pair(replica.bytes > one.room, one.excess());
             });
-            if (fits == directory.replicas.end()) {
-                break;
+            if (least != directories.end() && replica.bytes <= least->room) {
+                move(directory, *least, replica);
             }
-            move(directory, *least, fits);
         }
     }
     while (directories.size() > 1) {
         const auto [least, most] = std::ranges::minmax_element(directories, {}, &Directory::excess);
         const auto found = best_to_move(*most, *least);
-        if (most->excess() <= most->even / kTolerance || found == most->replicas.end()) {
+        if (most->excess() <= most->even / kDiskTolerance || found == most->replicas.end()) {
             break;
         }
-        move(*most, *least, found);
+        move(*most, *least, *found);
+        most->replicas.erase(found);
     }
     std::ranges::sort(moves, std::greater{}, &DiskMove::bytes);
     return moves;
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast::coordinator

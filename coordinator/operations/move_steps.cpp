@@ -1,0 +1,120 @@
+#include "coordinator/operations/move_steps.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/units.hpp"
+#include "coordinator/operations/move_limits.hpp"
+#include "coordinator/plan/settled.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+constexpr std::chrono::milliseconds kClientsWait{2000};
+
+// Bytes a second, of what has been copied in the last half minute.
+std::int64_t measure_pace(MoveAttention& moving, std::int64_t done, SteadyTime now) {
+    constexpr std::chrono::seconds kApart{3};
+    constexpr std::size_t kSamples = 10;
+    auto& pace = moving.pace;
+    if (!pace.empty() && done < pace.back().second) {
+        pace.clear();  // it goes back
+    }
+    if (pace.empty() || now - pace.back().first >= kApart) {
+        pace.emplace_back(now, done);
+    }
+    if (pace.size() > kSamples) {
+        pace.pop_front();
+    }
+    const std::chrono::duration<double> time = pace.back().first - pace.front().first;
+    return time.count() > 0
+               ? static_cast<std::int64_t>(
+                     static_cast<double>(pace.back().second - pace.front().second) / time.count())
+               : 0;
+}
+
+}  // namespace
+
+bool begin_move_step(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+    step.phases.clear();
+    for (const auto& node : operation.nodes) {
+        step.phases.push_back(node.turn == Turn::in_hand ? NodePhase::moving : phase_of(node.turn));
+    }
+    if (std::ranges::find(step.phases, NodePhase::moving) == step.phases.end()) {
+        return false;
+    }
+    if (operation.state == OperationState::cancelling && !operation.moves.back) {
+        operation.moves.back = true;
+        attention.moving.topics = MoveAttention::Topics::not_known;
+        operation.tell(now.wall, "what has moved goes back to where it was");
+    }
+    return true;
+}
+
+void sum_up_moves(const Moves& moves, MoveAttention& moving, SteadyTime now, Step& step) {
+    auto& progress = step.moved;
+    progress.partitions = moves.count();
+    progress.limit = moving.rate;
+    for (auto& [id, bytes] : progress.brokers) {
+        bytes.done = std::min(bytes.done, bytes.all);
+        progress.bytes.all += bytes.all;
+        progress.bytes.done += bytes.done;
+    }
+    progress.rate = measure_pace(moving, progress.bytes.done, now);
+}
+
+bool go_on_moving(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+    const auto& moving = attention.moving;
+    step.waits.push_back({.code = "REPLICAS_MOVE",
+                          .message = fmt::format("{} of {} partitions, {} of {} have moved",
+                                                 step.moved.partitions_done, step.moved.partitions,
+                                                 rounded_size(step.moved.bytes.done),
+                                                 rounded_size(step.moved.bytes.all))});
+    if (!moving.problem.empty()) {
+        step.waits.push_back({.code = "KAFKA_REFUSES", .message = moving.problem});
+    }
+    if (const auto limit = operation.moves.limit; limit > 0 && limit <= moving.inbound) {
+        step.waits.push_back(
+            {.code = "THROTTLE_TOO_LOW",
+             .message =
+                 fmt::format("what clients write takes {}/s of a broker's {}/s: copies may never "
+                             "catch up. Cancel it, and give a higher --throttle, or auto",
+                             rounded_size(moving.inbound), rounded_size(limit))});
+    }
+    if (!keep_limits(operation, attention, now, step) ||
+        operation.state == OperationState::pausing) {
+        return false;
+    }
+    auto waits = clients_waiting(now.view, kClientsWait);
+    if (waits) {
+        step.waits.push_back(*waits);
+    }
+    return !waits;
+}
+
+bool end_moves(Operation& operation, Attention& attention, const Situation& now, Step& step,
+               std::size_t waiting, std::size_t left_to_others) {
+    if (!lift_limits(operation, attention, now, step)) {
+        return false;
+    }
+    if (waiting == 0 && left_to_others > 0) {
+        operation.tell(now.wall, fmt::format("{} partitions were left to who moved them meanwhile",
+                                             left_to_others));
+    }
+    for (auto& node : operation.nodes) {
+        if (node.turn == Turn::in_hand) {
+            node.turn = waiting == 0 && !operation.moves.back ? Turn::done : Turn::waiting;
+            node.ended = now.wall;
+        }
+    }
+    return true;
+}
+
+Blocker broker_away(std::int32_t id) {
+    return {.code = "BROKER_AWAY",
+            .message = fmt::format("kafka-{} does not serve: what is to come there waits", id),
+            .node = fmt::format("kafka-{}", id)};
+}
+
+}  // namespace ballast::coordinator

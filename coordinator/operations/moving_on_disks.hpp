@@ -1,0 +1,12 @@
+// The turns of an operation that moves replicas between the directories of their brokers.
+// Level-triggered: where a replica is, its broker tells. Pure.
+#pragma once
+
+#include "coordinator/operations/advance.hpp"
+
+namespace ballast::coordinator {
+
+bool follow_moves_on_disks(Operation& operation, Attention& attention, const Situation& now,
+                           Step& step);
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,221 @@
+// Replicas between the directories of two brokers that obey: never without a limit, and none is
+// left behind.
+#include "coordinator/operations/moving_on_disks.hpp"
+
+#include <gmock/gmock.h>
+#include <json/value.h>
+
+#include "common/json.hpp"
+#include "coordinator/operations/move_limits.hpp"
+#include "coordinator/operations/move_measures.hpp"
+#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/operation_json.hpp"
+#include "tests/unit/plan/clusters.hpp"
+
+namespace ballast::coordinator::test {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+
+constexpr int kOnEachBroker = 50;
+
+struct BrokerWithDisks {
+    struct Replica {
+        std::string present = "/old";
+        std::string future = {};
+        int left = 0;  // seconds
+    };
+    std::vector<Replica> replicas = std::vector<Replica>(kOnEachBroker);
+    std::int64_t limit = 0;
+    bool is_down = false;
+
+    void obey(const Order& order) {
+        if (order.kind == OrderKind::limit) {
+            EXPECT_TRUE(order.of_disks);
+            limit = order.limit;
+        }
+        EXPECT_NE(order.kind, OrderKind::limit_topics);
+        for (const auto& move : order.disk_moves) {
+            EXPECT_GT(limit, 0);
+            auto& replica = replicas.at(static_cast<std::size_t>(move.partition));
+            replica.future = move.to == replica.present ? "" : move.to;
+            replica.left = 4;
+        }
+        EXPECT_GE(std::ranges::count(replicas, "", &Replica::future), kOnEachBroker - 20);
+    }
+    void pass() {
+        for (auto& replica : replicas) {
+            if (!is_down && !replica.future.empty() && --replica.left == 0) {
+                replica.present = std::exchange(replica.future, {});
+            }
+        }
+    }
+    DiskUse tell() const {
+        DiskUse use;
+        for (const std::string path : {"/old", "/new", "/third"}) {
+            kafka::LogDir::Topic topic{.name = "t", .partitions = {}};
+            for (int i = 0; i < kOnEachBroker; ++i) {
+                const auto& replica = replicas[static_cast<std::size_t>(i)];
+                if (replica.present == path || replica.future == path) {
+                    topic.partitions.push_back({.index = i,
+                                                .bytes = replica.future == path ? 400 : 1000,
+                                                .future = replica.future == path});
+                }
+            }
+            use.directories.directories.push_back({.path = path, .topics = {topic}});
+        }
+        return use;
+    }
+    std::ptrdiff_t in(const char* directory) const {
+        return std::ranges::count(replicas, directory, &Replica::present);
+    }
+};
+
+class MovingOnDisks : public ::testing::Test {
+  protected:
+    std::array<BrokerWithDisks, 2> brokers;
+    OperationBook book;
+    Attention attention;
+    Step step;
+    int second = 0;
+
+    MovingOnDisks() { begin(); }
+    void begin() {
+        brokers = {};
+        book = OperationBook();
+        attention = {};
+        std::vector<DiskMove> moves;
+        for (int i = 0; i < 2 * kOnEachBroker; ++i) {
+            moves.push_back({"t", i / 2, "/old", "/new", 1000, i % 2});
+        }
+        OperationRequest request{
+            .work = {.kind = OperationKind::disks, .options = {.nodes = {"kafka-0", "kafka-1"}}}};
+        request.moves = {.all = std::make_shared<const std::vector<PartitionMove>>(),
+                         .on_disks = std::make_shared<const std::vector<DiskMove>>(moves)};
+        EXPECT_TRUE(book.begin(request, view(), {}));
+    }
+    ClusterView view() const {
+        auto view = cluster_of(2, 1, {});
+        view.now = SteadyTime{} + std::chrono::seconds{3600 + second};
+        for (auto& node : view.nodes) {
+            node.heard = view.now;
+            node.epoch = 7;
+        }
+        if (brokers[1].is_down) {
+            take_down(view, "kafka-1");
+        }
+        return view;
+    }
+    // Brokers tell less often than steps are taken.
+    void tick(int count = 1) {
+        for (; count > 0 && book.active() != nullptr; --count, ++second) {
+            const auto seen = view();
+            step = advance(*book.active(), attention, {.view = seen, .epoch = 7, .now = seen.now});
+            for (const auto& order : step.orders) {
+                brokers.at(order.node == "kafka-0" ? 0 : 1).obey(order);
+                note_answer(attention, order, OrderState::done);
+            }
+            Measures measures{.taken = seen.now};
+            for (const auto& [id, topics] : step.written) {
+                if (const auto& broker = brokers.at(static_cast<std::size_t>(id));
+                    !broker.is_down) {
+                    measures.written[id] = broker.tell();
+                }
+            }
+            if (second % 3 == 0) {
+                note_measures(attention.moving, last().moves, std::move(measures));
+            }
+            std::ranges::for_each(brokers, &BrokerWithDisks::pass);
+        }
+    }
+    const Operation& last() const { return book.all().back(); }
+    void steer(OperationEvent event) { ASSERT_TRUE(book.steer(last().id, event, "a test", {})); }
+    void expect_end(OperationState state, const char* directory) {
+        tick(200);
+        EXPECT_EQ(last().state, state);
+        for (const auto& broker : brokers) {
+            EXPECT_EQ(broker.in(directory), kOnEachBroker);
+            EXPECT_EQ(std::ranges::count(broker.replicas, "", &BrokerWithDisks::Replica::future),
+                      kOnEachBroker);
+            EXPECT_EQ(broker.limit, 0);
+        }
+        EXPECT_THAT(last().moves.limited_brokers, IsEmpty());
+    }
+};
+
+TEST_F(MovingOnDisks, TellHowFarEachBrokerIs) {
+    tick(5);
+    EXPECT_EQ(step.moved.bytes.all, 2000 * kOnEachBroker);
+    EXPECT_EQ(step.moved.brokers.at(1).done, 20 * 400);
+    expect_end(OperationState::done, "/new");
+}
+
+TEST_F(MovingOnDisks, SurviveTheirCoordinatorAtAnyMoment) {
+    for (int moment = 0; moment < 30; ++moment) {
+        SCOPED_TRACE(moment);
+        begin();
+        tick(moment);
+        attention = {};
+        book = OperationBook({read_operation(to_json(to_json_value(last()))).value()});
+        expect_end(OperationState::done, "/new");
+    }
+}
+
+TEST_F(MovingOnDisks, GoBackWhenCancelledAtAnyMoment) {
+    for (int moment = 1; moment < 15; ++moment) {
+        SCOPED_TRACE(moment);
+        begin();
+        tick(moment);
+        steer(OperationEvent::cancel);
+        expect_end(OperationState::cancelled, "/old");
+    }
+}
+
+TEST_F(MovingOnDisks, PauseWithoutALimit) {
+    tick(3);
+    steer(OperationEvent::pause);
+    tick(50);
+    EXPECT_EQ(last().state, OperationState::paused);
+    EXPECT_EQ(brokers[0].in("/new"), 20);
+    EXPECT_EQ(brokers[0].limit, 0);
+    attention.rest();
+    steer(OperationEvent::resume);
+    expect_end(OperationState::done, "/new");
+}
+
+TEST_F(MovingOnDisks, LeaveWhatSomebodyElseMoves) {
+    brokers[0].replicas[7].present = "/third";
+    tick(200);
+    EXPECT_EQ(last().state, OperationState::done);
+    EXPECT_EQ(brokers[0].in("/third"), 1);
+}
+
+TEST_F(MovingOnDisks, WaitForABrokerThatIsAwayUntilAPersonEndsIt) {
+    tick(3);
+    brokers[1].is_down = true;
+    tick(100);
+    EXPECT_EQ(brokers[0].in("/new"), kOnEachBroker);
+    EXPECT_THAT(codes(step.waits), ::testing::Contains("BROKER_AWAY"));
+    steer(OperationEvent::cancel);
+    tick(100);
+    EXPECT_EQ(last().state, OperationState::cancelled);
+    EXPECT_THAT(last().moves.limited_brokers, ElementsAre(1));
+    brokers[1].is_down = false;
+    const auto back = view();
+    for (const auto& left : limits_left(book.all(), {.view = back})) {
+        brokers[1].obey(left.order);
+    }
+    EXPECT_EQ(brokers[1].limit, 0);
+}
+
+TEST_F(MovingOnDisks, AreRefusedFromADamagedJournal) {
+    auto row = to_json_value(last().moves);
+    for (const auto* const line : {"0 0 0 2 10", "0 0 0 1", "0 0 -1 1 10", "0 0 a 1 10", ""}) {
+        row["on_disks"]["t"][0] = line;
+        EXPECT_FALSE(read_moves(row)) << line;
+    }
+}
+
+}  // namespace
+}  // namespace ballast::coordinator::test
