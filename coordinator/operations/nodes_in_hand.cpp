@@ -344,9 +344,10 @@ class Follower {
 
     bool is_followed(const OperationNode& node, SteadyTime served) {
         auto gaps = ensemble_gaps(now_.view);
-        const bool known = std::ranges::all_of(now_.view.zookeeper, [&](const auto& server) {
-            return server.heard && *server.heard >= served;
-        });
+        const bool known = !needs_zookeeper(now_.view) ||
+                           std::ranges::all_of(now_.view.zookeeper, [&](const auto& server) {
+                               return server.heard && *server.heard >= served;
+                           });
         if (gaps.empty() && !known) {
             wait("ZOOKEEPER_NOT_HEARD", node, "not every ZooKeeper server was heard since");
             return false;

@@ -6,6 +6,7 @@
 
 #include "common/roles.hpp"
 #include "common/text.hpp"
+#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -66,7 +67,10 @@ std::vector<std::string> Departures::brokers_before(const ClusterView& view,
 MayStop Departures::ask(const ClusterView& view, const std::string& node, SteadyTime now) {
     forget(view, now);
     const auto* const self = find_node(view, node);
-    if (self == nullptr && has_fresh_metadata(view) && !has_replicas(view.kafka.partitions, node)) {
+    const bool is_needless =
+        self == nullptr ? has_fresh_metadata(view) && !has_replicas(view.kafka.partitions, node)
+                        : self->role == Role::zookeeper && !needs_zookeeper(view);
+    if (is_needless) {
         return {.answer = Answer::yes, .nodes = {node}, .blockers = {}, .costs = {}};
     }
     auto& leaver = leavers_[node];

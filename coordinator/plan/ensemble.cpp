@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/roles.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -200,9 +201,17 @@ Ensemble ensemble_of(const ClusterView& view, Role role) {
     return role == Role::zookeeper ? read_zookeeper(view) : read_controllers(view);
 }
 
+bool needs_zookeeper(const ClusterView& view) {
+    const auto has_left = [](const NodeView& node) {
+        return !runs_kafka(node.role) || node.metadata_from == MetadataFrom::controllers;
+    };
+    return !view.zookeeper.empty() &&
+           (nodes_of(view, Role::controller).empty() || !std::ranges::all_of(view.nodes, has_left));
+}
+
 std::vector<Ensemble> ensembles_of(const ClusterView& view) {
     std::vector<Ensemble> all;
-    if (!view.zookeeper.empty()) {
+    if (needs_zookeeper(view)) {
         all.push_back(read_zookeeper(view));
     }
     if (has_controllers(view)) {

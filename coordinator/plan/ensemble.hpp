@@ -37,6 +37,8 @@ struct Ensemble {
 };
 // Of the nodes of this role; that of brokers is the controllers'.
 Ensemble ensemble_of(const ClusterView& view, Role role);
+// Not after the end of a migration, although its servers may still run for a while.
+bool needs_zookeeper(const ClusterView& view);
 // All that brokers need: one, and two on the way from ZooKeeper.
 std::vector<Ensemble> ensembles_of(const ClusterView& view);
 const EnsembleWords& words_of(Role role);

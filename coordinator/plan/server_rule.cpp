@@ -97,6 +97,9 @@ std::vector<Blocker> brokers_object(const ClusterView& view, Role server) {
 
 ServerStop may_stop_server(const ClusterView& view, const NodeView& server,
                            const std::vector<Blocker>& of_brokers, const StopPolicy& policy) {
+    if (server.role == Role::zookeeper && !needs_zookeeper(view)) {
+        return {};
+    }
     const auto ensemble = ensemble_of(view, server.role);
     auto stop = may_stop_members(ensemble, {&server.name, 1}, policy);
     if (!ensemble.doubts.empty()) {

@@ -96,7 +96,7 @@ BirthStep next_birth_step(const std::optional<BirthMark>& mark, const VolumeClai
 }
 
 bool has_quorum(const ClusterView& view) {
-    if (view.zookeeper.empty()) {
+    if (!needs_zookeeper(view)) {
         return has_fresh_quorum(view);
     }
     const auto serving = std::ranges::count_if(view.zookeeper, &ZooKeeperView::serving);

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "coordinator/plan/birth.hpp"
+#include "coordinator/plan/departures.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/plan/may_stop.hpp"
 #include "coordinator/plan/upgrade_notes.hpp"
@@ -54,6 +55,24 @@ TEST(Migration, HasThePhasesThatAreLeft) {
                 ElementsAre(&kCopying, &kReverted));
     EXPECT_THAT(Migrating(kCopying).phases(MigrationGoal::revert), ElementsAre(&kReverted));
     EXPECT_THAT(Migrating(kFinalized).phases(MigrationGoal::finalize), IsEmpty());
+}
+
+TEST(Migration, LetsZooKeeperGoOnlyAfterItsEnd) {
+    for (const auto* const phase : {&kMoved, &kFinalized}) {
+        Migrating cluster(*phase);
+        test::take_down(cluster.view, "zookeeper-3");
+        const auto expected = phase == &kFinalized ? Answer::yes : Answer::no;
+        Departures departures;
+        for (const std::string node : {"zookeeper-2", "zookeeper-1"}) {
+            EXPECT_EQ(may_stop(cluster.view, {&node, 1}, {}).answer, expected) << node;
+            EXPECT_EQ(departures.ask(cluster.view, node, cluster.view.now).answer, expected)
+                << node;
+        }
+        const std::string broker = "kafka-0";
+        EXPECT_EQ(std::ranges::count(codes(may_stop(cluster.view, {&broker, 1}, {}).blockers),
+                                     "ZOOKEEPER_NO_SPARE"),
+                  phase == &kFinalized ? 0 : 1);
+    }
 }
 
 TEST(Migration, ThatBeganWithoutPhasesGoesOnByWhatBrokersRunWith) {
