@@ -8,6 +8,7 @@
 
 #include "agent/relay/zookeeper_login.hpp"
 #include "common/json.hpp"
+#include "common/text.hpp"
 
 namespace ballast::agent {
 
@@ -25,9 +26,23 @@ constexpr std::array kRows{Row{"/migration", "kraft_controller_id"},
                            Row{"/controller", "brokerid"}};
 constexpr int kNoController = -1;  // in /migration, until one has begun to copy
 
-bool is_claim_of_controllers(std::string_view controller_znode) {
+// Of the controllers' leader that has claimed it; negative: it is a broker's.
+std::int64_t epoch_of_claim(std::string_view controller_znode) {
     const auto json = parse_json(controller_znode);
-    return json && JsonView(*json).integer("kraftControllerEpoch").value_or(-1) >= 0;
+    return json ? JsonView(*json).integer("kraftControllerEpoch").value_or(-1) : -1;
+}
+
+// Controllers write their own epoch into each partition's state, and it counts every election that
+// failed, too. A broker with a lower one takes that for its successor's, and elects no leader.
+net::awaitable<Result<void>> raise_controller_epoch(zookeeper::Session& session, std::int64_t least,
+                                                    std::chrono::milliseconds limit) {
+    constexpr const char* kEpoch = "/controller_epoch";
+    CO_TRY(const auto znode, co_await session.get(kEpoch, limit));
+    if (znode && parse_integer(znode->data).value_or(least) < least) {
+        CO_TRY_VOID(
+            co_await session.set_data(kEpoch, std::to_string(least), znode->stat.version, limit));
+    }
+    co_return Result<void>{};
 }
 
 }  // namespace
@@ -56,6 +71,9 @@ net::awaitable<Result<std::vector<std::string>>> forget_controllers(
                 fmt::format("{} is not of these controllers: {}", row.znode, znode->data),
                 "CONTROLLER_LIVES");
         }
+        if (const auto epoch = epoch_of_claim(znode->data); epoch >= 0) {
+            CO_TRY_VOID(co_await raise_controller_epoch(session, epoch, limit));
+        }
         CO_TRY_VOID(co_await session.remove(row.znode, znode->stat.version, limit));
         deleted.emplace_back(row.znode);
     }
@@ -70,7 +88,7 @@ net::awaitable<Result<int>> raise_partition_versions(NodeIdentity identity,
     CO_TRY_VOID(co_await session.sync(limit));
     // Asked again later: a broker that is the controller by now counts on the versions as they are.
     CO_TRY(const auto controller, co_await session.get("/controller", limit));
-    if (!controller || !is_claim_of_controllers(controller->data)) {
+    if (!controller || epoch_of_claim(controller->data) < 0) {
         partitions.clear();
     }
     std::vector<std::string> paths;

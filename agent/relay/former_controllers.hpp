@@ -18,9 +18,9 @@ namespace ballast::agent {
 // else is, also where it cannot be read.
 bool is_of_controllers(std::string_view znode, std::string_view data, const std::vector<int>& ids);
 
-// By this ZooKeeper server, and only as long as the znodes are as they were read. The paths that
-// are deleted. Errors: as zookeeper::Session has them; refused (code CONTROLLER_LIVES: /controller
-// is a broker's).
+// By this ZooKeeper server, and only as long as the znodes are as they were read; before that
+// /controller_epoch is raised to the controllers' own. The paths that are deleted. Errors: as
+// zookeeper::Session has them; refused (code CONTROLLER_LIVES: /controller is a broker's).
 boost::asio::awaitable<Result<std::vector<std::string>>> forget_controllers(
     NodeIdentity identity, std::vector<int> ids, std::chrono::milliseconds limit);
 

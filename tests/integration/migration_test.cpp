@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 #include <signal.h>
 
+#include <array>
 #include <filesystem>
 #include <future>
 
@@ -98,6 +99,26 @@ class Migration : public RollFixture<Migration> {
             Seconds{60}));
     }
 
+    // One that cannot win counts its epoch up, and ZooKeeper's stays.
+    static void let_elections_fail() {
+        const auto elections = [] {
+            return std::ranges::count(attempt({"logs", "controller-100", "--grep",
+                                               "Completed transition to CandidateState"})
+                                          .out,
+                                      '\n');
+        };
+        const auto before = elections();
+        const std::array others{faults().jvm("controller-101"), faults().jvm("controller-102")};
+        for (const auto jvm : others) {
+            EXPECT_TRUE(send_signal(jvm, SIGSTOP));
+        }
+        EXPECT_TRUE(eventually([&] { return elections() >= before + 5; }, Seconds{120}));
+        for (const auto jvm : others) {
+            EXPECT_TRUE(send_signal(jvm, SIGCONT));
+        }
+        expect_all_there();
+    }
+
     static void cancel_when(const std::function<void()>& has_come) {
         auto forward = std::async(std::launch::async, attempt, Words{"migrate", "kraft"});
         has_come();
@@ -109,6 +130,8 @@ class Migration : public RollFixture<Migration> {
         run({"migrate", "revert"});
         expect_all_there();
         EXPECT_FALSE(std::filesystem::exists(cluster().node_folder("controller-100")));
+        EXPECT_EQ(attempt({"logs", "--grep", "written by another controller"}).out.substr(0, 500),
+                  "");
     }
 
     const Words brokers{"kafka-0", "kafka-1", "kafka-2"};
@@ -135,6 +158,7 @@ TEST_F(Migration, GoesBackWithWhatChangedSinceBrokersLeft) {
     unnoticed([&] {
         run({"migrate", "kraft"});
         EXPECT_TRUE(cluster().create_topic("meanwhile"));
+        let_elections_fail();
         auto back = std::async(std::launch::async, revert);
         EXPECT_TRUE(eventually(
             [] { return cluster().ask_agent("controller-100", "/v1/node")["intent"] == "stopped"; },

@@ -187,11 +187,6 @@ volume_of() {
   echo "$RIG_RUN/volumes/${volume#local-}"
 }
 
-# Where the node's own mounts are.
-in_mounts() {
-  nsenter --target "$(node_pid)" --mount "$@"
-}
-
 told() {
   local end=$((SECONDS + 60))
   until [[ $(ballast status 2>&1 || true) == *$1* ]]; do

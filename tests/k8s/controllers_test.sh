@@ -11,7 +11,8 @@ source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
 newest=4.4.0
-steps=(born_without installed_again forget with_zookeeper migrated newer fewer_and_more forget)
+steps=(born_without installed_again forget with_zookeeper migrated newer fewer_and_more forget
+  with_zookeeper reverted forget)
 logins=(--set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]'
   --set authorization.allowEveryoneIfNoAclFound=true)
 
@@ -94,6 +95,20 @@ migrated() {
   check "controllers leave it" migrate finalize --yes
   helm_demo upgrade "${logins[@]}" --set controllers.replicas=3,zookeeper.replicas=0
   check "its pods go" well_with 6
+  check "clients notice nothing" clients_noticed_nothing
+}
+
+reverted() {
+  start_clients
+  helm_demo upgrade "${logins[@]}" --set controllers.replicas=3
+  check "controllers start beside ZooKeeper" well_with 9
+  check "brokers leave ZooKeeper" migrate kraft
+  check "the chart keeps its controllers" says 'needs its controllers' helm_demo upgrade "${logins[@]}"
+  check "brokers come back to it" ballast migrate revert
+  helm_demo upgrade "${logins[@]}"
+  check "the controllers' pods go" well_with 6
+  check "the topics are there" has_topic many
+  check "and the ACLs" says billing ballast acl list
   check "clients notice nothing" clients_noticed_nothing
 }
 

@@ -103,6 +103,11 @@ has_topic() {
   ballast topic list | grep -w "$1"
 }
 
+# Where the node's own mounts are.
+in_mounts() {
+  nsenter --target "$(node_pid)" --mount "$@"
+}
+
 # Volumes without a claim become new ones: a local one is not emptied by Kubernetes.
 empty_released_volumes() {
   local volume
