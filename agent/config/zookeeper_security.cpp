@@ -8,6 +8,7 @@
 #include "common/address.hpp"
 #include "common/base64.hpp"
 #include "common/ports.hpp"
+#include "common/roles.hpp"
 
 namespace ballast::agent {
 
@@ -70,9 +71,8 @@ std::string render_zookeeper_jaas(Role role, std::string_view password) {
         return fmt::format("{} {{ {} required user_{}=\"{}\"; }};\n", section, kModule,
                            kZooKeeperUser, password);
     };
-    return role == Role::kafka
-               ? client("Client")
-               : server("Server") + server("QuorumServer") + client("QuorumLearner");
+    return runs_kafka(role) ? client("Client")
+                            : server("Server") + server("QuorumServer") + client("QuorumLearner");
 }
 
 }  // namespace ballast::agent

@@ -145,6 +145,9 @@ TEST(ZooKeeperConfig, ServersAndBrokersKnowOnePassword) {
     EXPECT_EQ(render_zookeeper_jaas(Role::kafka, "word"),
               "Client { org.apache.zookeeper.server.auth.DigestLoginModule required "
               "username=\"ballast\" password=\"word\"; };\n");
+    EXPECT_EQ(render_zookeeper_jaas(Role::controller, "word"),
+              render_zookeeper_jaas(Role::kafka, "word"))
+        << "in a migration it is a client, too";
     const auto server = render_zookeeper_jaas(Role::zookeeper, "word");
     for (const auto* part : {"Server { ", "QuorumServer { ", "QuorumLearner { "}) {
         EXPECT_THAT(server, ::testing::HasSubstr(part));
