@@ -99,7 +99,7 @@ class Migration : public RollFixture<Migration> {
             Seconds{60}));
     }
 
-    // One that cannot win counts its epoch up, and ZooKeeper's stays.
+    // One that cannot win counts its epoch up, far beyond ZooKeeper's.
     static void let_elections_fail() {
         const auto elections = [] {
             return std::ranges::count(attempt({"logs", "controller-100", "--grep",
@@ -112,7 +112,7 @@ class Migration : public RollFixture<Migration> {
         for (const auto jvm : others) {
             EXPECT_TRUE(send_signal(jvm, SIGSTOP));
         }
-        EXPECT_TRUE(eventually([&] { return elections() >= before + 5; }, Seconds{120}));
+        EXPECT_TRUE(eventually([&] { return elections() >= before + 15; }, Seconds{120}));
         for (const auto jvm : others) {
             EXPECT_TRUE(send_signal(jvm, SIGCONT));
         }
@@ -166,6 +166,8 @@ TEST_F(Migration, GoesBackWithWhatChangedSinceBrokersLeft) {
         EXPECT_TRUE(send_signal(coordinator(), SIGKILL));
     });
     run({"topic", "describe", "meanwhile"});
+    EXPECT_THAT(run({"logs", "--grep", "elected as the controller"}),
+                ContainsRegex("incremented to (1[6-9]|[2-9][0-9]) "));
 }
 
 TEST_F(Migration, ClientsDoNotNoticeItAndItsEndIsForGood) {
