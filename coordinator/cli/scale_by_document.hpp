@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "common/document/document.hpp"
+#include "common/result.hpp"
 #include "coordinator/cli/commands.hpp"
 
 namespace ballast::cli {

@@ -1,6 +1,7 @@
 // What `apply` and `diff` ask of `scale`, where a number of nodes is all that differs.
 #pragma once
 
+#include "common/result.hpp"
 #include "coordinator/cli/commands.hpp"
 
 namespace ballast::cli {

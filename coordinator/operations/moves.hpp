@@ -2,16 +2,14 @@
 // them.
 #pragma once
 
+#include <json/forwards.h>
+
 #include <cstdint>
 #include <memory>
 #include <vector>
 
 #include "common/result.hpp"
 #include "coordinator/plan/partition_move.hpp"
-
-namespace Json {
-class Value;
-}
 
 namespace ballast::coordinator {
 

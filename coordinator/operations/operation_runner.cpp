@@ -228,6 +228,7 @@ struct OperationRunner::State {
         }
         if (order.kind == OrderKind::restart && parts.replace) {
             // What is made anew runs by it from its first start on.
+            // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): awaited below
             const auto offer = [&]() -> net::awaitable<void> {
                 if (!order.document.empty()) {
                     (void)co_await agent_api::offer_document(agent, {}, order.document,
