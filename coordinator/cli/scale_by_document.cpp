@@ -10,7 +10,7 @@ namespace ballast::cli {
 std::optional<ScaleOptions> scale_meant(const Json::Value& diff, const document::Document& wanted) {
     constexpr ByRole<const char*> kSections{
         .kafka = "kafka", .zookeeper = "zookeeper", .controller = "controllers"};
-    for (const auto role : {Role::kafka, Role::zookeeper, Role::controller}) {
+    for (const auto role : kAllRoles) {
         if (diff["changes"].size() == 1 && diff["changes"][0]["what"].asString().starts_with(
                                                fmt::format("{}.replicas:", kSections[role]))) {
             return ScaleOptions{
