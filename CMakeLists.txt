@@ -14,7 +14,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 option(BALLAST_TESTS "build the tests too" ON)
 option(BALLAST_FUZZ "build libFuzzer binaries instead of corpus replays" OFF)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 16)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 16 CACHE STRING "how many sources are compiled together")
 option(CMAKE_UNITY_BUILD "compile the sources of a target together: from nothing in a third of the time" ON)
 set(BALLAST_SANITIZE "" CACHE STRING "value of -fsanitize= for everything, e.g. address,undefined")
 

@@ -201,3 +201,7 @@ foreach(way born migrated)
   set_tests_properties(machines_quorum_test.${way} PROPERTIES LABELS "integration;slow" PROCESSORS 2
     TIMEOUT 1200 SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
 endforeach()
+
+file(GLOB subjects CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
+list(TRANSFORM subjects REPLACE "/CMakeLists.txt" "")
+ballast_add_folders(${subjects})
