@@ -130,7 +130,8 @@ struct NodeOrderOptions {
 struct NodeReplaceOptions {
     std::string node;
     bool accept_loss = false;
-    bool yes = false;  // do not ask for the cluster's name
+    std::vector<std::string> also_lost;  // other brokers whose replicas will not come back either
+    bool yes = false;                    // do not ask for the cluster's name
     std::chrono::milliseconds timeout{0};
 };
 
