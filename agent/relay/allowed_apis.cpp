@@ -46,6 +46,7 @@ constexpr std::array kAllowed{
     AllowedApi{alter_partition_reassignments, RelayRight::changes},
     AllowedApi{alter_replica_log_dirs, RelayRight::changes},
     AllowedApi{update_features, RelayRight::changes},
+    AllowedApi{unregister_broker, RelayRight::changes},
     AllowedApi{add_raft_voter, RelayRight::changes},
     AllowedApi{remove_raft_voter, RelayRight::changes},
 };

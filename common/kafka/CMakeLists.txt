@@ -7,4 +7,5 @@ ballast_library(kafka
     list_partition_reassignments.cpp metadata.cpp offset_commit.cpp offset_fetch.cpp partition_epochs.cpp producer.cpp raft_voters.cpp rdkafka.cpp sasl.cpp scram_users.cpp
     topic_admin.cpp topic_partitions.cpp topic_visibility.cpp uuid.cpp wire_reader.cpp
     wire_writer.cpp
+    broker_registrations.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)

@@ -44,6 +44,7 @@ enum class ApiKey : std::int16_t {
     describe_quorum = 55,
     update_features = 57,
     describe_cluster = 60,
+    unregister_broker = 64,
     describe_topic_partitions = 75,
     add_raft_voter = 80,
     remove_raft_voter = 81,

@@ -9,6 +9,7 @@
 #include "common/kafka/alter_partition_reassignments.hpp"
 #include "common/kafka/alter_replica_log_dirs.hpp"
 #include "common/kafka/api_versions.hpp"
+#include "common/kafka/broker_registrations.hpp"
 #include "common/kafka/client_quotas.hpp"
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/create_topics.hpp"
@@ -86,6 +87,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             break;
         case 8:
             static_cast<void>(decode_describe_cluster(frame));
+            static_cast<void>(decode_fenced_brokers(frame));
+            static_cast<void>(decode_unregister_broker(frame));
             break;
         case 9:
             static_cast<void>(decode_describe_configs(frame));

@@ -1,0 +1,92 @@
+// Source: DescribeClusterRequest.json, UnregisterBrokerRequest.json and their responses of Kafka
+// 4.4.
+#include "common/kafka/broker_registrations.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/kafka/api.hpp"
+
+namespace ballast::kafka {
+
+std::string encode_describe_fenced_brokers() {
+    constexpr std::int8_t kBrokerEndpoints = 1;
+    Writer body;
+    body.boolean(false);  // authorized operations
+    body.int8(kBrokerEndpoints);
+    body.boolean(true);  // include fenced brokers
+    body.no_tags();
+    return body.take();
+}
+
+Result<std::vector<std::int32_t>> decode_fenced_brokers(std::string_view body) {
+    Reader reader(body);
+    reader.int32();  // throttle time
+    const auto error = reader.int16();
+    const auto message = reader.compact_nullable_string().value_or("");
+    reader.int8();            // endpoint type
+    reader.compact_string();  // cluster ID
+    reader.int32();           // controller
+    std::vector<std::int32_t> fenced;
+    for (auto left = reader.compact_array(12); left > 0 && !reader.failed(); --left) {
+        const auto id = reader.int32();
+        reader.compact_string();         // host
+        reader.int32();                  // port
+        reader.compact_nullable_view();  // rack
+        if (reader.boolean()) {
+            fenced.push_back(id);
+        }
+        reader.skip_tags();
+    }
+    reader.int32();  // authorized operations
+    reader.skip_tags();
+    TRY_VOID(reader.finish("DescribeCluster"));
+    TRY_VOID(check_error(error, message));
+    return fenced;
+}
+
+std::string encode_unregister_broker(std::int32_t broker) {
+    Writer body;
+    body.int32(broker);
+    body.no_tags();
+    return body.take();
+}
+
+Result<bool> decode_unregister_broker(std::string_view body) {
+    constexpr std::int16_t kBrokerIdNotRegistered = 102;
+    Reader reader(body);
+    reader.int32();  // throttle time
+    const auto error = reader.int16();
+    const auto message = reader.compact_nullable_string().value_or("");
+    reader.skip_tags();
+    TRY_VOID(reader.finish("UnregisterBroker"));
+    if (error == kBrokerIdNotRegistered) {
+        return false;
+    }
+    TRY_VOID(check_error(error, message));
+    return true;
+}
+
+boost::asio::awaitable<Result<std::optional<std::vector<std::int32_t>>>> ask_fenced_brokers(
+    Exchange& exchange, CallLimit limit) {
+    constexpr std::int16_t kListsFenced = 2;
+    using Fenced = std::optional<std::vector<std::int32_t>>;
+    const auto& ranges = exchange.api_versions().ranges;
+    const auto range =
+        std::ranges::find(ranges, std::to_underlying(ApiKey::describe_cluster), &VersionRange::key);
+    if (range == ranges.end() || range->max < kListsFenced) {
+        co_return Fenced{};
+    }
+    CO_TRY(const auto answer, co_await exchange.exchange(ApiKey::describe_cluster, kListsFenced,
+                                                         encode_describe_fenced_brokers(), limit));
+    CO_TRY(auto fenced, decode_fenced_brokers(answer));
+    co_return Fenced{std::move(fenced)};
+}
+
+boost::asio::awaitable<Result<bool>> unregister_broker(Exchange& exchange, std::int32_t broker,
+                                                       CallLimit limit) {
+    return exchange.ask(ApiKey::unregister_broker, encode_unregister_broker(broker),
+                        decode_unregister_broker, limit);
+}
+
+}  // namespace ballast::kafka
