@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "agent/config/internal_topics.hpp"
 #include "agent/config/listener_security.hpp"
 #include "agent/config/zookeeper_security.hpp"
 #include "common/address.hpp"
@@ -242,6 +243,7 @@ std::string render_server_properties(const document::Document& document,
         }
     }
     merged.merge(defaults(document));
+    merged.merge(internal_topic_defaults(document.kafka));
     if (!identity.has_left_zookeeper()) {
         merged.insert(kZooKeeperDefaults.begin(), kZooKeeperDefaults.end());
     } else if (!identity.quorum.has_controller(identity.id)) {

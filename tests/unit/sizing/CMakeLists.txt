@@ -1,0 +1,3 @@
+ballast_test(sizing_test
+  SOURCES broker_registrations_test.cpp internal_topics_test.cpp
+  DEPS ballast_agent_config ballast_kafka)
