@@ -1,4 +1,4 @@
-ballast_add_folders(model plan agents inventory operations store web api cli platform)
+ballast_add_folders(model plan agents inventory operations store web api cli platform upkeep)
 
 # The parts of the program that tests look at, too.
 ballast_library(coordinator_identity SOURCES coordinator_identity.cpp DEPS ballast_base)

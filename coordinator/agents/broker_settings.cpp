@@ -3,9 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
 #include <utility>
 
+#include "common/await.hpp"
 #include "common/kafka/describe_configs.hpp"
+#include "common/kafka/features.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/text.hpp"
 #include "coordinator/agents/relay_channel.hpp"
@@ -25,6 +29,10 @@ class Conversation {
         : asked_(asked), channel_(asked.agent, RelayChannel::Use::changes) {}
 
     net::awaitable<Result<void>> begin() { return exchange_.negotiate({.time = asked_.limit}); }
+
+    bool has_eligible_leaders() const {
+        return kafka::level_of(exchange_.api_versions().features, kafka::kEligibleLeaders) > 0;
+    }
 
     // What the broker itself works by; none named: all.
     net::awaitable<Result<Entries>> settings(const BrokerSettings& named) {
@@ -173,6 +181,36 @@ net::awaitable<Result<bool>> set_live(AskedAgent asked, BrokerSettings settings)
     }
     CO_TRY(const auto after, co_await kafka.settings(settings));
     co_return is_in_force(settings, after);
+}
+
+net::awaitable<Result<DescribedSettings>> describe_settings(AskedAgent asked,
+                                                            std::vector<std::string> names) {
+    Conversation kafka(asked);
+    CO_TRY_VOID(co_await kafka.begin());
+    CO_TRY(auto entries, co_await kafka.describe(std::move(names), false));
+    co_return DescribedSettings{.entries = std::move(entries),
+                                .eligible_leaders = kafka.has_eligible_leaders()};
+}
+
+net::awaitable<Result<void>> set_cluster_value(AskedAgent asked, BrokerSetting setting) {
+    constexpr std::chrono::milliseconds kAskAgain{100};
+    const BrokerSettings settings{setting};
+    Conversation kafka(asked);
+    CO_TRY_VOID(co_await kafka.begin());
+    CO_TRY(const auto refusal, co_await kafka.alter(settings, false));
+    if (!refusal.empty()) {
+        co_return fail(ErrorKind::refused, refusal, "SETTING_REFUSED");
+    }
+    net::steady_timer pause(co_await net::this_coro::executor);
+    for (auto left = asked.limit / kAskAgain; left > 0; --left) {
+        CO_TRY(const auto entries, co_await kafka.settings(settings));
+        if (cluster_value(entries, setting.name) == setting.value) {
+            co_return Result<void>{};
+        }
+        pause.expires_after(kAskAgain);
+        (void)co_await pause.async_wait(kAwait);
+    }
+    co_return fail(ErrorKind::timed_out, "the broker does not report the change yet");
 }
 
 net::awaitable<Result<std::size_t>> take_back_settings(AskedAgent asked, BrokerSettings own) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
+#include "common/kafka/describe_configs.hpp"
 #include "coordinator/plan/broker_setting.hpp"
 
 namespace ballast::coordinator {
@@ -38,6 +39,17 @@ boost::asio::awaitable<Result<SettingInForce>> read_setting(AskedAgent asked, st
 // Gives them to Kafka where it has them not yet, or the next step on the way there; true when this
 // broker works by all of them. Errors also: refused (SETTING_REFUSED), and nothing is changed then.
 boost::asio::awaitable<Result<bool>> set_live(AskedAgent asked, BrokerSettings settings);
+
+struct DescribedSettings {
+    std::vector<kafka::ConfigEntry> entries;  // with their synonyms
+    bool eligible_leaders = false;            // the cluster has this feature
+};
+boost::asio::awaitable<Result<DescribedSettings>> describe_settings(AskedAgent asked,
+                                                                    std::vector<std::string> names);
+
+// Sets or deletes a cluster-wide value, and waits until this broker reports that. Errors also:
+// refused (SETTING_REFUSED), timed_out.
+boost::asio::awaitable<Result<void>> set_cluster_value(AskedAgent asked, BrokerSetting setting);
 
 // Takes back those of `own` that Kafka still keeps as they were set. How many those were.
 boost::asio::awaitable<Result<std::size_t>> take_back_settings(AskedAgent asked,

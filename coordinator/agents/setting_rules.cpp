@@ -78,13 +78,6 @@ bool is_same(std::string_view left, std::string_view right) {
     return plain(left) == plain(right);
 }
 
-bool is_own(const BrokerSettings& own, const BrokerSetting& setting) {
-    return std::ranges::any_of(own, [&](const BrokerSetting& known) {
-        return known.name == setting.name && known.value && setting.value &&
-               is_same(*known.value, *setting.value);
-    });
-}
-
 // What somebody other than Ballast gave to running brokers.
 struct GivenByHand {
     std::string value;
@@ -117,6 +110,27 @@ std::string objection_to(const BrokerSetting& wanted, const ConfigEntry& entry,
 }
 
 }  // namespace
+
+bool is_own(const BrokerSettings& own, const BrokerSetting& setting) {
+    return std::ranges::any_of(own, [&](const BrokerSetting& known) {
+        return known.name == setting.name && known.value && setting.value &&
+               is_same(*known.value, *setting.value);
+    });
+}
+
+std::optional<std::string> cluster_value(const std::vector<ConfigEntry>& entries,
+                                         std::string_view name) {
+    const auto* const entry = find_entry(entries, name);
+    const auto* const set =
+        entry == nullptr ? nullptr : find_source(*entry, ConfigSource::dynamic_broker_default);
+    return set == nullptr ? std::nullopt : set->value;
+}
+
+std::optional<std::string> file_value(const std::vector<ConfigEntry>& entries,
+                                      std::string_view name) {
+    const auto* const entry = find_entry(entries, name);
+    return entry == nullptr ? std::nullopt : std::optional(value_in_file(*entry));
+}
 
 BrokerSetting as_kafka_takes_it(const BrokerSetting& setting) {
     const auto* const other = std::ranges::find(kOtherNames, setting.name, &OtherName::coarse);

@@ -1,6 +1,8 @@
 // What a broker's answers say of settings that it may take while it runs. Pure.
 #pragma once
 
+#include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -8,6 +10,16 @@
 #include "coordinator/plan/broker_setting.hpp"
 
 namespace ballast::coordinator {
+
+// Whether `own` has this setting with a value that Kafka reads as the same.
+bool is_own(const BrokerSettings& own, const BrokerSetting& setting);
+
+// The cluster-wide dynamic value; empty if there is none.
+std::optional<std::string> cluster_value(const std::vector<kafka::ConfigEntry>& entries,
+                                         std::string_view name);
+// The value in the broker's file, or Kafka's default; empty if the broker did not report the key.
+std::optional<std::string> file_value(const std::vector<kafka::ConfigEntry>& entries,
+                                      std::string_view name);
 
 // Kafka changes some settings under another name only: log.retention.hours as log.retention.ms.
 BrokerSetting as_kafka_takes_it(const BrokerSetting& setting);

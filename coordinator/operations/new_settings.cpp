@@ -97,9 +97,12 @@ bool follow_new_settings(Operation& operation, Attention& attention, const Situa
                operation.nodes.end();
 }
 
-BrokerSettings settings_given(const OperationBook& book) {
+BrokerSettings settings_given(const OperationBook& book, std::string_view after) {
     BrokerSettings given;
     for (const auto& operation : book.all() | std::views::reverse) {
+        if (operation.id == after) {
+            break;
+        }
         for (const auto& setting : operation.work.document.settings) {
             if (std::ranges::find(given, setting.name, &BrokerSetting::name) == given.end()) {
                 given.push_back(setting);

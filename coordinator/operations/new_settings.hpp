@@ -19,8 +19,9 @@ std::optional<Batch> next_settings(Operation& operation, Attention& attention, c
 bool follow_new_settings(Operation& operation, Attention& attention, const Situation& now,
                          Step& step);
 
-// What Kafka was given by the operations that are known, the newest value of each.
-BrokerSettings settings_given(const OperationBook& book);
+// What Kafka was given by the operations that are known, the newest value of each. If there is an
+// operation with the id `after`, only later ones count.
+BrokerSettings settings_given(const OperationBook& book, std::string_view after = {});
 
 // All of them with their JVMs and documents; empty where one does not serve or is not heard.
 std::string brokers_serving(const ClusterView& view);

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/config_values.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/roles.hpp"
@@ -131,6 +132,18 @@ bool may_lose_records(std::string_view what) {
     return std::ranges::any_of(kMayLose, [&](std::string_view key) { return is_about(what, key); });
 }
 
+constexpr const char* kMinInsync = "min.insync.replicas";
+
+// A value that only brokers can resolve, like ${dir:...}, may be lower.
+bool keeps_min_isr(const document::Document& from, const document::Document& to) {
+    const auto is_known = [](const document::Document& each) {
+        const auto& config = each.kafka.config;
+        return !config.contains(kMinInsync) || !config.at(kMinInsync).contains("${");
+    };
+    return is_known(from) && is_known(to) &&
+           replication_of(to.kafka).min_insync >= replication_of(from.kafka).min_insync;
+}
+
 }  // namespace
 
 bool DocumentChange::may_lose() const {
@@ -154,7 +167,8 @@ DocumentChange compare_documents(const document::Document& from, const document:
         }
         DocumentChange::Difference difference{.what = std::move(what),
                                               .restarts = std::string(rule.restarts)};
-        difference.may_lose = may_lose_records(difference.what);
+        difference.may_lose = may_lose_records(difference.what) &&
+                              !(is_about(difference.what, kMinInsync) && keeps_min_isr(from, to));
         difference.less_secure = coordinator::is_less_secure(difference.what, from, to);
         if (difference.what.starts_with("kafka.listeners:")) {
             difference.cuts_off = cut_off_listeners(from, to);
@@ -215,7 +229,12 @@ BrokerSettings changed_settings(const document::Document& from, const document::
     }
     for (const auto& [name, value] : from.kafka.config) {
         if (!to.kafka.config.contains(name)) {
-            changed.push_back({.name = name, .value = std::nullopt});
+            // Ballast has a default of its own for it, and Kafka may refuse to delete it.
+            changed.push_back(
+                {.name = name,
+                 .value = name == kMinInsync
+                              ? std::optional(std::to_string(replication_of(to.kafka).min_insync))
+                              : std::nullopt});
         }
     }
     return changed;

@@ -39,5 +39,7 @@ class KeptInventories {
 
 // In place of an operation's id: what ZooKeeper had, kept for longer than any other.
 inline constexpr std::string_view kBeforeMigration = "migration";
+// Likewise: the record of Ballast's own dynamic broker settings. It never rotates out.
+inline constexpr std::string_view kLiveSettings = "live-settings";
 
 }  // namespace ballast::coordinator

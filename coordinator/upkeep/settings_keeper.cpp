@@ -1,0 +1,243 @@
+#include "coordinator/upkeep/settings_keeper.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <iterator>
+
+#include "common/await.hpp"
+#include "common/blocking.hpp"
+#include "coordinator/agents/broker_settings.hpp"
+#include "coordinator/agents/min_isr_cache.hpp"
+#include "coordinator/agents/setting_rules.hpp"
+#include "coordinator/operations/new_settings.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/store/kept_inventories.hpp"
+
+namespace ballast::coordinator {
+
+namespace net = boost::asio;
+
+namespace {
+
+constexpr std::chrono::seconds kSettingsAnswer{3};
+constexpr std::chrono::milliseconds kSettingsTick{200};
+
+net::awaitable<void> pause_one_tick() {
+    net::steady_timer timer(co_await net::this_coro::executor, kSettingsTick);
+    (void)co_await timer.async_wait(kAwait);
+}
+
+bool serves_now(const ClusterView& view, const NodeView& node) {
+    return is_fresh(view, node.heard) && node.state == "SERVING";
+}
+
+}  // namespace
+
+BrokerSettings SettingsKeeper::own() const {
+    auto settings = settings_given(book_, record_ ? record_->operation : "");
+    if (record_) {
+        std::ranges::copy(record_->settings, std::back_inserter(settings));
+    }
+    return settings;
+}
+
+BrokerSettings SettingsKeeper::replaceable() const {
+    auto settings = own();
+    if (undeletable_) {
+        settings.push_back(*undeletable_);
+    }
+    return settings;
+}
+
+std::string SettingsKeeper::operation_state() const {
+    const auto& all = book_.all();
+    return all.empty() ? "" : fmt::format("{} {}", all.back().id, is_over(all.back().state));
+}
+
+// Changes whenever a look may find something new, so that it need not wait for its period.
+std::string SettingsKeeper::trigger() const {
+    const auto& view = parts_.views.view();
+    auto text = fmt::format("{} {}\n", operation_state(), has_fresh_metadata(view));
+    for (const auto& node : view.nodes) {
+        if (serves_now(view, node)) {
+            text += fmt::format("{} {}\n", node.name, node.incarnation);
+        }
+    }
+    return text;
+}
+
+net::awaitable<void> SettingsKeeper::run() {
+    constexpr std::chrono::seconds kPeriod{10};
+    constexpr int kQuickLooks = 10;
+    std::string seen;
+    SteadyTime due{};
+    for (int unsettled = 0;;) {
+        co_await pause_one_tick();
+        const auto asked = asked_;
+        const auto now = trigger();
+        if (now == seen && asked == answered_ && parts_.clock.steady() < due) {
+            continue;
+        }
+        seen = now;
+        const auto settled = co_await look();
+        if (settled && !*settled && ++unsettled < kQuickLooks) {
+            due = {};
+            continue;
+        }
+        const auto failure = settled ? std::string() : settled.error().message;
+        if (std::exchange(failure_, failure) != failure && !settled) {
+            parts_.tell("cannot update the dynamic broker settings yet: " + failure);
+        }
+        unsettled = 0;
+        answered_ = asked;
+        due = parts_.clock.steady() + kPeriod;
+    }
+}
+
+net::awaitable<void> SettingsKeeper::catch_up() {
+    constexpr std::chrono::seconds kLongest{4};
+    const auto ticket = ++asked_;
+    const auto ends = parts_.clock.steady() + kLongest;
+    while (answered_ < ticket && parts_.clock.steady() < ends) {
+        co_await pause_one_tick();
+    }
+}
+
+// Without a readable record, the journal and the document tell most of it.
+net::awaitable<Result<void>> SettingsKeeper::load_record() {
+    const auto text = co_await run_blocking(parts_.disk, [&platform = parts_.platform] {
+        return platform.inventory_before(std::string(kLiveSettings));
+    });
+    if (!text && text.error().kind != ErrorKind::not_found) {
+        co_return std::unexpected(text.error());
+    }
+    record_ = text ? read_settings_record(*text).value_or(SettingsRecord{}) : SettingsRecord{};
+    co_return Result<void>{};
+}
+
+net::awaitable<SettingsKeeper::Reading> SettingsKeeper::read_brokers(
+    std::vector<std::string> names) {
+    Reading reading;
+    const auto nodes = parts_.views.view().nodes;
+    for (const auto& node : nodes) {
+        if (node.role != Role::kafka) {
+            continue;
+        }
+        if (!serves_now(parts_.views.view(), node)) {
+            reading.are_all = false;
+            continue;
+        }
+        auto told = co_await describe_settings(
+            {.agent = *parts_.views.agent(node.name), .broker = node.id, .limit = kSettingsAnswer},
+            names);
+        if (!told) {
+            reading.are_all = false;
+            continue;
+        }
+        reading.eligible_leaders = reading.eligible_leaders || told->eligible_leaders;
+        reading.brokers.push_back({.node = node.name,
+                                   .revision = node.config_revision,
+                                   .entries = std::move(told->entries)});
+        reading.asked.push_back(node);
+    }
+    co_return reading;
+}
+
+net::awaitable<Result<bool>> SettingsKeeper::look() {
+    if (!record_) {
+        CO_TRY_VOID(co_await load_record());
+    }
+    const auto* const active = book_.active();
+    const bool has_operation = active != nullptr;
+    if (has_operation && !active->work.document.revision.empty()) {
+        co_return true;  // until it ends, brokers are meant to differ from the document
+    }
+    const auto operation = operation_state();
+    CO_TRY(const auto document, co_await run_blocking(parts_.disk, [&platform = parts_.platform] {
+               return platform.document();
+           }));
+    const auto reading = co_await read_brokers(settings_to_read(document, own()));
+    const auto& view = parts_.views.view();
+    if (reading.brokers.empty()) {
+        co_return true;
+    }
+    if (!view.kafka.taken || operation != operation_state()) {
+        co_return false;
+    }
+    auto record = record_.value_or(SettingsRecord{});
+    if (record.cluster_id != view.kafka.cluster_id) {  // of an earlier cluster with this name
+        record = {};
+        record.cluster_id = view.kafka.cluster_id;
+    }
+    auto plan = plan_settings({.document = document,
+                               .revision = document::revision(document),
+                               .view = view,
+                               .brokers = reading.brokers,
+                               .are_all_brokers = reading.are_all,
+                               .eligible_leaders = reading.eligible_leaders,
+                               .has_operation = has_operation,
+                               .record = record,
+                               .recent = settings_given(book_, record.operation)});
+    for (const auto& each : book_.all()) {
+        if (!each.work.document.settings.empty()) {
+            plan.record.operation = each.id;
+        }
+    }
+    const auto min_isr = cluster_value(reading.brokers.front().entries, kMinIsrKey);
+    undeletable_ = reading.eligible_leaders
+                       ? std::optional(BrokerSetting{.name = kMinIsrKey, .value = min_isr})
+                       : std::nullopt;
+    publish(std::move(plan.notices));
+    if (plan.record != record_) {
+        CO_TRY_VOID(co_await run_blocking(
+            parts_.disk, [&platform = parts_.platform, text = write_settings_record(plan.record)] {
+                return platform.keep_inventory(std::string(kLiveSettings), text);
+            }));
+        record_ = std::move(plan.record);
+    }
+    CO_TRY_VOID(co_await send(reading.asked.front(), plan.changes, operation));
+    co_return plan.changes.empty() && std::ranges::all_of(reading.brokers, [&](const auto& broker) {
+        return cluster_value(broker.entries, kMinIsrKey) == min_isr;
+    });
+}
+
+// One request for each, so that a setting which Kafka refuses does not hold back the others.
+net::awaitable<Result<void>> SettingsKeeper::send(NodeView broker, BrokerSettings changes,
+                                                  std::string operation) {
+    Result<void> outcome;
+    for (const auto& change : changes) {
+        if (operation != operation_state()) {
+            break;
+        }
+        const auto sent = co_await set_cluster_value({.agent = *parts_.views.agent(broker.name),
+                                                      .broker = broker.id,
+                                                      .limit = kSettingsAnswer},
+                                                     change);
+        if (!sent) {
+            outcome = std::unexpected(in_context(sent.error(), change.name));
+        } else if (change.value) {
+            parts_.tell(fmt::format("set the cluster-wide {} to {}", change.name, *change.value));
+        } else {
+            parts_.tell(
+                fmt::format("deleted the cluster-wide {}: all brokers have started with "
+                            "the configured value",
+                            change.name));
+        }
+    }
+    co_return outcome;
+}
+
+void SettingsKeeper::publish(std::vector<Notice> notices) {
+    for (const auto& notice : notices) {
+        if (std::ranges::find(notices_, notice.code, &Notice::code) == notices_.end()) {
+            parts_.tell(notice.message);
+        }
+    }
+    notices_ = notices;
+    parts_.set_notices(std::move(notices));
+}
+
+}  // namespace ballast::coordinator
