@@ -11,11 +11,13 @@
 #include "agent/facts/log_dir.hpp"
 #include "agent/facts/machine_facts.hpp"
 #include "agent/facts/safe_actions.hpp"
+#include "agent/node/log_dir_record.hpp"
 #include "agent/node/next_document.hpp"
 #include "agent/recovery/conditions.hpp"
 #include "agent/recovery/next_start.hpp"
 #include "common/blocking.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/roles.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -100,8 +102,20 @@ net::awaitable<std::optional<StartVerdict>> take_new_document(const StartSequenc
         !(offer->command.empty() || sequence.was_ordered(offer->command))) {
         co_return std::nullopt;
     }
-    const auto taken =
-        co_await run_blocking(sequence.disk, [&] { return take_offer(folders, *offer); });
+    const auto taken = co_await run_blocking(sequence.disk, [&]() -> Result<void> {
+        TRY_VOID(prepare_log_dir_change(folders, offer->document));
+        return take_offer(folders, *offer);
+    });
+    // The directory was still empty when the document was offered.
+    if (!taken && taken.error().code == "LOG_DIR_DROPPED") {
+        co_await run_blocking(sequence.disk, [&folders] {
+            forget_new_documents(folders);
+            return true;
+        });
+        sequence.tell_action(taken.error().code,
+                             "keeps its present configuration: " + taken.error().message);
+        co_return std::nullopt;
+    }
     if (!taken) {
         co_return held(taken.error());
     }
@@ -119,6 +133,9 @@ Result<StartFacts> facts_of_machine(const PreparationInputs& inputs) {
                                  .paths = paths_of(inputs.folders, inputs.identity),
                                  .has_its_ports = inputs.has_its_ports,
                                  .environment = inputs.environment});
+    if (runs_kafka(inputs.identity.role)) {
+        compare_with_record(inputs.folders, document, facts.dirs);
+    }
     facts.loss_file = inputs.folders.accepted_loss();
     std::error_code ignored;
     facts.loss_accepted = std::filesystem::exists(facts.loss_file, ignored);

@@ -1,8 +1,11 @@
 #include "agent/config/render_node.hpp"
 
+#include <algorithm>
+
 #include "agent/config/listener_security.hpp"
 #include "agent/config/log4j_properties.hpp"
 #include "agent/config/zookeeper_config.hpp"
+#include "common/properties.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -10,9 +13,13 @@ namespace {
 void render_kafka(const document::Document& document, const NodeIdentity& identity,
                   const NodePaths& paths, const PresentFiles& present,
                   std::vector<RenderedFile>& out) {
-    out.push_back(
-        {paths.config / "server.properties",
-         render_server_properties(document, identity, paths, present.replication, present.rack)});
+    auto properties =
+        render_server_properties(document, identity, paths, present.replication, present.rack);
+    const auto dirs = log_dirs(document, paths);
+    if (identity.quorum.is_used() && std::ranges::find(dirs, present.metadata_dir) != dirs.end()) {
+        properties += property_line("metadata.log.dir", present.metadata_dir.string());
+    }
+    out.push_back({paths.config / "server.properties", std::move(properties)});
     if (auto krb5 = render_krb5_conf(document.security); !krb5.empty()) {
         out.push_back({paths.config / kKrb5Conf, std::move(krb5)});
     }

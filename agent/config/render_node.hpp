@@ -25,6 +25,8 @@ struct PresentFiles {
     ReplicationSecurity replication = ReplicationSecurity::plaintext;
     // As the broker's machine says it; none: the document does.
     std::optional<std::string> rack = {};
+    // The log directory with the KRaft metadata log; empty: not known, so Kafka takes the first.
+    std::filesystem::path metadata_dir = {};
 };
 
 std::vector<RenderedFile> render_node(const document::Document& document,

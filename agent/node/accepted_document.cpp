@@ -6,6 +6,7 @@
 
 #include <cerrno>
 
+#include "agent/node/log_dir_record.hpp"
 #include "agent/node/next_document.hpp"
 
 namespace ballast::agent {
@@ -49,6 +50,7 @@ Result<document::Document> accept_document(const NodeFolder& folders,
     }
     TRY(auto document, read_document(file));
     TRY_VOID(make_folders(folders.state(), 0700));
+    TRY_VOID(prepare_log_dir_change(folders, document));
     forget_new_documents(folders);
     TRY_VOID(write_file_durably(folders.accepted(), document::to_yaml(document), 0600, calls));
     return document;

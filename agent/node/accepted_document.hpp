@@ -17,7 +17,8 @@ namespace ballast::agent {
 Result<document::Document> load_accepted(const NodeFolder& folders);
 
 // Checks `file` and keeps it durably as the node's revision. Only while no init of this node
-// lives. Errors: invalid (all problems, one line each), refused with code NODE_RUNNING, io.
+// lives. Errors: invalid (all problems, one line each), refused with code NODE_RUNNING or
+// LOG_DIR_DROPPED, io.
 Result<document::Document> accept_document(const NodeFolder& folders,
                                            const std::filesystem::path& file,
                                            FileCalls& calls = system_files());

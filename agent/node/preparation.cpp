@@ -16,6 +16,7 @@
 #include "agent/node/controller_retirement.hpp"
 #include "agent/node/jvm_environment.hpp"
 #include "agent/node/kept_variables.hpp"
+#include "agent/node/log_dir_record.hpp"
 #include "agent/node/machine_rack.hpp"
 #include "agent/secrets/agent_credentials.hpp"
 #include "agent/secrets/listener_secrets.hpp"
@@ -42,12 +43,12 @@ Result<void> prepare_volume(const document::Document& document, const Preparatio
                 TRY_VOID(
                     make_broker_credentials(paths.secrets, replication_password(inputs.folders)));
             }
-            return prepare_kafka_volume(document, identity, paths);
+            return prepare_kafka_volume(document, identity, inputs.folders);
         case Role::controller:
             TRY_VOID(make_controller_credentials(paths.secrets,
                                                  replication_password(inputs.folders),
                                                  document.security.replication_tls));
-            return prepare_kafka_volume(document, identity, paths);
+            return prepare_kafka_volume(document, identity, inputs.folders);
         case Role::zookeeper:
             if (!keep_super_password(paths.secrets)) {
                 // It serves all the same; its agent changes no members then.
@@ -132,6 +133,7 @@ Result<PlannedStart> plan_start(const PreparationInputs& inputs) {
     // Behind Kafka's own, for which the archive was made: it fits whatever follows.
     auto class_path = jars;
     if (runs_kafka(inputs.identity.role)) {
+        TRY_VOID(check_no_data_dropped(inputs.folders, document));
         TRY(const auto plugins, plugin_jars(document.kafka.plugins));
         class_path.insert(class_path.end(), plugins.begin(), plugins.end());
     }
@@ -193,6 +195,9 @@ Result<void> prepare_zookeeper_login(const document::Document& document,
 
 PresentFiles present_files(const NodeFolder& folders, const NodeIdentity& identity) {
     PresentFiles present;
+    if (runs_kafka(identity.role)) {
+        present.metadata_dir = recorded_metadata_dir(folders);
+    }
     switch (identity.role) {
         case Role::kafka:
             present.replication = present_replication(folders);
@@ -229,6 +234,15 @@ NodeIdentity identity_by(const document::Document& document, const NodeIdentity&
 Result<void> check_start(const PreparationInputs& inputs) {
     TRY_VOID(plan_start(inputs));
     return {};
+}
+
+Result<Prepared> jvm_of_last_start(const PreparationInputs& inputs) {
+    const auto paths = paths_of(inputs.folders, inputs.identity);
+    TRY(auto planned, plan_start(inputs));
+    const auto data = data_folders(planned.document, inputs.identity, paths);
+    return Prepared{.argv = std::move(planned.command.argv),
+                    .environment = jvm_environment(inputs.environment, data),
+                    .working_directory = paths.log.string()};
 }
 
 Result<Prepared> prepare_start(const PreparationInputs& inputs) {

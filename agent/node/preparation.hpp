@@ -39,11 +39,14 @@ std::vector<std::filesystem::path> data_dirs(const document::Document& document,
 Result<document::Document> document_of(const PreparationInputs& inputs);
 
 // Errors carry the code that the node is HELD with: NO_DOCUMENT, BAD_DOCUMENT, KAFKA_MISSING,
-// JAVA_MISSING, PLUGINS_MISSING, MYID_MISMATCH, SECRETS_..., BAD_OPTIONS, and PREPARATION_FAILED
-// for what the disk refused.
+// JAVA_MISSING, PLUGINS_MISSING, MYID_MISMATCH, SECRETS_..., BAD_OPTIONS, LOG_DIR_DROPPED, and
+// PREPARATION_FAILED for what the disk refused.
 Result<Prepared> prepare_start(const PreparationInputs& inputs);
 // As far as that can be told without changing anything: with document, Java and options.
 Result<void> check_start(const PreparationInputs& inputs);
+// The command line, environment and working directory for a JVM that uses the files of the last
+// start as they are. Changes nothing. Errors: as check_start().
+Result<Prepared> jvm_of_last_start(const PreparationInputs& inputs);
 
 // How the node and its agent reach ZooKeeper from now on: the secrets that this takes, or none.
 // Errors: refused, with the code that the node is HELD with; io.
@@ -56,7 +59,7 @@ PresentFiles present_files(const NodeFolder& folders, const NodeIdentity& identi
 // What each role needs on its volume before a start. Errors: refused (MYID_MISMATCH,
 // NOT_FORMATTED), io.
 Result<void> prepare_kafka_volume(const document::Document& document, const NodeIdentity& identity,
-                                  const NodePaths& paths);
+                                  const NodeFolder& folders);
 Result<void> prepare_zookeeper_volume(const document::Document& document,
                                       const NodeIdentity& identity, const NodePaths& paths);
 

@@ -1,6 +1,9 @@
 // What a broker needs on its volume before a start.
+#include <algorithm>
+
 #include "agent/config/server_properties.hpp"
 #include "agent/node/format_log_dirs.hpp"
+#include "agent/node/log_dir_record.hpp"
 #include "agent/node/preparation.hpp"
 #include "common/files.hpp"
 #include "common/replication_password.hpp"
@@ -8,11 +11,11 @@
 namespace ballast::agent {
 
 Result<void> prepare_kafka_volume(const document::Document& document, const NodeIdentity& identity,
-                                  const NodePaths& paths) {
+                                  const NodeFolder& folders) {
     // A broker goes on without a dir that fails, as long as it has another one (KIP-112).
     Result<void> made;
     std::size_t failed = 0;
-    const auto dirs = log_dirs(document, paths);
+    auto dirs = log_dirs(document, paths_of(folders, identity));
     for (const auto& dir : dirs) {
         if (auto one = make_folders(dir, 0700); !one) {
             made = std::move(one);
@@ -22,9 +25,14 @@ Result<void> prepare_kafka_volume(const document::Document& document, const Node
     if (failed == dirs.size()) {
         return made;
     }
-    return identity.has_left_zookeeper() || identity.role == Role::controller
-               ? format_log_dirs(dirs, identity, document.kafka.version, SystemClock().wall())
-               : Result<void>{};
+    const auto metadata_dir =
+        identity.quorum.is_used() ? metadata_log_dir(folders, dirs) : dirs.front();
+    if (identity.has_left_zookeeper() || identity.role == Role::controller) {
+        // A new cluster's metadata log is created in the first one.
+        std::ranges::rotate(dirs, std::ranges::find(dirs, metadata_dir));
+        TRY_VOID(format_log_dirs(dirs, identity, document.kafka.version, SystemClock().wall()));
+    }
+    return record_log_dirs(folders, document, metadata_dir);
 }
 
 // As at the last start, whatever has come since: the other brokers run, and they would not change

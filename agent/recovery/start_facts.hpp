@@ -47,8 +47,9 @@ struct DirFacts {
     bool clean_marker = false;                   // .kafka_cleanshutdown
     std::optional<OtherProcess> lock_holder;     // of the fcntl lock on .lock
     std::vector<std::string> foreign_folders{};  // over which a broker ends at its start; sorted
-    // A broker would make its logs there anew; it leaves out a dir where it cannot write.
-    bool would_be_filled() const { return empty && write_error.empty(); }
+    bool is_new = false;                         // the node has never been started with it
+    // A broker would recreate there the logs that it has lost; it skips a dir it cannot write to.
+    bool would_be_filled() const { return empty && !is_new && write_error.empty(); }
 };
 
 struct TakenPort {

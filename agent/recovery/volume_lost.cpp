@@ -1,7 +1,7 @@
 // Condition: a broker has lost logs that the cluster counts on.
 //
-// Detects: before a start that is no birth, a log dir without any log, and partitions without a log
-// in any dir whose ISR in ZooKeeper has this broker.
+// Detects: before a start that is no birth, a log dir that the node has used and that has no log
+// now, and partitions without a log in any dir for which this broker could be elected.
 // Safe action: HELD while there are such partitions, and while that cannot be asked; both are
 // looked at again. Where the broker is in no such ISR it starts, and copies all from the others.
 // Refuses: to start as an in-sync replica without records: it may be elected, also because it is
@@ -51,9 +51,10 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                                 : cluster.unknown_because),
                         .next_step = fmt::format(
                             "bring the {} back (ballast status); if {} is a volume that is not "
-                            "mounted, mount it. It is looked at again by itself",
+                            "mounted, mount it. It is looked at again by itself. Only if it held "
+                            "nothing, or its records are lost for good: touch {}",
                             identity.has_left_zookeeper() ? "other brokers" : "ZooKeeper servers",
-                            place)},
+                            place, facts.loss_file.string())},
             .look_again = kAskAgain,
             .action = {}};
     }
