@@ -10,6 +10,7 @@
 #include "agent/api/log_route.hpp"
 #include "agent/api/members_route.hpp"
 #include "agent/api/metrics_routes.hpp"
+#include "agent/api/partition_logs_route.hpp"
 #include "agent/relay/relay_routes.hpp"
 #include "common/http/envelope.hpp"
 #include "common/json.hpp"
@@ -82,6 +83,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         {"POST", "/v1/partition-versions", Role::operator_, bind(parts, post_partition_versions)},
         {"POST", "/v1/retirement", Role::operator_, bind(parts, post_retirement)},
         {"POST", "/v1/peers", Role::operator_, bind(parts, post_peers)},
+        {"GET", "/v1/partition-logs", Role::viewer, bind(parts, get_partition_logs)},
         next_document_route(parts),
         metrics_route(parts, Role::viewer),
     };

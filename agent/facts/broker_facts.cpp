@@ -29,7 +29,10 @@ net::awaitable<Result<ClusterFacts>> ask_broker(KafkaQuorum::Member broker, Peer
            co_await connection.metadata({.all = logs.has_value()}, time_left(until)));
     ClusterFacts facts{.known = true, .cluster_id = metadata.cluster_id};
     if (logs) {
-        count_lost(metadata, self, *logs, facts);
+        CO_TRY(const auto eligible,
+               co_await kafka::ask_eligible_leaders(connection.exchange(), metadata,
+                                                    {.time = time_left(until)}));
+        count_lost(metadata, self, *logs, facts, eligible);
     }
     co_return facts;
 }
@@ -52,24 +55,18 @@ Result<void> check_up_to_date(const kafka::QuorumDescription& quorum, int broker
 }
 
 void count_lost(const kafka::Metadata& metadata, int broker, const std::set<std::string>& logs,
-                ClusterFacts& facts) {
+                ClusterFacts& facts, const kafka::EligibleLeaders& eligible) {
+    constexpr std::size_t kMost = 20;
     for (const auto& topic : metadata.topics) {
         for (const auto& partition : topic.partitions) {
-            const auto has = [broker](const std::vector<std::int32_t>& ids) {
-                return std::ranges::find(ids, broker) != ids.end();
-            };
-            facts.replicas += has(partition.replicas) ? 1 : 0;
-            const auto name = fmt::format("{}-{}", topic.name, partition.index);
-            // From Kafka 4.1 on the ISR is empty once its last member ends: any may have been it.
-            const bool is_needed =
-                has(partition.isr) || (partition.isr.empty() && has(partition.replicas));
-            if (is_needed && !logs.contains(name)) {
-                ++facts.lost_in_sync;
-                constexpr std::size_t kMost = 20;
-                if (facts.lost_names.size() < kMost) {
-                    facts.lost_names.push_back(name);
-                }
-            }
+            facts.replicas +=
+                static_cast<std::uint64_t>(std::ranges::count(partition.replicas, broker));
+        }
+    }
+    for (auto& missing : kafka::find_missing_replicas(metadata, eligible, broker, logs)) {
+        ++facts.lost_in_sync;
+        if (facts.lost_names.size() < kMost) {
+            facts.lost_names.push_back(std::move(missing.name));
         }
     }
     facts.replicas_known = true;

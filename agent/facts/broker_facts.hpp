@@ -13,6 +13,7 @@
 #include "agent/relay/peer_login.hpp"
 #include "common/kafka/describe_quorum.hpp"
 #include "common/kafka/metadata.hpp"
+#include "common/kafka/missing_replicas.hpp"
 #include "common/node_identity.hpp"
 
 namespace ballast::agent {
@@ -26,6 +27,6 @@ boost::asio::awaitable<ClusterFacts> ask_brokers(NodeIdentity identity, PeerLogi
 // Pure. Errors: refused, with the reason.
 Result<void> check_up_to_date(const kafka::QuorumDescription& quorum, int broker);
 void count_lost(const kafka::Metadata& metadata, int broker, const std::set<std::string>& logs,
-                ClusterFacts& facts);
+                ClusterFacts& facts, const kafka::EligibleLeaders& eligible = {});
 
 }  // namespace ballast::agent

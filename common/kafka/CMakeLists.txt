@@ -8,4 +8,5 @@ ballast_library(kafka
     topic_admin.cpp topic_partitions.cpp topic_visibility.cpp uuid.cpp wire_reader.cpp
     wire_writer.cpp
     broker_registrations.cpp
+    missing_replicas.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)

@@ -25,6 +25,7 @@ Command node_order(const Reader& read) {
 Command node_replace(const Reader& read) {
     return NodeReplaceOptions{.node = read.argument(),
                               .accept_loss = read.flag("accept-loss"),
+                              .also_lost = read.texts("also-lost"),
                               .yes = read.flag("yes"),
                               .timeout = read.duration("timeout")};
 }

@@ -66,8 +66,9 @@ CommandSpec node_stop() {
             .summary = "stop nodes, and keep them stopped",
             .text =
                 "The JVM ends cleanly. A broker in its start-up gets 60 s to finish it; one that "
-                "still recovers its logs then reads them all again at its next start. Whether the "
-                "cluster can spare the node is not asked (`ballast may-stop`). The node stays "
+                "still recovers its logs then reads them all again at its next start. If `ballast "
+                "may-stop` "
+                "would say no, the node is stopped anyway, with a warning. The node stays "
                 "stopped over restarts of its agent and over `ballast up`, until "
                 "`ballast node start`.",
             .arguments = one_or_more_nodes(),
@@ -128,30 +129,36 @@ CommandSpec node_release() {
 }
 
 CommandSpec node_replace() {
-    return {.path = "node replace",
-            .summary = "start a broker whose disks are lost; the others fill it",
-            .text =
-                "With an empty disk, under its old id. Where it was the last in-sync replica of "
-                "a partition, records are lost for good: these partitions are printed, and "
-                "nothing is done. With --accept-loss the brokers that have most of them lead, and "
-                "what nobody else has begins anew.",
-            .arguments = {{.value = value(ValueKind::node, "NODE"),
-                           .help = "kafka-0, ...",
-                           .required = true}},
-            .options = {{.name = "accept-loss",
-                         .value = flag(),
-                         .help = "give up the records that only this broker had"},
-                        {.name = "yes",
-                         .value = flag(),
-                         .help = "with --accept-loss: do not ask for the cluster's name"},
-                        timeout("10m", "how long to wait for it to be ready")},
-            .examples = {{"ballast node replace kafka-2", ""},
-                         {"ballast node replace kafka-2 --accept-loss", ""}},
-            .exit_codes = {{0, "it serves, and copies what it had"},
-                           {1, "it does not start, or there is no such node"},
-                           {3, "no broker answered"},
-                           {4, "refused: records would be lost, or it is not lost"},
-                           {5, "not ready in time"}}};
+    return {
+        .path = "node replace",
+        .summary = "start a broker whose disks are lost; the others fill it",
+        .text =
+            "With an empty disk, under its old id. Where it was the last in-sync replica of "
+            "a partition, records are lost for good: these partitions are printed, and "
+            "nothing is done. With --accept-loss an out-of-sync replica becomes the leader, and "
+            "partitions without another replica start empty. That is refused while another "
+            "replica is offline, because it may be newer.",
+        .arguments = {{.value = value(ValueKind::node, "NODE"),
+                       .help = "kafka-0, ...",
+                       .required = true}},
+        .options = {{.name = "accept-loss",
+                     .value = flag(),
+                     .help = "give up the records that only this broker had"},
+                    {.name = "also-lost",
+                     .value = value(ValueKind::node, "NODE"),
+                     .help = "another broker whose offline replicas are lost for good",
+                     .repeatable = true},
+                    {.name = "yes",
+                     .value = flag(),
+                     .help = "with --accept-loss: do not ask for the cluster's name"},
+                    timeout("10m", "how long to wait for it to be ready")},
+        .examples = {{"ballast node replace kafka-2", ""},
+                     {"ballast node replace kafka-2 --accept-loss", ""}},
+        .exit_codes = {{0, "it serves, and copies what it had"},
+                       {1, "it does not start, or there is no such node"},
+                       {3, "no broker answered"},
+                       {4, "refused: records would be lost, or it is not lost"},
+                       {5, "not ready in time"}}};
 }
 
 CommandSpec nodes_prepare() {

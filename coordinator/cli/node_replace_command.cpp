@@ -1,11 +1,13 @@
 // node replace: a broker whose disks are lost comes back under its id, and is filled by the others.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <json/value.h>
 
 #include <algorithm>
 
 #include "common/agent_api/at_once.hpp"
 #include "common/files.hpp"
+#include "common/json.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/elect_leaders.hpp"
 #include "coordinator/cli/any_broker.hpp"
@@ -13,6 +15,7 @@
 #include "coordinator/cli/cluster/agents.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/cluster/helm_release.hpp"
+#include "coordinator/cli/cluster/node_layout.hpp"
 #include "coordinator/cli/commands.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/node/lost_replicas.hpp"
@@ -24,10 +27,42 @@ namespace {
 namespace net = boost::asio;
 
 constexpr std::chrono::seconds kElection{30};
+constexpr std::chrono::seconds kListLogs{10};
 
-net::awaitable<Result<kafka::Metadata>> ask_all(kafka::Exchange& exchange, kafka::CallLimit limit) {
+struct ReplicaStates {
+    kafka::Metadata metadata;
+    kafka::EligibleLeaders eligible;
+};
+
+net::awaitable<Result<ReplicaStates>> ask_all(kafka::Exchange& exchange, kafka::CallLimit limit) {
     limit.response_bytes = kafka::kMaxMetadataFrame;
-    co_return co_await kafka::ask_metadata(exchange, {.all = true, .names = {}}, limit);
+    CO_TRY(auto metadata,
+           co_await kafka::ask_metadata(exchange, {.all = true, .names = {}}, limit));
+    CO_TRY(auto eligible, co_await kafka::ask_eligible_leaders(exchange, metadata, limit));
+    co_return ReplicaStates{.metadata = std::move(metadata), .eligible = std::move(eligible)};
+}
+
+// A broker with several disks may have lost only one of them.
+Result<std::set<std::string>> surviving_logs(const ChosenNodes& chosen) {
+    TRY(const auto agents, agents_of(chosen.folder));
+    const auto answers =
+        agent_api::ask_all(agents, chosen.nodes, {.target = "/v1/partition-logs"}, kListLogs);
+    TRY(const auto body, answers.front());
+    TRY(const auto root, parse_json(body, {.bytes = kafka::kMaxMetadataFrame}));
+    TRY(const auto logs, JsonView(root).strings("logs"));
+    return std::set<std::string>(logs.begin(), logs.end());
+}
+
+Result<std::set<std::int32_t>> broker_ids(const ClusterChoice& choice,
+                                          const std::vector<std::string>& names) {
+    std::set<std::int32_t> ids;
+    if (!names.empty()) {
+        TRY(const auto chosen, find_nodes_of(choice, names, "kafka"));
+        for (const auto& node : chosen.nodes) {
+            ids.insert(node.id);
+        }
+    }
+    return ids;
 }
 
 Result<void> check_elected(const kafka::ElectionResults& results) {
@@ -99,8 +134,12 @@ bool lacks_only_its_vote(const ChosenNodes& chosen) {
     return report && report->ready;
 }
 
-Result<LostReplicas> look(const ClusterChoice& choice, const NodeIdentity& node) {
-    TRY(const auto metadata, ask_any_broker<kafka::Metadata>(choice, ask_all));
+Result<LostReplicas> look(const NodeReplaceOptions& options, const ClusterChoice& choice,
+                          const ChosenNodes& chosen, Terminal& terminal) {
+    const auto& node = chosen.nodes.front();
+    TRY(auto also_lost, broker_ids(choice, options.also_lost));
+    TRY(auto states, ask_any_broker<ReplicaStates>(choice, ask_all));
+    const auto& metadata = states.metadata;
     if (std::ranges::find(metadata.brokers, node.id, &kafka::Broker::id) !=
         metadata.brokers.end()) {
         return fail(ErrorKind::refused,
@@ -108,15 +147,47 @@ Result<LostReplicas> look(const ClusterChoice& choice, const NodeIdentity& node)
                                 "ended, within 18 s of its end",
                                 node.name));
     }
-    auto lost = find_lost_replicas(metadata, node.id);
-    if (!lost.away.empty()) {
-        return fail(
-            ErrorKind::refused,
-            fmt::format("broker {} may have what {} had, and would cut it: start that "
-                        "first\n{}",
-                        fmt::join(lost.away_brokers, ", "), node.name, lost_replicas_page(lost)));
+    const auto logs = surviving_logs(chosen);
+    auto lost = find_lost_replicas(metadata, node.id,
+                                   {.eligible = std::move(states.eligible),
+                                    .logs = logs.value_or(std::set<std::string>{}),
+                                    .also_lost = std::move(also_lost)});
+    if (!logs && !lost.empty()) {
+        print_warning(terminal, fmt::format("all disks of {} count as lost, because its agent did "
+                                            "not list what is left on them: {}",
+                                            node.name, logs.error().message));
     }
     return lost;
+}
+
+std::string accepting_command(const std::string& node, const std::vector<std::string>& also_lost) {
+    auto command = fmt::format("ballast node replace {} --accept-loss", node);
+    for (const auto& other : also_lost) {
+        command += " --also-lost " + other;
+    }
+    return command;
+}
+
+int refuse_while_offline(const NodeIdentity& node, const LostReplicas& lost,
+                         const NodeReplaceOptions& options, Terminal& terminal) {
+    std::vector<std::string> offline;
+    offline.reserve(lost.away_brokers.size());
+    for (const auto id : lost.away_brokers) {
+        offline.push_back(node_name(Role::kafka, id));
+    }
+    const auto names = fmt::format("{}", fmt::join(offline, ", "));
+    offline.insert(offline.end(), options.also_lost.begin(), options.also_lost.end());
+    terminal.write_error(
+        fmt::format("{} was the last in-sync replica of\n{}", node.name, lost_replicas_page(lost)));
+    return report_error(
+        terminal,
+        {ErrorKind::refused,
+         fmt::format("offline replicas on {} may have records that {} lost, and electing another "
+                     "leader would truncate them",
+                     names, node.name),
+         {}},
+        fmt::format("start {} first; only if that data is lost too: {}", names,
+                    accepting_command(node.name, offline)));
 }
 
 Result<void> give_up(const ClusterChoice& choice, const ChosenNodes& chosen,
@@ -146,9 +217,13 @@ int run_node_replace(const NodeReplaceOptions& options, const ClusterChoice& cho
         return change_votes("add-votes", {chosen->nodes.front().name}, choice, terminal);
     }
     const auto node = chosen ? find_lost(*chosen) : std::unexpected(chosen.error());
-    const auto lost = node ? look(choice, *node) : std::unexpected(node.error());
+    const auto lost =
+        node ? look(options, choice, *chosen, terminal) : std::unexpected(node.error());
     if (!lost) {
         return report_error(terminal, lost.error());
+    }
+    if (!lost->away.empty()) {
+        return refuse_while_offline(*node, *lost, options, terminal);
     }
     if (!lost->empty()) {
         terminal.write_error(fmt::format("{} was the last in-sync replica of\n{}", node->name,
@@ -156,7 +231,7 @@ int run_node_replace(const NodeReplaceOptions& options, const ClusterChoice& cho
         if (!options.accept_loss) {
             return report_error(
                 terminal, {ErrorKind::refused, "records would be lost: bring its disk back", {}},
-                fmt::format("ballast node replace {} --accept-loss", node->name));
+                accepting_command(node->name, options.also_lost));
         }
         if (!options.yes && !terminal.confirm("Type the cluster's name to give these records up: ",
                                               node->cluster)) {
@@ -173,6 +248,11 @@ int run_node_replace(const NodeReplaceOptions& options, const ClusterChoice& cho
                                      .wait = true,
                                      .timeout = options.timeout},
                                     choice, terminal);
+    if (code == kExitDone && !lost->abandoned.empty()) {
+        if (const auto elected = elect_others(choice, lost->abandoned); !elected) {
+            return report_error(terminal, elected.error());
+        }
+    }
     if (code != kExitDone || !node->quorum.has_controller(node->id)) {
         return code;
     }

@@ -22,36 +22,50 @@ std::string lines(std::span<const std::string> names, std::string_view why) {
     return out;
 }
 
+void add_partition(const kafka::MissingReplica& missing, std::vector<kafka::TopicPartitions>& to) {
+    if (to.empty() || to.back().topic != missing.topic) {
+        to.push_back({.topic = missing.topic, .partitions = {}});
+    }
+    to.back().partitions.push_back(missing.partition.index);
+}
+
 }  // namespace
 
-LostReplicas find_lost_replicas(const kafka::Metadata& metadata, std::int32_t broker) {
-    const auto lives = [&](std::int32_t id) {
-        return id != broker && std::ranges::find(metadata.brokers, id, &kafka::Broker::id) !=
-                                   metadata.brokers.end();
-    };
+LostReplicas find_lost_replicas(const kafka::Metadata& metadata, std::int32_t broker,
+                                const Survivors& survivors) {
     LostReplicas lost;
     std::set<std::int32_t> away;
-    for (const auto& topic : metadata.topics) {
-        kafka::TopicPartitions behind{.topic = topic.name, .partitions = {}};
-        for (const auto& partition : topic.partitions) {
-            if (partition.isr != std::vector{broker}) {
+    for (const auto& missing :
+         kafka::find_missing_replicas(metadata, survivors.eligible, broker, survivors.logs)) {
+        const auto& partition = missing.partition;
+        if (partition.isr.size() > 1) {
+            continue;  // another replica has all records
+        }
+        bool any_online = false;
+        bool any_away = false;
+        for (const auto id : partition.replicas) {
+            if (id == broker) {
                 continue;
             }
-            const auto name = fmt::format("{}-{}", topic.name, partition.index);
-            if (partition.replicas.size() == 1) {
-                lost.alone.push_back(name);
-            } else if (std::ranges::any_of(partition.replicas, lives)) {
-                behind.partitions.push_back(partition.index);
-            } else {
-                lost.away.push_back(name);
-                away.insert(partition.replicas.begin(), partition.replicas.end());
+            if (std::ranges::count(metadata.brokers, id, &kafka::Broker::id) != 0 &&
+                std::ranges::count(partition.offline, id) == 0) {
+                any_online = true;
+            } else if (!survivors.also_lost.contains(id)) {
+                any_away = true;
+                away.insert(id);
             }
         }
-        if (!behind.partitions.empty()) {
-            lost.behind.push_back(std::move(behind));
+        if (any_away) {
+            lost.away.push_back(missing.name);
+        } else if (any_online) {
+            add_partition(missing, lost.behind);
+        } else {
+            lost.alone.push_back(missing.name);
+            if (partition.replicas.size() > 1) {
+                add_partition(missing, lost.abandoned);
+            }
         }
     }
-    away.erase(broker);
     lost.away_brokers.assign(away.begin(), away.end());
     return lost;
 }
@@ -65,7 +79,7 @@ std::string lost_replicas_page(const LostReplicas& lost) {
     }
     return lines(lost.alone, "no other broker has it: all its records are gone") +
            lines(behind, "others lack its last records") +
-           lines(lost.away, "the other brokers that have it are down");
+           lines(lost.away, "a replica that may have its last records is offline");
 }
 
 }  // namespace ballast::cli

@@ -2,28 +2,39 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "common/kafka/metadata.hpp"
+#include "common/kafka/missing_replicas.hpp"
 #include "common/kafka/topic_partitions.hpp"
 
 namespace ballast::cli {
 
+struct Survivors {
+    kafka::EligibleLeaders eligible;
+    std::set<std::string> logs;        // that the broker still has, on its other disks
+    std::set<std::int32_t> also_lost;  // brokers whose offline replicas will not come back
+};
+
 // Partitions whose last in-sync replica was on that broker; the others are whole without it.
 struct LostReplicas {
-    // Another broker has them but for the last records, and lives: it can lead.
+    // All other replicas are online, and may lack the last records: one of them can lead.
     std::vector<kafka::TopicPartitions> behind;
     // Nobody else has them.
     std::vector<std::string> alone;
-    // Others that are down have them: those come first, or they would cut what they have.
+    // Those of `alone` with further lost replicas: Kafka would wait for one of these to lead.
+    std::vector<kafka::TopicPartitions> abandoned;
+    // Some replica is offline. It may be the newest, and would be truncated after an election.
     std::vector<std::string> away;
     std::vector<std::int32_t> away_brokers;  // ascending
 
     bool empty() const { return behind.empty() && alone.empty() && away.empty(); }
 };
 
-LostReplicas find_lost_replicas(const kafka::Metadata& metadata, std::int32_t broker);
+LostReplicas find_lost_replicas(const kafka::Metadata& metadata, std::int32_t broker,
+                                const Survivors& survivors = {});
 
 // A line for each of the first partitions of each kind.
 std::string lost_replicas_page(const LostReplicas& lost);
