@@ -30,6 +30,12 @@ std::expected<AgentVerb, int> parse_arguments(int argc, char** argv) {
     command->add_option("--document", accept.document, "cluster.yaml")->required();
     command->callback([&] { verb = accept; });
 
+    ControllerOnlyVerb controller;
+    command = app.add_subcommand(
+        "controller-only", "run a stopped combined node without its broker; for `ballast down`");
+    command->add_option("--node-dir", controller.node_dir, "the node's folder")->required();
+    command->callback([&] { verb = controller; });
+
     JoinVerb join;
     command =
         app.add_subcommand("join", "make this host's folder, from files that all nodes share");

@@ -1,12 +1,15 @@
 #include "agent/departure.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
 #include "agent/ask_coordinator.hpp"
+#include "agent/relay/broker_login.hpp"
 #include "agent/relay/zookeeper_login.hpp"
 
 namespace ballast::agent {
@@ -38,8 +41,23 @@ net::awaitable<Result<std::string>> ask_to_end(const Departure& departure) {
                                : blockers[0]["message"].asString();
 }
 
+// For a combined node: whether its own broker still lists brokers that are not controllers.
+net::awaitable<bool> has_broker_only_nodes(const NodeIdentity& identity) {
+    auto connection = co_await log_in(BrokerLogin::of(identity), "ballast-agent", kAskAgain);
+    if (!connection) {
+        co_return false;
+    }
+    const auto metadata = co_await connection->metadata({}, kAskAgain);
+    co_return metadata&& std::ranges::any_of(metadata->brokers, [&](const kafka::Broker& broker) {
+        return !identity.quorum.has_controller(broker.id);
+    });
+}
+
 // As its own server tells; one without a quorum is of no use to a broker.
 net::awaitable<bool> has_brokers(const NodeIdentity& identity) {
+    if (identity.role == Role::kafka && identity.quorum.has_controller(identity.id)) {
+        co_return co_await has_broker_only_nodes(identity);
+    }
     if (identity.role != Role::zookeeper) {
         co_return false;
     }

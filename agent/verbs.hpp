@@ -18,6 +18,9 @@ struct AcceptVerb {
     std::filesystem::path node_dir;
     std::filesystem::path document;
 };
+struct ControllerOnlyVerb {
+    std::filesystem::path node_dir;
+};
 struct JoinVerb {
     JoinInputs inputs;
 };
@@ -56,12 +59,14 @@ struct ProbeVerb {
 struct StatesVerb {};
 struct VersionVerb {};
 
-using AgentVerb = std::variant<RunVerb, AcceptVerb, JoinVerb, RenderVerb, CheckVerb, ArchiveVerb,
-                               LogsVerb, EventsVerb, ProbeVerb, StatesVerb, VersionVerb>;
+using AgentVerb =
+    std::variant<RunVerb, AcceptVerb, JoinVerb, RenderVerb, CheckVerb, ArchiveVerb, LogsVerb,
+                 EventsVerb, ProbeVerb, StatesVerb, VersionVerb, ControllerOnlyVerb>;
 
 // Each prints its answer or its error and returns the exit code of CONTRACTS.
 int run(const RunVerb& verb);
 int run(const AcceptVerb& verb);
+int run(const ControllerOnlyVerb& verb);
 int run(const JoinVerb& verb);
 int run(const RenderVerb& verb);
 int run(const CheckVerb& verb);

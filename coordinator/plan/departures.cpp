@@ -31,6 +31,16 @@ bool has_replicas(const PartitionTable& table, const std::string& broker) {
     return false;
 }
 
+// Whether `node` cannot shut down cleanly once `other` is gone.
+bool needs_for_shutdown(const ClusterView& view, const NodeView& node, const NodeView& other) {
+    if (other.role != Role::kafka) {
+        return node.role == Role::kafka ||
+               (node.role == Role::controller && other.role == Role::zookeeper);
+    }
+    return node.role == Role::kafka && find_voter(view, node.id) == nullptr &&
+           find_voter(view, other.id) != nullptr;
+}
+
 }  // namespace
 
 void Departures::forget(const ClusterView& view, SteadyTime now) {
@@ -51,12 +61,12 @@ std::vector<std::string> Departures::brokers_before(const ClusterView& view,
                                                     const std::string& node) const {
     const auto* const self = find_node(view, node);
     std::vector<std::string> brokers;
-    if (self == nullptr || self->role == Role::kafka) {
+    if (self == nullptr) {
         return brokers;
     }
     for (const auto& [name, leaver] : leavers_) {
         const auto* const other = find_node(view, name);
-        if (other != nullptr && other->role == Role::kafka && other->silence.empty() &&
+        if (other != nullptr && needs_for_shutdown(view, *other, *self) && other->silence.empty() &&
             other->incarnation == leaver.incarnation && !other->incarnation.empty()) {
             brokers.push_back(name);
         }

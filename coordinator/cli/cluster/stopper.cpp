@@ -10,8 +10,10 @@
 #include <memory>
 #include <optional>
 #include <tuple>
+#include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "coordinator/cli/cluster/program_folder.hpp"
 #include "coordinator/cli/cluster/progress.hpp"
 
 namespace ballast::cli {
@@ -23,6 +25,16 @@ constexpr auto kTick = std::chrono::milliseconds(50);
 // An agent that was restarted in the middle of a stop has forgotten it: it is asked again.
 constexpr auto kAskAgain = std::chrono::seconds(5);
 
+// In the order of stopping. Controllers need ZooKeeper during a migration.
+enum class StopStage : std::uint8_t { brokers, combined, controllers, zookeeper };
+
+StopStage stage_of(const NodeIdentity& node) {
+    if (node.role == Role::kafka) {
+        return node.quorum.has_controller(node.id) ? StopStage::combined : StopStage::brokers;
+    }
+    return node.role == Role::controller ? StopStage::controllers : StopStage::zookeeper;
+}
+
 struct NodeStop {
     StopTarget target;
     std::string state = "waiting";
@@ -32,6 +44,9 @@ struct NodeStop {
     std::optional<SteadyTime> asked;
     bool done = false;
     std::optional<StopFailure> failure;
+    bool was_voting = false;  // a combined node whose JVM ran when its stage began
+    bool restarted = false;   // as a controller only
+    std::optional<ProcessIdentity> controller;  // that process, while it runs
 };
 
 struct Stop {
@@ -40,6 +55,7 @@ struct Stop {
     StopInput input;
     std::vector<NodeStop> nodes;
     bool leave = false;
+    std::optional<SteadyTime> quorum_lost;
 };
 
 asio::awaitable<void> pause(std::chrono::milliseconds time) {
@@ -148,12 +164,86 @@ void show(Stop& stop, LiveArea& area) {
     area.show(lines);
 }
 
-// Stops all brokers at once, or all others.
-asio::awaitable<void> stop_all(std::shared_ptr<Stop> stop, bool brokers, LiveArea& area) {
+// A broker's controlled shutdown waits up to five minutes for the quorum, and a combined node takes
+// its vote along when it exits. No order of stopping avoids that: the last ones race each other. So
+// those that have stopped run again as controllers only, until the others have stopped too.
+void restore_quorum(Stop& stop) {
+    auto& input = stop.input;
+    std::size_t voters = 0;
+    std::size_t stopping = 0;
+    std::size_t stopped = 0;
+    for (const auto& node : stop.nodes) {
+        if (node.was_voting) {
+            voters = node.target.identity.quorum.controllers.size();
+            ++(node.done ? stopped : stopping);
+        }
+    }
+    const auto majority = voters / 2 + 1;
+    if (stopping == 0 || stopping >= majority || stopping + stopped < majority) {
+        return;
+    }
+    const auto now = input.clock.steady();
+    stop.quorum_lost = stop.quorum_lost.value_or(now);
+    if (now - *stop.quorum_lost < input.quorum_patience) {
+        return;
+    }
+    for (auto& node : stop.nodes) {
+        if (!node.was_voting || !node.done || std::exchange(node.restarted, true)) {
+            continue;
+        }
+        const auto& folder = node.target.folder;
+        const auto log = folder.run() / "controller-only.log";
+        std::error_code ignored;  // only the last one is kept
+        std::filesystem::remove(log, ignored);
+        const auto started = input.processes.start_detached(
+            {program_folder() / "ballast-agent", "controller-only", "--node-dir", folder.root},
+            log);
+        if (!started) {
+            node.detail = "cannot restart its controller: " + started.error().message;
+            continue;
+        }
+        node.controller = *started;
+        node.state = "voting";
+        node.colour = Colour::yellow;
+        node.detail = "its controller runs again, because the remaining brokers need a quorum";
+    }
+}
+
+// Ends what restore_quorum() has started.
+asio::awaitable<void> stop_restarted_controllers(std::shared_ptr<Stop> stop, LiveArea& area) {
+    auto& input = stop->input;
+    for (const auto& node : stop->nodes) {
+        if (node.controller) {
+            (void)input.processes.terminate(*node.controller);  // it may have exited already
+        }
+    }
+    for (auto& node : stop->nodes) {
+        while (node.controller && !stop->leave) {
+            if (input.processes.ended(*node.controller)) {
+                node.controller.reset();
+                finish(*stop, node);
+            } else if (input.clock.steady() >= input.deadline) {
+                node.controller.reset();
+                node.done = false;
+                fail_node(node, ErrorKind::timed_out, "its controller has not ended in time");
+            } else {
+                co_await pause(kTick);
+                stop->leave = input.leave();
+            }
+            show(*stop, area);
+        }
+    }
+}
+
+// Stops all nodes of one stage at once.
+asio::awaitable<void> stop_all(std::shared_ptr<Stop> stop, StopStage stage, LiveArea& area) {
     std::vector<std::size_t> chosen;
     for (std::size_t i = 0; i < stop->nodes.size(); ++i) {
-        if ((stop->nodes[i].target.identity.role == Role::kafka) == brokers) {
+        auto& node = stop->nodes[i];
+        if (stage_of(node.target.identity) == stage) {
             chosen.push_back(i);
+            node.was_voting = stage == StopStage::combined &&
+                              stop->input.processes.find_jvm(node.target.folder).has_value();
         }
     }
     const auto left = std::make_shared<std::size_t>(chosen.size());
@@ -167,10 +257,12 @@ asio::awaitable<void> stop_all(std::shared_ptr<Stop> stop, bool brokers, LiveAre
                        });
     }
     while (*left != 0) {
+        restore_quorum(*stop);
         co_await pause(kTick);
         show(*stop, area);
         stop->leave = stop->input.leave();
     }
+    co_await stop_restarted_controllers(stop, area);
     show(*stop, area);
 }
 
@@ -179,18 +271,20 @@ asio::awaitable<void> stop_all(std::shared_ptr<Stop> stop, bool brokers, LiveAre
 asio::awaitable<StopResult> stop_nodes(StopInput input, std::vector<StopTarget> targets) {
     const auto stop = std::make_shared<Stop>(std::move(input));
     std::ranges::sort(targets, {}, [](const StopTarget& target) {
-        return std::tuple(target.identity.role != Role::kafka, target.identity.id);
+        return std::tuple(stage_of(target.identity), target.identity.id);
     });
     for (auto& target : targets) {
         stop->nodes.push_back({.target = std::move(target)});
     }
     LiveArea area(stop->input.terminal);
-    co_await stop_all(stop, true, area);
-    const bool brokers_gone = std::ranges::all_of(stop->nodes, [](const NodeStop& node) {
-        return node.done || node.target.identity.role != Role::kafka;
-    });
-    if (brokers_gone && !stop->leave) {
-        co_await stop_all(stop, false, area);
+    for (const auto stage :
+         {StopStage::brokers, StopStage::combined, StopStage::controllers, StopStage::zookeeper}) {
+        const bool is_unneeded = std::ranges::all_of(stop->nodes, [stage](const NodeStop& node) {
+            return node.done || stage_of(node.target.identity) >= stage;
+        });
+        if (is_unneeded && !stop->leave) {
+            co_await stop_all(stop, stage, area);
+        }
     }
     StopResult result;
     result.broken_off = stop->leave;

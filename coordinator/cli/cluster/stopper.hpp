@@ -1,5 +1,6 @@
 // Stops nodes the clean way: through their agents, else by a TERM to their ballast-init. Nothing is
-// ever killed. Brokers end before the first ZooKeeper server is asked.
+// ever killed. A node stops after those that need it: brokers first, then brokers that are also
+// controllers, then dedicated controllers, then ZooKeeper.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
@@ -33,6 +34,8 @@ struct StopInput {
     SteadyTime patience;
     std::function<bool()> hurry;  // true ends that patience
     std::function<bool()> leave;  // true ends the wait; the stops that were asked for go on
+    // How long the last combined nodes may take without a quorum before it is restored for them.
+    std::chrono::milliseconds quorum_patience = std::chrono::seconds(10);
 };
 
 struct StopFailure {
@@ -47,8 +50,8 @@ struct StopResult {
     bool broken_off = false;
 };
 
-// Ends when every target's ballast-init is gone, at the deadline or when broken off. Where a broker
-// stays, the ZooKeeper servers are not asked.
+// Ends when every target's ballast-init is gone, at the deadline or when broken off. If a node
+// stays, those that it needs are not asked.
 boost::asio::awaitable<StopResult> stop_nodes(StopInput input, std::vector<StopTarget> targets);
 
 }  // namespace ballast::cli
