@@ -4,13 +4,17 @@
 #include <algorithm>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/text.hpp"
 #include "coordinator/cli/chosen_nodes.hpp"
 #include "coordinator/cli/cluster/agents.hpp"
+#include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/cluster/progress.hpp"
 #include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/interrupt_wait.hpp"
 #include "coordinator/cli/node/orders.hpp"
+#include "coordinator/cli/overview/pages.hpp"
 #include "coordinator/cli/several_nodes.hpp"
 
 namespace ballast::cli {
@@ -36,6 +40,35 @@ bool are_well(const agent_api::Agents& agents, const std::vector<NodeIdentity>& 
     return std::ranges::all_of(agent_api::ask_nodes(agents, nodes), [](const auto& report) {
         return report && report->ready && !report->on_hold && !report->next_start;
     });
+}
+
+// Only a warning: `node stop` must work whatever the coordinator says, and without one.
+void warn_if_needed_by_cluster(const agent_api::Agents& agents, const ChosenNodes& chosen,
+                               Terminal& terminal) {
+    constexpr std::chrono::seconds kMayStopLimit{5};
+    const auto reports = agent_api::ask_nodes(agents, chosen.nodes);
+    std::vector<std::string> running;
+    for (std::size_t i = 0; i < reports.size(); ++i) {
+        if (reports[i] && reports[i]->pid != 0 && !reports[i]->on_hold) {
+            running.push_back(chosen.nodes[i].name);
+        }
+    }
+    const auto coordinator = find_coordinator(chosen.folder);
+    if (running.empty() || !coordinator) {
+        return;
+    }
+    const auto answer = ask_coordinator(
+        *coordinator, {.target = "/v1/may-stop?node=" + join(running, "&node=")}, kMayStopLimit);
+    if (!answer || text_member(*answer, "answer") != "no") {
+        return;
+    }
+    auto warning =
+        fmt::format("stopping {} although `ballast may-stop` says no:", join(running, ", "));
+    for (const auto& blocker : (*answer)["blockers"]) {
+        warning += fmt::format("\n  {}  {}", text_member(blocker, "code"),
+                               text_member(blocker, "message"));
+    }
+    print_warning(terminal, warning);
 }
 
 std::optional<int> restart_by_coordinator(const NodeOrderOptions& options,
@@ -75,6 +108,9 @@ int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
         if (const auto code = restart_by_coordinator(options, *chosen, choice, terminal)) {
             return *code;
         }
+    }
+    if (options.verb == "stop") {
+        warn_if_needed_by_cluster(*agents, *chosen, terminal);
     }
     const SystemClock clock;
     InterruptWait interrupts;
