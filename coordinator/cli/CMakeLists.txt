@@ -29,6 +29,7 @@ ballast_library(cli_commands
           operation_show.cpp operation_watch.cpp overview_commands.cpp quota_commands.cpp quota_words.cpp
           balance_commands.cpp scale_by_document.cpp scale_command.cpp scale_controllers.cpp scale_zookeeper.cpp render_files.cpp revision_commands.cpp revision_text.cpp roll_commands.cpp served_certificates.cpp setting_command.cpp several_nodes.cpp status_command.cpp support_command.cpp
           system_inits.cpp temporary_folder.cpp topic_access.cpp topic_commands.cpp user_commands.cpp version_command.cpp
+          remaining_metadata.cpp
   DEPS ballast_cli_canary ballast_cli_contexts ballast_cli_groups ballast_cli_jvm ballast_cli_loggers ballast_cli_machines ballast_cli_node
        ballast_cli_overview ballast_cli_support ballast_cli_topics ballast_cli_output ballast_cli_agents
        ballast_cli_cluster ballast_coordinator_inventory ballast_document ballast_kafka)
