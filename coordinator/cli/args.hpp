@@ -209,6 +209,7 @@ struct RebalanceOptions {
     bool dry_run = false;
     bool wait = false;
     OutputFormat output = OutputFormat::text;
+    bool yes = false;  // do not ask before a replication factor is lowered
 };
 
 struct ScaleOptions {
