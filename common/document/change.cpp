@@ -88,9 +88,10 @@ void compare_maps(std::vector<std::string>& out, const std::string& path,
         if (value(from, key) == value(to, key)) {
             continue;
         }
-        out.push_back(is_secret(key) ? fmt::format("{}.{}: (a secret) changed", path, key)
-                                     : fmt::format("{}.{}: {} -> {}", path, key, value(from, key),
-                                                   value(to, key)));
+        const auto was = shown_value(key, value(from, key));
+        const auto is = shown_value(key, value(to, key));
+        out.push_back(was == is ? fmt::format("{}.{}: (a secret) changed", path, key)
+                                : fmt::format("{}.{}: {} -> {}", path, key, was, is));
     }
 }
 

@@ -9,6 +9,7 @@
 #include "common/document/config_values.hpp"
 #include "common/document/owned_keys.hpp"
 #include "common/document/role_settings.hpp"
+#include "common/document/secrets.hpp"
 #include "common/text.hpp"
 
 namespace ballast::document {
@@ -105,6 +106,12 @@ class Review {
     }
 
     void look_at(const std::string& key, const std::string& value) {
+        if (value.contains(kSecretShown)) {
+            refuse(key,
+                   fmt::format("'{}' is what Ballast prints in place of a secret", kSecretShown),
+                   "write the secret itself, or ${dir:FOLDER:FILE} for one in a file", stands(key));
+            return;
+        }
         if (const auto provider = unknown_provider(value)) {
             refuse(key,
                    fmt::format("nothing resolves ${{{}:...}}: it would be taken as it stands",
@@ -193,6 +200,32 @@ class Review {
     }
 };
 
+// Each of Kafka's two authorizers works with one kind of metadata quorum.
+void review_authorizer(const Document& document, const Document* accepted, Findings& refused,
+                       Findings& warnings) {
+    constexpr const char* kKey = "authorizer.class.name";
+    const auto class_of = [&](const Document& one) {
+        const auto at = one.kafka.config.find(kKey);
+        return at == one.kafka.config.end() ? std::string_view() : trim(at->second);
+    };
+    const bool uses_zookeeper = has_zookeeper(document);
+    if (class_of(document) != (uses_zookeeper
+                                   ? "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+                                   : "kafka.security.authorizer.AclAuthorizer")) {
+        return;
+    }
+    const bool stood = accepted != nullptr && class_of(*accepted) == class_of(document);
+    (stood ? warnings : refused)
+        .add(fmt::format("kafka.config.{}", kKey),
+             uses_zookeeper ? "StandardAuthorizer needs KRaft, and brokers with ZooKeeper would "
+                              "never accept connections"
+             : stood        ? "AclAuthorizer needs ZooKeeper, so this cluster runs "
+                              "StandardAuthorizer in its place"
+                            : "AclAuthorizer needs ZooKeeper, and this cluster uses KRaft",
+             "use `authorization:` in place of this key and super.users; it selects the right "
+             "class");
+}
+
 void warn_of_min_isr(const Document& document, Findings& warnings) {
     const auto now = replication_of(document.kafka);
     const auto compare = [&](const std::string& key, int least, int factor) {
@@ -216,6 +249,7 @@ void review_config(const Document& document, const Document* accepted, Findings&
     for (const auto role : kZooKeepersRoles) {
         Review(role, document, accepted, refused, warnings).run();
     }
+    review_authorizer(document, accepted, refused, warnings);
     warn_of_min_isr(document, warnings);
 }
 

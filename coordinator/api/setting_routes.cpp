@@ -4,6 +4,7 @@
 #include <json/json.h>
 
 #include "common/document/owned_keys.hpp"
+#include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/plan/document_change.hpp"
@@ -33,8 +34,9 @@ net::awaitable<Response> get_drift(ApiParts& parts, Request /*request*/) {
         Json::Value entry;
         entry["node"] = drift.node;
         entry["name"] = drift.name;
-        entry["value"] = drift.value;
-        entry["document"] = drift.document;
+        entry["value"] = document::shown_value(drift.name, drift.value);
+        entry["document"] =
+            drift.document.empty() ? "" : document::shown_value(drift.name, drift.document);
         out["settings"].append(entry);
     }
     co_return http::json_response(out);
@@ -63,21 +65,24 @@ net::awaitable<Response> get_setting(ApiParts& parts, Request request) {
     Json::Value out;
     out["node"] = node;
     out["name"] = name;
-    out["value"] = found->value ? Json::Value(*found->value) : Json::Value();
-    out["is_secret"] = found->is_secret;
+    const bool is_secret = found->is_secret || document::is_secret(name);
+    out["value"] = found->value && !is_secret
+                       ? Json::Value(document::shown_value(name, *found->value))
+                       : Json::Value();
+    out["is_secret"] = is_secret;
     out["source"] = found->source;
     out["changes"] = change_by(found->verdict.result);
-    out["why"] = found->verdict.why;
+    out["why"] = document::without_secret(found->verdict.why);
     if (const auto owned = document::find_owned_key(ballast::Role::kafka, name)) {
         out["changes"] = "refused";
         out["why"] = fmt::format("Ballast sets it: {}; {}", owned->reason, owned->instead);
     }
     out["explanation"] = found->explanation;
     out["document"] = Json::Value();  // where the chart has it, the file tells
-    if (const auto document = co_await parts.document(); document && !found->is_secret) {
+    if (const auto document = co_await parts.document(); document && !is_secret) {
         const auto& config = document->kafka.config;
         if (const auto said = config.find(name); said != config.end()) {
-            out["document"] = said->second;
+            out["document"] = document::shown_value(name, said->second);
         }
     }
     co_return http::json_response(out);

@@ -226,7 +226,8 @@ CommandSpec revisions_show() {
     return {.path = "revisions show",
             .summary = "print one of them, for `ballast apply`",
             .text =
-                "With its secrets, where it has some. Its first line names it, so `ballast "
+                "Secrets are hidden on a terminal and included in a file or pipe. Its first line "
+                "names it, so `ballast "
                 "apply` refuses an older one; with `--against` the one in force it goes back.",
             .arguments = {revision("its number", true)},
             .options = {output({"text", "json", "yaml"})},

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <json/value.h>
 
+#include "common/document/secrets.hpp"
 #include "common/json.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/answer.hpp"
@@ -21,6 +22,18 @@ Colour level_colour(std::string_view level) {
     return level == "DEBUG" || level == "TRACE" ? Colour::dim : Colour::plain;
 }
 
+// Line by line, since Kafka logs its whole configuration as one message.
+std::string log_text_without_secrets(const std::string& text) {
+    if (text.contains("PRIVATE KEY-----")) {
+        return document::without_secret(text);
+    }
+    std::vector<std::string> lines;
+    for (const auto line : split(text, '\n')) {
+        lines.push_back(document::without_secret(std::string(line)));
+    }
+    return join(lines, "\n");
+}
+
 }  // namespace
 
 Result<LogLine> parse_log_line(std::string_view json) {
@@ -32,6 +45,8 @@ Result<LogLine> parse_log_line(std::string_view json) {
     TRY(line.logger, view.string_or("logger", ""));
     TRY(line.message, view.string_or("message", ""));
     TRY(line.stack, view.string_or("stack", ""));
+    line.message = log_text_without_secrets(line.message);
+    line.stack = log_text_without_secrets(line.stack);
     if (view.has("fields")) {
         TRY(const JsonView fields, view.object("fields"));
         TRY(line.kind, fields.string_or("kind", ""));

@@ -3,6 +3,7 @@
 #include <json/json.h>
 
 #include "common/document/document.hpp"
+#include "common/document/secrets.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/commands.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
@@ -74,6 +75,20 @@ Result<Json::Value> compare(const Coordinator& coordinator, const std::vector<in
     return out;
 }
 
+// A file needs the secrets, since it is applied again. A screen does not.
+void hide_secrets_on_screen(Json::Value& revision, Terminal& terminal) {
+    const auto whole = read_revision(revision);
+    if (!whole || !terminal.is_tty()) {
+        return;
+    }
+    const auto shown = document::to_yaml(document::without_secrets(*whole));
+    if (shown != document::to_yaml(*whole)) {
+        revision["text"] = shown;
+        terminal.write_error(
+            "note: secrets are hidden; redirect the output to a file to get them\n");
+    }
+}
+
 }  // namespace
 
 int run_revisions(const RevisionsOptions& options, const ClusterChoice& choice,
@@ -82,12 +97,15 @@ int run_revisions(const RevisionsOptions& options, const ClusterChoice& choice,
     if (!coordinator) {
         return report_error(terminal, coordinator.error());
     }
-    const auto answer = options.is_diff ? compare(*coordinator, options.numbers)
-                        : options.numbers.empty()
-                            ? ask_coordinator(*coordinator, {.target = "/v1/revisions"})
-                            : get_revision(*coordinator, options.numbers.front());
+    auto answer = options.is_diff ? compare(*coordinator, options.numbers)
+                  : options.numbers.empty()
+                      ? ask_coordinator(*coordinator, {.target = "/v1/revisions"})
+                      : get_revision(*coordinator, options.numbers.front());
     if (!answer) {
         return report_error(terminal, answer.error());
+    }
+    if (!options.is_diff && !options.numbers.empty()) {
+        hide_secrets_on_screen(*answer, terminal);
     }
     print(*answer, options.output,
           options.is_diff           ? differences_page

@@ -7,6 +7,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "common/document/secrets.hpp"
 #include "common/json.hpp"
 #include "common/text.hpp"
 
@@ -59,7 +60,7 @@ const boost::regex& url_user() {
 bool is_suspicious(std::string_view line) {
     static constexpr std::string_view kWords[] = {
         "passw", "pwd", "passphrase",    "secret", "token",  "jaas", "cred",
-        "user_", "key", "authorization", "cookie", "digest", "://"};
+        "user_", "key", "authorization", "cookie", "digest", "://",  "connection.string"};
     const std::string lower = to_lower(line);
     return std::ranges::any_of(kWords, [&](std::string_view word) { return lower.contains(word); });
 }
@@ -107,6 +108,25 @@ bool cut_secret(std::string& line, const boost::regex& expression) {
     return false;
 }
 
+// After the first "KEY: " or "KEY = " with a secret key; in a properties file also after "KEY ".
+std::size_t begin_of_secret_value(const std::string& line, TextKind kind) {
+    static const boost::regex kKey(R"((?<![\w.-])([\w.-]++)["']?(?::\s+|\s+[=:]\s*))");
+    static const boost::regex kProperty(R"(^\s*([\w.-]++)(?:\s*[=:]\s*|\s+))");
+    const auto first = [&](const boost::regex& expression) {
+        for (boost::sregex_iterator at(line.begin(), line.end(), expression), end; at != end;
+             ++at) {
+            const std::string name = (*at)[1];
+            if (document::is_secret(name) && !name.ends_with("Exception") &&
+                !name.ends_with("Error")) {
+                return static_cast<std::size_t>((*at)[0].second - line.begin());
+            }
+        }
+        return std::string::npos;
+    };
+    return std::min(first(kKey),
+                    kind == TextKind::properties ? first(kProperty) : std::string::npos);
+}
+
 class LineMask {
   public:
     explicit LineMask(TextKind kind) : kind_(kind) {}
@@ -130,6 +150,7 @@ class LineMask {
         if (is_suspicious(line)) {
             cut(line, text);
         }
+        cut_by_common_rule(line, text);
         return line;
     }
 
@@ -152,15 +173,42 @@ class LineMask {
         line = line.substr(0, begin) + std::string(kKeyLeftOut) + after;
     }
 
+    // What `config render` and `diff` hide is hidden here too, with the separators of this kind.
+    void cut_by_common_rule(std::string& line, std::string_view original) {
+        const auto value = kind_ != TextKind::log || is_suspicious(line)
+                               ? begin_of_secret_value(line, kind_)
+                               : std::string::npos;
+        auto shown = value == std::string::npos
+                         ? document::without_secret(line)
+                         : line.substr(0, value) + std::string(document::kSecretShown);
+        if (shown == line) {
+            return;
+        }
+        if (shown.ends_with(document::kSecretShown)) {
+            note_masked_value(original);
+        }
+        for (auto at = shown.find(document::kSecretShown); at != std::string::npos;
+             at = shown.find(document::kSecretShown, at)) {
+            shown.replace(at, document::kSecretShown.size(), SecretMask::kMasked);
+        }
+        line = std::move(shown);
+    }
+
+    void note_masked_value(std::string_view original) {
+        if (kind_ == TextKind::yaml) {
+            block_ = indentation(original);
+        } else {
+            continued_ = continues(original);
+        }
+    }
+
     void cut(std::string& line, std::string_view original) {
         // Each cuts off what follows; one before that is another one's to find.
         bool masked = cut_secret(line, secret_assignment());
         masked = cut_secret(line, secret_option()) || masked;
         masked = (kind_ == TextKind::properties && cut_secret(line, secret_property())) || masked;
-        if (masked && kind_ == TextKind::yaml) {
-            block_ = indentation(original);
-        } else if (masked) {
-            continued_ = continues(original);
+        if (masked) {
+            note_masked_value(original);
         }
         line =
             boost::regex_replace(line, url_user(), "$1" + std::string(SecretMask::kMasked) + "@");
@@ -249,7 +297,8 @@ void SecretMask::mask_value(Json::Value& value) const {
         }
     } else if (value.isObject()) {
         for (const std::string& name : value.getMemberNames()) {
-            if (boost::regex_search(name, secret_key()) && !value[name].isNull()) {
+            if ((boost::regex_search(name, secret_key()) || document::is_secret(name)) &&
+                !value[name].isNull()) {
                 value[name] = std::string(kMasked);
             } else {
                 mask_value(value[name]);
