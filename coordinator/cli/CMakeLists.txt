@@ -21,6 +21,7 @@ ballast_library(cli_agents
   SOURCES agent_log_source.cpp
   DEPS ballast_cli_output ballast_cli_cluster IO)
 ballast_add_folders(brokers canary contexts groups jvm loggers node overview support topics machines)
+ballast_add_folders(access import)
 ballast_library(cli_commands
   SOURCES acl_commands.cpp acl_uses.cpp acl_watch.cpp acl_words.cpp agent_upgrade_command.cpp apply_command.cpp authority_rotation.cpp broker_access.cpp broker_agents.cpp canary_command.cpp certificate_commands.cpp chosen_nodes.cpp client_config.cpp feature_command.cpp node_count.cpp migrate_command.cpp
           config_commands.cpp config_import.cpp context_commands.cpp coordinator_questions.cpp document_check.cpp document_edit.cpp edit_command.cpp events_command.cpp group_commands.cpp
@@ -30,9 +31,11 @@ ballast_library(cli_commands
           balance_commands.cpp scale_by_document.cpp scale_command.cpp scale_controllers.cpp scale_zookeeper.cpp render_files.cpp revision_commands.cpp revision_text.cpp roll_commands.cpp served_certificates.cpp setting_command.cpp several_nodes.cpp status_command.cpp support_command.cpp
           system_inits.cpp temporary_folder.cpp topic_access.cpp topic_commands.cpp user_commands.cpp version_command.cpp
           remaining_metadata.cpp
+          user_directory.cpp
   DEPS ballast_cli_canary ballast_cli_contexts ballast_cli_groups ballast_cli_jvm ballast_cli_loggers ballast_cli_machines ballast_cli_node
        ballast_cli_overview ballast_cli_support ballast_cli_topics ballast_cli_output ballast_cli_agents
        ballast_cli_cluster ballast_coordinator_inventory ballast_document ballast_kafka)
+target_link_libraries(ballast_cli_commands PUBLIC ballast_cli_access ballast_cli_import)
 ballast_executable(ballast
   SOURCES main.cpp
   DEPS ballast_cli_commands)

@@ -4,13 +4,16 @@
 #include <algorithm>
 
 #include "common/text.hpp"
+#include "coordinator/cli/access/acl_checks.hpp"
 #include "coordinator/cli/acl_watch.hpp"
 #include "coordinator/cli/acl_words.hpp"
 #include "coordinator/cli/answer.hpp"
 #include "coordinator/cli/any_broker.hpp"
+#include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/table.hpp"
+#include "coordinator/cli/user_directory.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -113,13 +116,54 @@ int show_missing(const AclOptions& options, const ClusterChoice& choice, Termina
     return kExitDone;
 }
 
-Result<std::string> change(const AclOptions& options, const ClusterChoice& choice) {
-    TRY(const auto acls, acls_of(options));
+std::optional<std::set<std::string>> known_user_names(const ClusterChoice& choice,
+                                                      const ClusterFolder& folder) {
+    const auto users = list_users(choice, folder);
+    if (!users) {
+        return std::nullopt;
+    }
+    std::set<std::string> names;
+    for (const auto& [name, user] : *users) {
+        names.insert(name);
+    }
+    return names;
+}
+
+Result<void> add_acls(std::vector<Acl> acls, const ClusterChoice& choice, Terminal& terminal) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    const auto document = read_cluster_document(folder);
+    for (auto& acl : acls) {
+        acl.host = acl_host(acl.host);
+        if (auto why = why_acl_never_matches(acl, document ? document->kafka.version : "");
+            !why.empty()) {
+            return fail(ErrorKind::invalid, std::move(why));
+        }
+    }
+    TRY(const auto present, read_acls(choice));
+    TRY_VOID(create_acls(choice, acls));
+    if (document) {
+        for (const auto& warning :
+             acl_warnings(acls, present, *document, known_user_names(choice, folder))) {
+            print_warning(terminal, warning);
+        }
+    }
+    return {};
+}
+
+Result<std::string> change(const AclOptions& options, const ClusterChoice& choice,
+                           Terminal& terminal) {
+    TRY(auto acls, acls_of(options));
     if (options.verb == AclOptions::Verb::create) {
-        TRY_VOID(create_acls(choice, acls));
+        TRY_VOID(add_acls(std::move(acls), choice, terminal));
         return std::string("done\n");
     }
     TRY(const auto present, read_acls(choice));
+    // Whatever Kafka has can be removed as it is listed, also an ACL with a host name.
+    for (auto& acl : acls) {
+        if (std::ranges::find(present, acl) == present.end()) {
+            acl.host = acl_host(acl.host);
+        }
+    }
     const auto missing = std::ranges::find_if(
         acls, [&](const Acl& acl) { return std::ranges::find(present, acl) == present.end(); });
     if (missing != acls.end()) {
@@ -143,7 +187,7 @@ int run_acl(const AclOptions& options, const ClusterChoice& choice, Terminal& te
         return show_missing(options, choice, terminal);
     }
     if (options.verb != AclOptions::Verb::list) {
-        const auto done = change(options, choice);
+        const auto done = change(options, choice, terminal);
         if (!done) {
             return report_error(terminal, done.error());
         }

@@ -86,7 +86,8 @@ Result<std::vector<Acl>> acls_of(const AclOptions& options) {
     const bool consumes =
         std::ranges::find(options.operations, "consume") != options.operations.end();
     if (consumes && !options.topics.empty() && options.groups.empty()) {
-        return fail(ErrorKind::invalid, "who consumes needs its --group, too");
+        return fail(ErrorKind::invalid,
+                    "a consumer also needs its --group; use --group '*' for all groups");
     }
     std::vector<Acl> acls;
     for (const auto& resource : resources) {

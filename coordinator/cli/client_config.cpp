@@ -106,8 +106,14 @@ std::string librdkafka_config(const ClientLogin& login) {
     return in_lines(librdkafka_settings(login));
 }
 
+std::string note_as_comment(const ClientLogin& login, std::string_view format) {
+    const auto note = client_note(login, format);
+    return note.empty() ? note : "# " + note + "\n";
+}
+
 std::string kcat_config(const ClientLogin& login) {
-    return "# of FILE in `kcat -F FILE -L`\n" + librdkafka_config(login);
+    return "# of FILE in `kcat -F FILE -L`\n" + note_as_comment(login, "kcat") +
+           librdkafka_config(login);
 }
 
 std::string python_config(const ClientLogin& login) {
@@ -115,8 +121,8 @@ std::string python_config(const ClientLogin& login) {
     for (const auto& [name, value] : librdkafka_settings(login)) {
         config[name] = value;
     }
-    return "# confluent_kafka.Producer(config); a Consumer also needs a \"group.id\"\nconfig = " +
-           to_json(config, true) + "\n";
+    return "# confluent_kafka.Producer(config); a Consumer also needs a \"group.id\"\n" +
+           note_as_comment(login, "python") + "config = " + to_json(config, true) + "\n";
 }
 
 constexpr std::array<std::pair<std::string_view, std::string (*)(const ClientLogin&)>, 4> kFormats{
@@ -126,6 +132,14 @@ constexpr std::array<std::pair<std::string_view, std::string (*)(const ClientLog
      {"python", python_config}}};
 
 }  // namespace
+
+std::string client_note(const ClientLogin& login, std::string_view format) {
+    const bool applies = format != "java" && uses_scram(login.listener) &&
+                         !login.kafka_version.empty() && !login.kafka_version.starts_with("3.");
+    return applies ? "Kafka 4 needs librdkafka 2.6.1 or later for SCRAM; older versions, like that "
+                     "of kcat in Debian 12, fail with \"invalid credentials\""
+                   : "";
+}
 
 std::string client_config(const ClientLogin& login, std::string_view format) {
     const auto* const row =

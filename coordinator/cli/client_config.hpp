@@ -23,7 +23,11 @@ struct ClientLogin {
     std::filesystem::path folder;  // of the user's files
     std::string password;          // as it shall be shown
     std::string realm = {};        // of Kerberos
+    std::string kafka_version = {};
 };
+
+// What the user of this format must know beside the settings; usually empty.
+std::string client_note(const ClientLogin& login, std::string_view format);
 
 // `format`: java, librdkafka, kcat or python.
 std::string client_config(const ClientLogin& login, std::string_view format);

@@ -195,8 +195,10 @@ CommandSpec config_import() {
     return {.path = "config import",
             .summary = "make a document of server.properties",
             .text =
-                "Prints the document; what Ballast sets itself is left out and listed on standard "
-                "error, with the reason. zookeeper.properties (zoo.cfg) can be given as well.",
+                "Prints a cluster configuration with the same KRaft or ZooKeeper mode, listeners, "
+                "TLS, SASL, authorization and log directories. Standard error lists what was left "
+                "out and what differs. A controller's file or zookeeper.properties (zoo.cfg) can "
+                "be given as well.",
             .arguments = {{.value = value(ValueKind::file, "FILE"),
                            .help = "server.properties, or - for standard input",
                            .many = true}},
@@ -229,6 +231,8 @@ CommandSpec kafka() {
             "TOOL "
             "is the tool's; its exit code is the command's. KAFKA_OPTS, KAFKA_HEAP_OPTS and "
             "KAFKA_LOG4J_OPTS count.\n"
+            "With your own --command-config (or --producer.config, --consumer.config), the tool "
+            "authenticates as that file says and connects to its bootstrap.servers.\n"
             "Tools that start, stop or prepare servers do not run beside Ballast.",
         .arguments = {{.value = std::move(tool), .help = "topics, console-consumer, acls, ..."},
                       {.value = value(ValueKind::anything, "ARGUMENT"),

@@ -6,8 +6,12 @@
 #include <utility>
 #include <vector>
 
+#include "common/document/secrets.hpp"
 #include "common/json.hpp"
+#include "coordinator/cli/access/acl_checks.hpp"
+#include "coordinator/cli/acl_words.hpp"
 #include "coordinator/cli/any_broker.hpp"
+#include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/document_file.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
@@ -81,7 +85,7 @@ std::string in_words(const InventoryChanges& changes, const std::vector<TopicPla
         page += change.operation == kafka::ConfigOperation::remove
                     ? fmt::format("all brokers: {} goes\n", printable(change.name))
                     : fmt::format("all brokers: {} = {}\n", printable(change.name),
-                                  printable(change.value));
+                                  printable(document::shown_value(change.name, change.value)));
     }
     for (const auto& [count, what] : {std::pair{changes.quotas.size(), "quotas changed"},
                                       std::pair{changes.new_acls.size(), "new ACLs"},
@@ -152,6 +156,20 @@ Result<void> restore(const ClusterChoice& choice, TopicClient& client,
         kEachAnswer);
 }
 
+// They are imported all the same, since an export has to restore what the cluster had.
+void warn_of_ineffective_acls(const std::vector<kafka::Acl>& acls, const ClusterChoice& choice,
+                              Terminal& terminal) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    const auto document = folder ? read_cluster_document(*folder) : std::unexpected(folder.error());
+    for (const auto& acl : acls) {
+        const auto why = why_acl_never_matches(acl, document ? document->kafka.version : "");
+        if (!why.empty()) {
+            print_warning(terminal, fmt::format("the ACL of {} on {} has no effect: {}",
+                                                acl.principal, resource_of(acl), why));
+        }
+    }
+}
+
 // False: the person says no.
 bool may_lose_records(const std::vector<TopicPlan>& plans, Terminal& terminal) {
     bool loses = false;
@@ -188,6 +206,7 @@ int run_import(const ImportOptions& options, const ClusterChoice& choice, Termin
         return report_error(terminal, plans.error());
     }
     terminal.write(in_words(changes, *plans));
+    warn_of_ineffective_acls(changes.new_acls, choice, terminal);
     if (options.dry_run || changes.is_empty()) {
         return kExitDone;
     }

@@ -9,11 +9,10 @@ ArgumentSpec one_user() {
             .help = "its name, as ACLs and quotas have it"};
 }
 
-std::vector<ExitCodeSpec> user_codes() {
-    return {{0, "done"},
-            {1, "there is no such user"},
-            {3, "no broker answered"},
-            {4, "refused: there is one already, or no listener asks for a login"}};
+ValueSpec topic_or_all() {
+    auto spec = value(ValueKind::topic, "TOPIC");
+    spec.word = "*";
+    return spec;
 }
 
 CommandSpec user_list() {
@@ -25,26 +24,39 @@ CommandSpec user_list() {
 }
 
 CommandSpec user_create() {
-    return {.path = "user create",
-            .summary = "let a client log in",
-            .text =
-                "With what the document's listeners ask for: a certificate of the cluster's "
-                "authority (mtls), a password (scram-...). They are in files of the cluster's "
-                "folder that only its owner reads; `ballast client-config` names them.",
-            .arguments = {one_user()},
-            .examples = {{"ballast user create billing", ""}},
-            .exit_codes = user_codes()};
+    return {
+        .path = "user create",
+        .summary = "let a client log in",
+        .text =
+            "With what the document's listeners ask for: a certificate of the cluster's "
+            "authority (mtls), a password (scram-...). They are in files of the cluster's "
+            "folder that only its owner reads; `ballast client-config` names them.\n"
+            "A user that Kafka already has keeps its password, whoever created it. If the "
+            "command is interrupted, run it again.",
+        .arguments = {one_user()},
+        .examples = {{"ballast user create billing", ""}},
+        .exit_codes = {
+            {0, "created"},
+            {3, "no broker answered"},
+            {4,
+             "refused: the user exists, the name is reserved, or no listener uses mtls or SCRAM"}}};
 }
 
 CommandSpec user_rotate() {
-    return {.path = "user rotate",
-            .summary = "give a client a new certificate and a new password",
-            .text =
-                "The old password counts no more at once; connections that are there stay. The old "
-                "certificate is good until it ends.",
-            .arguments = {one_user()},
-            .examples = {{"ballast user rotate billing", ""}},
-            .exit_codes = user_codes()};
+    return {
+        .path = "user rotate",
+        .summary = "give a client a new certificate and a new password",
+        .text =
+            "The old password counts no more at once; connections that are there stay. The old "
+            "certificate is good until it ends.\n"
+            "It also works for a user that was created with another tool. If the command is "
+            "interrupted, run it again.",
+        .arguments = {one_user()},
+        .examples = {{"ballast user rotate billing", ""}},
+        .exit_codes = {{0, "rotated"},
+                       {1, "there is no such user"},
+                       {3, "no broker answered"},
+                       {4, "refused: the name is reserved, or no listener uses mtls or SCRAM"}}};
 }
 
 CommandSpec user_delete() {
@@ -55,28 +67,31 @@ CommandSpec user_delete() {
                 "away, too.",
             .arguments = {one_user()},
             .examples = {{"ballast user delete billing", ""}},
-            .exit_codes = user_codes()};
+            .exit_codes = {{0, "deleted"},
+                           {1, "there is no such user"},
+                           {3, "no broker answered"},
+                           {4, "Kafka refuses it"}}};
 }
 
 std::vector<OptionSpec> with_acl_options(std::vector<OptionSpec> more) {
     std::vector<OptionSpec> options{
         {.name = "topic",
-         .value = value(ValueKind::topic, "TOPIC"),
-         .help = "about this one",
+         .value = topic_or_all(),
+         .help = "this topic; '*' means all topics",
          .repeatable = true},
         {.name = "group",
          .value = value(ValueKind::group, "GROUP"),
-         .help = "about this one",
+         .help = "this consumer group; '*' means all groups",
          .repeatable = true},
         {.name = "transactional-id",
          .value = value(ValueKind::text, "ID"),
-         .help = "about this one",
+         .help = "this transactional id; '*' means all",
          .repeatable = true},
         {.name = "cluster", .value = flag(), .help = "about the cluster itself"},
         {.name = "prefix", .value = flag(), .help = "about all whose names begin so"},
         {.name = "host",
          .value = value(ValueKind::text, "ADDRESS"),
-         .help = "only from there (default: anywhere)"}};
+         .help = "only from this IP address (default: any)"}};
     options.insert(options.end(), more.begin(), more.end());
     return options;
 }
@@ -152,7 +167,9 @@ CommandSpec client_config() {
               .value = flag(),
               .help = "print the password, too, where one is needed"}},
         .examples = {{"ballast client-config billing --with-password >client.properties", ""}},
-        .exit_codes = {{0, "printed"}, {1, "there is no such user or listener"}}};
+        .exit_codes = {
+            {0, "printed"},
+            {1, "there is no such user or listener, or its password is not on this machine"}}};
 }
 
 CommandSpec certificates() {

@@ -2,34 +2,31 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <json/value.h>
-#include <openssl/crypto.h>
 
 #include <algorithm>
 #include <map>
 
 #include "common/address.hpp"
-#include "common/bytes.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/vault.hpp"
 #include "common/files.hpp"
 #include "common/kafka/scram_users.hpp"
 #include "common/text.hpp"
 #include "common/tls/node_files.hpp"
-#include "coordinator/cli/any_broker.hpp"
 #include "coordinator/cli/client_config.hpp"
-#include "coordinator/cli/cluster/certificates.hpp"
 #include "coordinator/cli/cluster/cluster_folder.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
+#include "coordinator/cli/cluster/file_lock.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/table.hpp"
+#include "coordinator/cli/user_directory.hpp"
 
 namespace ballast::cli {
 namespace {
 
 using document::Listener;
-using kafka::ApiKey;
 using kafka::ScramMechanism;
 
 struct Place {
@@ -37,7 +34,7 @@ struct Place {
     document::Document document;
 
     std::filesystem::path user(const std::string& name) const {
-        return folder.root / "users" / name;
+        return users_folder(folder) / name;
     }
 };
 
@@ -71,129 +68,80 @@ bool has_own_login(const Listener& listener, const document::Security& security)
            (listener.authentication == "mtls" && security.certificates.empty());
 }
 
-// It stands in file names, certificates, JAAS and ACLs.
-Result<void> check_user(const std::string& name) {
-    const bool is_plain = std::ranges::all_of(name, [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '-' ||
-               c == '_' || c == '.';
-    });
-    return is_plain && !name.empty() && name.size() <= 64 && !name.starts_with('.')
-               ? Result<void>{}
-               : fail(ErrorKind::invalid,
-                      fmt::format("'{}' is no name for a user: 1 to 64 letters, digits or ._-, not "
-                                  "beginning with a dot",
-                                  name));
+UserAccounts accounts_of(const Place& place, CredentialIssuer& issuer) {
+    return {users_folder(place.folder),
+            {.certificate =
+                 asks_for(place.document, "mtls") && place.document.security.certificates.empty(),
+             .mechanisms = mechanisms_of(place.document)},
+            issuer};
 }
 
-Result<void> make_certificate(const Place& place, const std::string& name) {
-    TRY(const auto authority, load_authority(place.folder));
-    TRY(const auto made, authority.issue({.name = name, .role = tls::Role::none}));
-    const auto folder = place.user(name);
-    auto pair = made.key + made.certificate;
-    TRY_VOID(write_file_durably(folder / kUserPair, pair, kPrivateFile));
-    OPENSSL_cleanse(pair.data(), pair.size());
-    TRY_VOID(write_file_durably(folder / kUserKey, made.key, kPrivateFile));
-    return write_file_durably(folder / kUserCertificate, made.certificate, kPrivateFile);
+Result<std::string> change_user(const UserOptions& options, const ClusterChoice& choice,
+                                const Place& place) {
+    TRY_VOID(make_folders(users_folder(place.folder), kPrivateFolder));
+    // Two commands at once could leave one password in Kafka and another in the file.
+    TRY(const auto lock, FileLock::wait(users_folder(place.folder) / ".lock"));
+    ClusterIssuer issuer(choice, place.folder);
+    auto accounts = accounts_of(place, issuer);
+    return options.verb == UserOptions::Verb::create   ? accounts.create(options.name)
+           : options.verb == UserOptions::Verb::rotate ? accounts.rotate(options.name)
+                                                       : accounts.remove(options.name);
 }
 
-Result<void> alter_scram_users(const ClusterChoice& choice, std::string request) {
-    auto done =
-        ask_any_broker<void>(choice, [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
-            return exchange.ask(ApiKey::alter_user_scram_credentials, request,
-                                kafka::decode_alter_scram_users, limit);
-        });
-    OPENSSL_cleanse(request.data(), request.size());
-    return done;
+std::string unfinished_change(const std::string& name, const UserFiles& files) {
+    return fmt::format(
+        "a change of the password of {0} did not finish, so it is not known which password Kafka "
+        "has; run `ballast user {1} {0}` again",
+        name, files.password ? "rotate" : "create");
 }
 
-Result<void> make_password(const ClusterChoice& choice, const Place& place,
-                           const std::string& name) {
-    constexpr std::size_t kBytes = 24;
-    auto password = random_hex(kBytes);
-    for (const auto mechanism : mechanisms_of(place.document)) {
-        TRY_VOID(alter_scram_users(choice, kafka::encode_set_scram_user(name, mechanism, password,
-                                                                        random_hex(kBytes / 2))));
-    }
-    auto kept = write_file_durably(place.user(name) / kUserPassword, password + "\n", kPrivateFile);
-    OPENSSL_cleanse(password.data(), password.size());
-    return kept;
-}
-
-bool is_known(const Place& place, const std::string& name) {
-    std::error_code error;
-    return std::filesystem::exists(place.user(name), error);
-}
-
-Result<std::string> give_login(const ClusterChoice& choice, const Place& place,
-                               const std::string& name, bool is_new) {
-    if (is_known(place, name) == is_new) {
-        return is_new ? fail(ErrorKind::refused,
-                             fmt::format("there is a user {0} already; `ballast user rotate {0}` "
-                                         "gives it a new login",
-                                         name))
-                      : fail(ErrorKind::not_found, "there is no user " + name);
-    }
-    const bool has_certificate =
-        asks_for(place.document, "mtls") && place.document.security.certificates.empty();
-    const bool has_password = !mechanisms_of(place.document).empty();
-    if (!has_certificate && !has_password) {
-        return fail(ErrorKind::refused,
-                    "no listener of the document asks for a login that Ballast makes: give one "
-                    "`authentication: mtls` or `scram-sha-512` (kafka.listeners)");
-    }
-    TRY_VOID(make_folders(place.user(name), kPrivateFolder));
-    if (has_certificate) {
-        TRY_VOID(make_certificate(place, name));
-    }
-    if (has_password) {
-        TRY_VOID(make_password(choice, place, name));
-    }
-    return fmt::format("{} may log in; `ballast client-config {}` prints what its clients need\n",
-                       name, name);
-}
-
-Result<std::string> remove_user(const ClusterChoice& choice, const Place& place,
-                                const std::string& name) {
-    for (const auto mechanism : {ScramMechanism::sha_256, ScramMechanism::sha_512}) {
-        TRY_VOID(alter_scram_users(choice, kafka::encode_delete_scram_user(name, mechanism)));
-    }
-    const auto ends = tls::certificate_expiry(place.user(name) / kUserCertificate);
-    std::error_code error;
-    std::filesystem::remove_all(place.user(name), error);
-    return fmt::format("{} is deleted{}\n", name,
-                       ends
-                           ? fmt::format("; who has a copy of its certificate may use it until {}: "
-                                         "take its ACLs away, too",
-                                         to_rfc3339(*ends))
-                           : "");
-}
-
-struct ListedUser {
-    std::string certificate_ends;
-    bool has_password = false;
-};
-
-Result<std::map<std::string, ListedUser>> list_users(const ClusterChoice& choice,
-                                                     const Place& place) {
-    TRY(const auto scram, ask_any_broker<std::vector<kafka::ScramUser>>(
-                              choice, [](kafka::Exchange& exchange, kafka::CallLimit limit) {
-                                  return exchange.ask(ApiKey::describe_user_scram_credentials,
-                                                      kafka::encode_describe_scram_users(),
-                                                      kafka::decode_describe_scram_users, limit);
-                              }));
-    std::map<std::string, ListedUser> users;
-    for (const auto& user : scram) {
-        users[user.name].has_password = true;
-    }
-    std::error_code error;
-    for (const auto& entry :
-         std::filesystem::directory_iterator(place.folder.root / "users", error)) {
-        auto& user = users[entry.path().filename().string()];
-        if (const auto ends = tls::certificate_expiry(entry.path() / kUserCertificate)) {
-            user.certificate_ends = to_rfc3339(*ends);
+// Kafka is asked only about a user that this machine has no credentials for.
+Result<void> check_credentials(const ClientConfigOptions& options, const Listener& listener,
+                               const UserFiles& files, CredentialIssuer& issuer,
+                               Terminal& terminal) {
+    const auto& name = options.user;
+    const bool needs_password = uses_scram(listener);
+    if (needs_password && files.pending_password) {
+        if (options.with_password) {
+            return fail(ErrorKind::not_found, unfinished_change(name, files));
         }
+        print_warning(terminal, unfinished_change(name, files));
+        return {};
     }
-    return users;
+    if (needs_password ? files.password : files.folder && files.certificate) {
+        if (!needs_password && !files.whole_certificate) {
+            print_warning(terminal,
+                          fmt::format("the certificate files of {0} are incomplete or do "
+                                      "not match; `ballast user rotate {0}` replaces them",
+                                      name));
+        }
+        return {};
+    }
+    const auto in_kafka = issuer.mechanisms(name);
+    const auto* const missing = needs_password ? "password" : "certificate";
+    if (!in_kafka) {
+        return fail(ErrorKind::not_found,
+                    fmt::format("this machine has no {} for user {}, and Kafka could not be asked "
+                                "whether the user exists: {}",
+                                missing, name, in_kafka.error().message));
+    }
+    if (in_kafka->empty()) {
+        return fail(
+            ErrorKind::not_found,
+            fmt::format("there is no user {0} with a {1}; `ballast user create {0}` creates "
+                        "it",
+                        name, missing));
+    }
+    if (needs_password && !options.with_password) {
+        return {};
+    }
+    return fail(
+        ErrorKind::not_found,
+        fmt::format("user {0} exists in Kafka, but this machine does not have its {1}. {2}"
+                    "`ballast user rotate {0}` issues new credentials, which locks out "
+                    "clients that use the current password",
+                    name, missing,
+                    needs_password ? "Leave out --with-password and fill it in yourself. " : ""));
 }
 
 std::string users_page(const Json::Value& answer, const Terminal& terminal) {
@@ -249,20 +197,18 @@ std::filesystem::path authority_of(const Place& place, const NodeIdentity& broke
                          : std::filesystem::path(document::path_for(given, broker.name)) / "ca.crt";
 }
 
-Result<std::string> client_config(const Place& place, const ClientConfigOptions& options) {
+Result<std::string> client_config(const Place& place, const ClientConfigOptions& options,
+                                  const ClusterChoice& choice, Terminal& terminal) {
     TRY(const auto listener, choose_listener(place.document, options.listener));
     const auto& security = place.document.security;
     if (!listener.authentication.empty() && options.user.empty()) {
         return fail(ErrorKind::not_found,
                     fmt::format("{} asks who clients are: name a USER", listener.name));
     }
-    if (has_own_login(listener, security) && !is_known(place, options.user)) {
-        return fail(ErrorKind::not_found,
-                    options.user.empty()
-                        ? fmt::format("{} asks who clients are: name a USER of `ballast user list`",
-                                      listener.name)
-                        : fmt::format("there is no user {0}; `ballast user create {0}` makes it",
-                                      options.user));
+    if (has_own_login(listener, security)) {
+        ClusterIssuer issuer(choice, place.folder);
+        TRY_VOID(check_credentials(
+            options, listener, accounts_of(place, issuer).files(options.user), issuer, terminal));
     }
     TRY(const auto nodes, read_nodes(place.folder));
     std::vector<std::string> bootstrap;
@@ -284,7 +230,13 @@ Result<std::string> client_config(const Place& place, const ClientConfigOptions&
                             .user = options.user,
                             .folder = place.user(options.user),
                             .password = std::move(password),
-                            .realm = security.realm};
+                            .realm = security.realm,
+                            .kafka_version = place.document.kafka.version};
+    // On a terminal the comment in the output is enough.
+    if (const auto note = client_note(login, options.format);
+        !note.empty() && (!terminal.is_tty() || options.format == "librdkafka")) {
+        terminal.write_error(fmt::format("note: {}\n", note));
+    }
     return cli::client_config(login, options.format);
 }
 
@@ -305,26 +257,28 @@ int run_user(const UserOptions& options, const ClusterChoice& choice, Terminal& 
         return report_error(terminal, place.error());
     }
     if (options.verb == list) {
-        const auto users = list_users(choice, *place);
+        const auto users = list_users(choice, place->folder);
         if (!users) {
             return report_error(terminal, users.error());
         }
         print(to_json_value(*users), options.output, users_page, terminal);
+        ClusterIssuer issuer(choice, place->folder);
+        const auto accounts = accounts_of(*place, issuer);
+        for (const auto& [name, user] : *users) {
+            if (const auto files = accounts.files(name); files.pending_password) {
+                print_warning(terminal, unfinished_change(name, files));
+            }
+        }
         return kExitDone;
     }
-    if (const auto good = check_user(options.name); !good) {
-        return report_error(terminal, good.error());
-    }
-    return report(terminal, options.verb == remove
-                                ? remove_user(choice, *place, options.name)
-                                : give_login(choice, *place, options.name, options.verb == create));
+    return report(terminal, change_user(options, choice, *place));
 }
 
 int run_client_config(const ClientConfigOptions& options, const ClusterChoice& choice,
                       Terminal& terminal) {
     const auto place = find_place(choice);
-    return report(terminal,
-                  place ? client_config(*place, options) : std::unexpected(place.error()));
+    return report(terminal, place ? client_config(*place, options, choice, terminal)
+                                  : std::unexpected(place.error()));
 }
 
 }  // namespace ballast::cli

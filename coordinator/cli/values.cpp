@@ -120,7 +120,8 @@ std::optional<std::string> value_problem(const ValueSpec& spec, std::string_view
         case ValueKind::node:
             return unless(is_node_name(value), "must be a node's name like kafka-0 or zookeeper-1");
         case ValueKind::topic:
-            return unless(is_topic_name(value),
+            // An ACL may have the wildcard in its name; the command judges it.
+            return unless(is_topic_name(value) || (!spec.word.empty() && value.contains(spec.word)),
                           "must be a topic's name: 1 to 249 letters, digits, '.', '_' or '-'");
         case ValueKind::key_value:
             return unless(value.find('=') != std::string_view::npos && value.front() != '=',

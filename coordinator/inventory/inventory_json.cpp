@@ -153,6 +153,9 @@ Result<std::set<kafka::Acl>> read_acls(const Json::Value& array) {
         kafka::Acl acl;
         TRY(acl.name, view.string("name"));
         TRY(acl.principal, view.string("principal"));
+        if (!acl.principal.contains(':')) {  // "alice" and "*", as `ballast acl` takes them
+            acl.principal = "User:" + acl.principal;
+        }
         TRY(acl.host, view.string_or("host", "*"));
         for (const auto& member : kAclMembers) {
             TRY(const auto word, view.string(member.name));

@@ -1,0 +1,3 @@
+ballast_library(cli_access
+  SOURCES acl_checks.cpp user_accounts.cpp
+  DEPS ballast_document ballast_kafka)

@@ -1,0 +1,22 @@
+// Any server.properties can be imported and searched for secrets.
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+#include <string_view>
+
+#include "common/document/secrets.hpp"
+#include "common/properties.hpp"
+#include "coordinator/cli/import/broker_import.hpp"
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+    using namespace ballast;
+    const std::string_view text(reinterpret_cast<const char*>(data), size);
+    const auto imported = cli::import_cluster({parse_properties(text)});
+    const auto reading = document::read(cli::to_short_yaml(imported.document), "imported");
+    if (reading &&
+        reading->document.kafka.listeners.size() != imported.document.kafka.listeners.size()) {
+        std::abort();
+    }
+    static_cast<void>(document::without_secret(std::string(text)));
+    return 0;
+}
