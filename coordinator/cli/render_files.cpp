@@ -1,12 +1,17 @@
 #include "coordinator/cli/render_files.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
+#include "common/document/brokers_listeners.hpp"
+#include "common/document/protocol_version.hpp"
 #include "common/document/secrets.hpp"
 #include "common/files.hpp"
+#include "common/properties.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/cluster/cluster_folder.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
+#include "coordinator/cli/cluster/document_file.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/cluster/kafka_home.hpp"
 #include "coordinator/cli/cluster/node_layout.hpp"
@@ -28,6 +33,39 @@ struct Target {
     std::vector<NodeIdentity> nodes;
 };
 
+// The number of combined controllers is fixed when the cluster is created.
+QuorumLayout rendered_quorum(const document::Document& document,
+                             const std::vector<NodeIdentity>& present) {
+    // No rendered file has the cluster id, but a node without one counts as using ZooKeeper.
+    QuorumLayout layout{.cluster_id = "AAAAAAAAAAAAAAAAAAAAAQ",
+                        .controllers = first_controllers(document.kafka.replicas)};
+    for (const auto& node : present) {
+        if (node.quorum.is_used()) {
+            layout.cluster_id = node.quorum.cluster_id;
+            layout.controllers = static_cast<int>(node.quorum.controllers.size());
+        }
+    }
+    return layout;
+}
+
+// Nodes that exist keep their addresses, which on machines and in Kubernetes are not of a block.
+void keep_present_places(NodeIdentity& node, const std::vector<NodeIdentity>& present) {
+    const auto keep_address = [&](Role role, int id, std::string& address) {
+        const auto same = std::ranges::find(present, node_name(role, id), &NodeIdentity::name);
+        if (same != present.end()) {
+            address = same->address;
+        }
+    };
+    keep_address(node.role, node.id, node.address);
+    for (auto& peer : node.zookeepers) {
+        keep_address(Role::zookeeper, peer.id, peer.address);
+    }
+    for (auto& controller : node.quorum.controllers) {
+        keep_address(Role::kafka, controller.id, controller.address);
+        keep_address(Role::controller, controller.id, controller.address);
+    }
+}
+
 Result<Target> target_of(const document::Document& document) {
     LayoutInput input{.block = kFirstBlock,
                       .kafka_home = "/opt/kafka",
@@ -43,8 +81,10 @@ Result<Target> target_of(const document::Document& document) {
                   .nodes = {}};
     const auto folder = find_cluster(document.name, {});
     const auto record = folder ? read_record(*folder) : std::unexpected(folder.error());
+    std::vector<NodeIdentity> present;
     if (record) {
         target.folder = *folder;
+        TRY(present, read_nodes(*folder));
         input.block = record->block;
         input.kafka_home = record->kafka_home;
         if (!record->java_home.empty()) {
@@ -52,23 +92,44 @@ Result<Target> target_of(const document::Document& document) {
             input.zookeeper_java = record->java_home;
         }
     }
+    const auto& controllers_home = document.controllers.jvm.home;
+    input.controller_java =
+        controllers_home.empty() ? input.kafka_java : std::filesystem::path(controllers_home);
     if (const auto& home = document.kafka.jvm.home; !home.empty()) {
         input.kafka_java = home;
     }
     if (const auto& home = document.zookeeper.jvm.home; !home.empty()) {
         input.zookeeper_java = home;
     }
-    input.secrets = target.folder.root / "secrets";
+    input.secrets = present.empty() || present.front().secrets_dir.empty()
+                        ? target.folder.root / "secrets"
+                        : present.front().secrets_dir.parent_path();
+    input.quorum = rendered_quorum(document, present);
     target.nodes = lay_out_nodes(document, input);
+    for (auto& node : target.nodes) {
+        keep_present_places(node, present);
+    }
     return target;
 }
 
-std::string without_secrets(const std::string& content) {
-    std::string out;
-    for (const auto line : split(content, '\n')) {
-        out += (out.empty() ? "" : "\n") + document::without_secret(std::string(line));
+// By key and unescaped value, as `diff` judges them.
+std::string shown_property_line(std::string_view line) {
+    for (const auto& [key, value] : parse_properties(line)) {
+        if (const auto shown = document::shown_value(key, value); shown != value) {
+            return escape_key(key) + "=" + escape_value(shown);
+        }
     }
-    return out;
+    return std::string(line);
+}
+
+std::string without_secrets(const std::filesystem::path& file, const std::string& content) {
+    const bool has_properties = file.extension() == ".properties" || file.extension() == ".cfg";
+    std::vector<std::string> lines;
+    for (const auto line : split(content, '\n')) {
+        lines.push_back(has_properties ? shown_property_line(line)
+                                       : document::without_secret(std::string(line)));
+    }
+    return join(lines, "\n");
 }
 
 std::string with_replaced(std::string text, const std::string& from, const std::string& to) {
@@ -89,6 +150,7 @@ Result<RenderedNode> read_rendered(const std::string& name, const ClusterFolder&
         if (entry.is_regular_file()) {
             TRY(const auto content, read_file(entry.path()));
             node.files[entry.path().lexically_relative(output).string()] = without_secrets(
+                entry.path(),
                 with_replaced(content, temporary.root.string(), target.root.string()));
         }
     }
@@ -123,7 +185,12 @@ Result<std::vector<RenderedNode>> render_files(const document::Document& documen
     }
     const ClusterFolder cluster{temporary.path()};
     TRY_VOID(make_folders(cluster.nodes()));
-    TRY_VOID(write_cluster_document(cluster, document));
+    // As `up` and `apply` do, a running cluster keeps its inter-broker protocol and port.
+    const auto accepted = accepted_document(document.name);
+    TRY_VOID(write_cluster_document(
+        cluster, accepted ? document::with_meetings_kept(
+                                *accepted, document::with_protocol_kept(*accepted, document))
+                          : document));
     std::vector<ToolCommand> commands;
     for (const NodeIdentity& each : nodes) {
         TRY(auto command, prepare(cluster, each, agent));
