@@ -10,10 +10,14 @@
 #include <cstring>
 #include <system_error>
 
+#include "common/address.hpp"
+#include "common/document/listeners.hpp"
 #include "common/files.hpp"
+#include "common/properties.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/broker_access.hpp"
 #include "coordinator/cli/chosen_nodes.hpp"
+#include "coordinator/cli/cluster/bootstrap.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/java_home.hpp"
 #include "coordinator/cli/cluster/kafka_home.hpp"
@@ -60,7 +64,10 @@ std::string log_option(const fs::path& kafka_home) {
         return "-Dlog4j2.configurationFile=" + newer.string();
     }
     if (!kafka_version_in(kafka_home).starts_with("3.")) {
-        return "-Dlog4j2.level=WARN";  // log4j 2 knows a file by its extension, which ours has not
+        // Log4j 2 knows a file by its extension, which ours lacks, and without a file it writes to
+        // standard output, among a consumer's records. Its simple logger uses standard error.
+        return "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple."
+               "SimpleLoggerContextFactory -Dorg.apache.logging.log4j.simplelog.level=WARN";
     }
     constexpr std::string_view kSettings =
         "log4j.rootLogger=WARN, stderr\n"
@@ -112,12 +119,67 @@ fs::path present_kafka_home(const ClusterFolder& folder, const NodeIdentity& nod
     return home.value_or(node.kafka_home);
 }
 
+// For client settings without an address: the listener that speaks their protocol, else 9092.
+std::string listener_for_settings(const ChosenNodes& cluster,
+                                  std::map<std::string, std::string>& settings) {
+    const auto document = read_cluster_document(cluster.folder).value_or(document::Document{});
+    const auto protocol = to_upper(trim(settings["security.protocol"]));
+    const auto mechanism = protocol.starts_with("SASL") ? trim(settings["sasl.mechanism"]) : "";
+    const auto& listeners = document.kafka.listeners;
+    const auto found = std::ranges::find_if(listeners, [&](const document::Listener& listener) {
+        return security_protocol(listener) == protocol && sasl_mechanism(listener) == mechanism;
+    });
+    std::vector<std::string> brokers;
+    for (const auto& node : cluster.nodes) {
+        if (node.role == Role::kafka && found != listeners.end() && protocol != "PLAINTEXT") {
+            if (const auto told = advertised_endpoint(*found, node.address, node.id)) {
+                brokers.push_back(with_port(told->host, told->port));
+            }
+        }
+    }
+    return brokers.empty() ? bootstrap_of(cluster.nodes) : join(brokers, ",");
+}
+
+// Ballast's own credentials are used only where the user names neither an address nor any of
+// theirs.
+Result<std::vector<std::string>> connected_arguments(const KafkaTool& tool,
+                                                     std::vector<std::string> arguments,
+                                                     const ChosenNodes& cluster) {
+    if (tool.place == BootstrapPlace::none) {
+        return arguments;
+    }
+    auto own = take_own_connection(tool, arguments);
+    if (own.settings_file.empty() && own.bootstrap.empty() && !own.has_address &&
+        !own.has_security) {
+        TRY(const auto access, broker_access(cluster.folder, cluster.nodes));
+        std::string login;
+        if (!access.settings.empty()) {
+            TRY(login, in_memory("client", java_properties(access.settings)));
+        }
+        return with_bootstrap(tool, std::move(arguments), access.bootstrap, login);
+    }
+    std::map<std::string, std::string> settings;
+    if (!own.settings_file.empty()) {
+        TRY(const auto text, read_file(own.settings_file));
+        settings = parse_properties(text);
+        // A pipe, as of <(ballast client-config ...), can be read only once.
+        if (std::error_code error; !fs::is_regular_file(own.settings_file, error)) {
+            TRY(own.settings_file, in_memory("client", text));
+        }
+    }
+    auto bootstrap =
+        own.bootstrap.empty() ? std::string(trim(settings["bootstrap.servers"])) : own.bootstrap;
+    if (bootstrap.empty()) {
+        bootstrap = listener_for_settings(cluster, settings);
+    }
+    return with_bootstrap(tool, std::move(arguments), bootstrap, own.settings_file);
+}
+
 Result<std::vector<std::string>> command_line(const KafkaToolOptions& options,
                                               const ClusterChoice& choice) {
-    TRY(const auto* const tool, find_tool(options.tool));
+    TRY(const auto* const listed, find_tool(options.tool));
     TRY(const auto cluster, find_nodes(choice, {}));
-    TRY(const auto access, broker_access(cluster.folder, cluster.nodes));
-    if (access.bootstrap.empty()) {
+    if (std::ranges::find(cluster.nodes, Role::kafka, &NodeIdentity::role) == cluster.nodes.end()) {
         return fail(ErrorKind::not_found,
                     "the cluster has no brokers yet; `ballast up` makes them");
     }
@@ -130,16 +192,10 @@ Result<std::vector<std::string>> command_line(const KafkaToolOptions& options,
     add_options(argv, "KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
     add_options(argv, "KAFKA_LOG4J_OPTS", log_option(kafka_home));
     add_options(argv, "KAFKA_OPTS", "");
-    const bool is_old = kafka_version_in(kafka_home).starts_with("3.7.");
-    argv.insert(argv.end(), {"-cp", path,
-                             std::string(is_old && !tool->class_of_37.empty() ? tool->class_of_37
-                                                                              : tool->main_class)});
-    std::string login;
-    if (!access.settings.empty()) {
-        TRY(login, in_memory("client", java_properties(access.settings)));
-    }
-    std::ranges::copy(with_bootstrap(*tool, options.arguments, access.bootstrap, login),
-                      std::back_inserter(argv));
+    TRY(const auto tool, tool_in_version(*listed, kafka_version_in(kafka_home)));
+    argv.insert(argv.end(), {"-cp", path, std::string(tool.main_class)});
+    TRY(const auto arguments, connected_arguments(tool, options.arguments, cluster));
+    argv.insert(argv.end(), arguments.begin(), arguments.end());
     return argv;
 }
 

@@ -27,9 +27,15 @@ struct KafkaTool {
     std::string_view config_option;  // that names a file with a client's settings; empty: none
     BootstrapPlace place = BootstrapPlace::before;
     std::string_view main_class;
-    std::string_view class_of_37 = {};  // where Kafka 3.7 has another
+    // Releases are numbers: 309 is Kafka 3.9.
+    int since = 0;
+    std::string_view older_class = {};  // before `moved_in`
+    int moved_in = 0;
 };
 std::span<const KafkaTool> kafka_tools();
+
+// The tool with the class and options that it has in this version of Kafka. Errors: not_found.
+Result<KafkaTool> tool_in_version(KafkaTool tool, std::string_view kafka_version);
 
 // "topics" from "kafka-topics.sh", "bin/kafka-topics" or "topics"; others stay as they are.
 std::string tool_name(std::string_view word);
@@ -37,8 +43,19 @@ std::string tool_name(std::string_view word);
 // Errors: refused (it would go past Ballast; with the command to use), invalid (there is none).
 Result<const KafkaTool*> find_tool(std::string_view word);
 
-// The arguments with the cluster's address, unless they have one, and with the file `login` that
-// says how to log in there; empty: it takes everybody.
+// What the arguments themselves say about the connection.
+struct OwnConnection {
+    std::string settings_file;  // of --command-config or its like
+    std::string bootstrap;      // of a bootstrap.servers=... property
+    bool has_address = false;   // in the place where the tool looks for it
+    bool has_security = false;  // a security.protocol=... property
+};
+// Takes the settings file out of the arguments, for with_bootstrap() to put back under the option
+// that the tool has for it.
+OwnConnection take_own_connection(const KafkaTool& tool, std::vector<std::string>& arguments);
+
+// The arguments with the address, unless they have one, and with the client settings file `login`,
+// unless that is empty.
 std::vector<std::string> with_bootstrap(const KafkaTool& tool, std::vector<std::string> arguments,
                                         const std::string& bootstrap,
                                         const std::string& login = "");

@@ -132,8 +132,9 @@ TEST_F(BashCompletion, OffersNamesOfWhatThereIs) {
     EXPECT_THAT(offered({"logs", "--name", "=", "demo", ""}),
                 UnorderedElementsAre("demo-0", "zookeeper-1"));
     EXPECT_THAT(offered({"topic", "describe", "o"}), UnorderedElementsAre("orders"));
-    EXPECT_THAT(offered({"kafka", "console-"}),
-                UnorderedElementsAre("console-consumer", "console-producer"));
+    EXPECT_THAT(
+        offered({"kafka", "console-"}),
+        UnorderedElementsAre("console-consumer", "console-producer", "console-share-consumer"));
     EXPECT_THAT(offered({"-n", "demo", "logs", "-n", "5", ""}),
                 UnorderedElementsAre("demo-0", "zookeeper-1"));
     EXPECT_THAT(offered({"group", "describe", ""}), UnorderedElementsAre("billing"));
