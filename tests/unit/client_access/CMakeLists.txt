@@ -1,0 +1,4 @@
+ballast_test(client_access_test
+  SOURCES acl_checks_test.cpp broker_import_test.cpp secret_rule_test.cpp tool_arguments_test.cpp
+          user_accounts_test.cpp
+  DEPS ballast_cli_access ballast_cli_import ballast_cli_output ballast_cli_secret_mask)

@@ -1,0 +1,205 @@
+#include "coordinator/cli/access/user_accounts.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <cerrno>
+#include <cstdlib>
+#include <map>
+
+#include "common/text.hpp"
+
+namespace ballast::cli {
+namespace {
+
+using kafka::ScramMechanism;
+
+// Kafka, the CA and the disk. From step `fails_at` on everything fails, as after a kill.
+class FailingUserWorld : public CredentialIssuer, public FileCalls {
+  public:
+    std::map<std::string, std::map<ScramMechanism, std::string>> passwords;
+    int fails_at = -1;  // never
+    int steps = 0;
+
+    Result<std::vector<ScramMechanism>> mechanisms(const std::string& user) override {
+        TRY_VOID(step());
+        std::vector<ScramMechanism> found;
+        for (const auto& [mechanism, password] : passwords[user]) {
+            found.push_back(mechanism);
+        }
+        return found;
+    }
+    // Two steps each: the request may be lost, or the answer.
+    Result<void> set_password(const std::string& user, ScramMechanism mechanism,
+                              std::string_view password) override {
+        TRY_VOID(step());
+        passwords[user][mechanism] = password;
+        return step();
+    }
+    Result<void> delete_password(const std::string& user, ScramMechanism mechanism) override {
+        TRY_VOID(step());
+        passwords[user].erase(mechanism);
+        return step();
+    }
+    Result<tls::Credentials> issue_certificate(const std::string& /*user*/) override {
+        TRY_VOID(step());
+        tls::Credentials made;
+        made.certificate = "certificate " + std::to_string(++issued_);
+        made.key = "key " + std::to_string(issued_);
+        return made;
+    }
+    int rename(const std::filesystem::path& from, const std::filesystem::path& to) override {
+        return step() ? FileCalls::rename(from, to) : (errno = EIO, -1);
+    }
+    int fsync(int /*fd*/) override { return step() ? 0 : (errno = EIO, -1); }
+
+  private:
+    int issued_ = 0;
+
+    Result<void> step() {
+        return fails_at >= 0 && steps++ >= fails_at ? fail(ErrorKind::unreachable, "no answer")
+                                                    : Result<void>{};
+    }
+};
+
+class UserAccountChanges : public testing::Test {
+  protected:
+    std::filesystem::path folder_ = make_folder();
+    FailingUserWorld world_;
+    UserAccounts accounts_{
+        folder_,
+        {.certificate = true, .mechanisms = {ScramMechanism::sha_256, ScramMechanism::sha_512}},
+        world_,
+        world_};
+
+    static std::filesystem::path make_folder() {
+        auto name = testing::TempDir() + "ballast-users-XXXXXX";
+        return ::mkdtemp(name.data());
+    }
+    void TearDown() override { std::filesystem::remove_all(folder_); }
+
+    std::string kept_password(const std::string& user) const {
+        return std::string(trim(read_file(folder_ / user / "password").value_or("")));
+    }
+
+    void expect_whole(const std::string& user) {
+        const auto files = accounts_.files(user);
+        EXPECT_TRUE(files.whole_certificate && files.password && !files.pending_password);
+        EXPECT_EQ(world_.passwords[user][ScramMechanism::sha_256], kept_password(user));
+        EXPECT_EQ(world_.passwords[user][ScramMechanism::sha_512], kept_password(user));
+    }
+
+    // False once the command has fewer steps.
+    template <class Command>
+    bool interrupt(int step, Command command) {
+        world_.steps = 0;
+        world_.fails_at = step;
+        const bool failed = !command();
+        world_.fails_at = -1;
+        return failed;
+    }
+};
+
+TEST_F(UserAccountChanges, CreateKeepsAPasswordThatOnlyKafkaHas) {
+    world_.passwords["billing"][ScramMechanism::sha_256] = "in-use";
+    const auto made = accounts_.create("billing");
+    ASSERT_FALSE(made);
+    EXPECT_EQ(made.error().kind, ErrorKind::refused);
+    EXPECT_EQ(world_.passwords["billing"].size(), 1U);
+    EXPECT_EQ(world_.passwords["billing"][ScramMechanism::sha_256], "in-use");
+    EXPECT_FALSE(accounts_.files("billing").folder);
+
+    // An empty folder, as a failed create once left it, does not make the user ours.
+    ASSERT_TRUE(make_folders(folder_ / "billing"));
+    EXPECT_FALSE(accounts_.create("billing"));
+    EXPECT_EQ(world_.passwords["billing"][ScramMechanism::sha_256], "in-use");
+}
+
+TEST_F(UserAccountChanges, RotateAndDeleteWorkOnAUserThatOnlyKafkaHas) {
+    world_.passwords["billing"][ScramMechanism::sha_256] = "in-use";
+    UserAccounts only_512(folder_, {.mechanisms = {ScramMechanism::sha_512}}, world_);
+    ASSERT_TRUE(only_512.rotate("billing"));
+    EXPECT_EQ(world_.passwords["billing"][ScramMechanism::sha_256], kept_password("billing"));
+
+    world_.passwords["svc@corp"][ScramMechanism::sha_512] = "in-use";
+    EXPECT_TRUE(accounts_.remove("svc@corp"));
+    EXPECT_TRUE(world_.passwords["svc@corp"].empty());
+    for (const char* name : {"nobody", "..", "."}) {
+        EXPECT_EQ(accounts_.remove(name).error().kind, ErrorKind::not_found) << name;
+    }
+    EXPECT_EQ(accounts_.rotate("nobody").error().kind, ErrorKind::not_found);
+}
+
+TEST_F(UserAccountChanges, CreateWorksOnlyWhileKafkaLacksTheUser) {
+    ASSERT_TRUE(make_folders(folder_ / "ann"));
+    ASSERT_TRUE(accounts_.create("ann"));
+    const auto first = kept_password("ann");
+    EXPECT_EQ(accounts_.create("ann").error().kind, ErrorKind::refused);
+    EXPECT_EQ(kept_password("ann"), first);
+    world_.passwords.clear();
+    ASSERT_TRUE(accounts_.create("ann"));
+    EXPECT_NE(kept_password("ann"), first);
+    expect_whole("ann");
+}
+
+TEST_F(UserAccountChanges, CertificateUsersNeedNoBroker) {
+    UserAccounts only_mtls(folder_, {.certificate = true}, world_);
+    ASSERT_TRUE(only_mtls.create("ann"));
+    EXPECT_EQ(only_mtls.create("ann").error().kind, ErrorKind::refused);
+    EXPECT_TRUE(only_mtls.rotate("ann"));
+    EXPECT_TRUE(world_.passwords.empty());
+}
+
+TEST_F(UserAccountChanges, ReservedNamesAreRefusedAndCanBeDeleted) {
+    for (const char* name : {"ballast-broker", "ballast-agent", "Ballast-Broker", "ANONYMOUS"}) {
+        EXPECT_THAT(accounts_.create(name).error().message, testing::HasSubstr("reserved"));
+        world_.passwords[name][ScramMechanism::sha_512] = "old";
+        EXPECT_THAT(accounts_.rotate(name).error().message, testing::HasSubstr("reserved"));
+        EXPECT_TRUE(accounts_.remove(name));
+    }
+    EXPECT_TRUE(accounts_.create("ballast-fan"));
+}
+
+TEST_F(UserAccountChanges, AnInterruptedCreateIsFinishedByTheNext) {
+    int step = 0;
+    for (; interrupt(step, [&] { return accounts_.create("ann"); }); ++step) {
+        SCOPED_TRACE(step);
+        const bool was_done = accounts_.files("ann").password;  // only the last fsync failed
+        EXPECT_EQ(accounts_.create("ann").has_value(), !was_done);
+        expect_whole("ann");
+        ASSERT_TRUE(accounts_.remove("ann"));
+    }
+    EXPECT_GT(step, 15);
+}
+
+TEST_F(UserAccountChanges, AnInterruptedRotateLosesNoPassword) {
+    ASSERT_TRUE(accounts_.create("ann"));
+    int step = 0;
+    for (; interrupt(step, [&] { return accounts_.rotate("ann"); }); ++step) {
+        SCOPED_TRACE(step);
+        const auto pending = read_file(folder_ / "ann" / kUserPendingPassword).value_or("");
+        for (const auto& [mechanism, password] : world_.passwords["ann"]) {
+            EXPECT_THAT(password, testing::AnyOf(kept_password("ann"), std::string(trim(pending))));
+        }
+        EXPECT_FALSE(accounts_.create("ann"));
+        const auto before = kept_password("ann");
+        ASSERT_TRUE(accounts_.rotate("ann"));
+        EXPECT_NE(kept_password("ann"), before);
+        expect_whole("ann");
+    }
+    EXPECT_GT(step, 15);
+}
+
+TEST_F(UserAccountChanges, AnInterruptedDeleteIsFinishedByTheNext) {
+    int step = 0;
+    for (; accounts_.create("ann") && interrupt(step, [&] { return accounts_.remove("ann"); });
+         ++step) {
+        ASSERT_TRUE(accounts_.remove("ann")) << step;
+        EXPECT_TRUE(world_.passwords["ann"].empty());
+        EXPECT_FALSE(accounts_.files("ann").folder);
+    }
+    EXPECT_EQ(step, 5);
+}
+
+}  // namespace
+}  // namespace ballast::cli
