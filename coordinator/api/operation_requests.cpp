@@ -59,7 +59,8 @@ Result<void> check_members(const JsonView& view, OperationKind kind) {
                               "progress_deadline_seconds", "supersede"});
         case OperationKind::rebalance:
             return view.only({"leave", "exclude", "topic", "replicas", "leaders", "plan", "disks",
-                              "empty", "throttle", "kind", "reason", "supersede"});
+                              "empty", "accept_fewer_replicas", "throttle", "kind", "reason",
+                              "supersede"});
         case OperationKind::disks:
             return wrong("/kind: rebalance is wanted, with /disks");
         case OperationKind::settings:

@@ -9,6 +9,7 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <chrono>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "common/http/envelope.hpp"
@@ -34,16 +35,47 @@ std::unexpected<Error> wrong(std::string message) {
     return fail(ErrorKind::invalid, std::move(message));
 }
 
+// Kafka's tool has "any" for each replica whose directory the broker chooses.
+Result<void> check_log_dirs(const Json::Value& entry, std::size_t index) {
+    const auto& directories = entry["log_dirs"];
+    if (directories.isNull()) {
+        return {};
+    }
+    if (!directories.isArray() || directories.size() != entry["replicas"].size()) {
+        return wrong(fmt::format(
+            "/plan/partitions/{}/log_dirs: must be a list with one entry for each replica", index));
+    }
+    for (Json::ArrayIndex i = 0; i < directories.size(); ++i) {
+        if (directories[i] != "any") {
+            return wrong(fmt::format(
+                "/plan/partitions/{}/log_dirs/{}: a plan cannot choose log directories; write "
+                "\"any\" or remove log_dirs. `ballast rebalance --disks` and `--empty DIR` move "
+                "replicas between log directories",
+                index, i));
+        }
+    }
+    return {};
+}
+
 // As kafka-reassign-partitions writes and reads it.
 Result<std::vector<PartitionMove>> read_given(const Json::Value& plan) {
     TRY(const auto entries, JsonView(plan).objects("partitions"));
     std::vector<PartitionMove> moves;
+    std::set<std::pair<std::string, std::int64_t>> seen;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         PartitionMove move;
         TRY(move.topic, entries[i].string("topic"));
         TRY(const auto partition, entries[i].integer("partition"));
+        if (!std::in_range<std::int32_t>(partition)) {
+            return wrong(fmt::format("/plan/partitions/{}/partition: is out of range", i));
+        }
+        if (!seen.emplace(move.topic, partition).second) {
+            return wrong(fmt::format("/plan/partitions/{}: {}-{} is in the plan twice", i,
+                                     move.topic, partition));
+        }
         move.partition = static_cast<std::int32_t>(partition);
-        for (const auto& id : plan["partitions"][static_cast<Json::ArrayIndex>(i)]["replicas"]) {
+        const auto& entry = plan["partitions"][static_cast<Json::ArrayIndex>(i)];
+        for (const auto& id : entry["replicas"]) {
             if (!id.isInt() || std::ranges::find(move.to, id.asInt()) != move.to.end()) {
                 return wrong(
                     fmt::format("/plan/partitions/{}/replicas: the ids of brokers are "
@@ -55,6 +87,7 @@ Result<std::vector<PartitionMove>> read_given(const Json::Value& plan) {
         if (move.to.empty()) {
             return wrong(fmt::format("/plan/partitions/{}/replicas: is missing", i));
         }
+        TRY_VOID(check_log_dirs(entry, i));
         moves.push_back(std::move(move));
     }
     return moves.empty() ? wrong("/plan/partitions: is empty")
@@ -100,6 +133,7 @@ Json::Value to_answer(const RebalancePlan& plan, const ClusterView& view, Moment
     out["nodes"] = text_array(plan.nodes);
     out["held"] = text_array(plan.held.names);
     out["refused"] = blockers_value(plan.refused);
+    out["warnings"] = blockers_value(plan.warnings);
     put_age(view, moment, out);
     return out;
 }
@@ -145,6 +179,7 @@ Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
     if (root.isMember("plan")) {
         TRY(options.given, read_given(root["plan"]));
     }
+    TRY(options.accepts_fewer_replicas, view.boolean_or("accept_fewer_replicas", false));
     TRY(options.empty, view.string_or("empty", ""));
     TRY(options.disks, view.boolean_or("disks", false));
     options.disks = options.disks || !options.empty.empty();
@@ -197,6 +232,12 @@ net::awaitable<std::expected<OperationRequest, Refusal>> settle_rebalance(ApiPar
         co_return refuse("NOTHING_TO_DO",
                          fmt::format("{} carry equal parts: no replica has to move",
                                      wanted.rebalance.disks ? "directories" : "brokers"));
+    }
+    if (!plan.warnings.empty() && !wanted.rebalance.accepts_fewer_replicas) {
+        co_return refuse("FEWER_REPLICAS",
+                         "this lowers a replication factor: confirm it with --yes, or with "
+                         "accept_fewer_replicas in the request",
+                         std::move(plan.warnings));
     }
     if (wanted.rebalance.disks) {
         wanted.work.kind = OperationKind::disks;

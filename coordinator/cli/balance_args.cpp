@@ -21,7 +21,8 @@ Command rebalance(const Reader& read) {
         .reason = read.text("reason").value_or(""),
         .dry_run = read.flag("dry-run") || read.path().starts_with("plan"),
         .wait = read.flag("wait"),
-        .output = read.output()};
+        .output = read.output(),
+        .yes = read.path() == "rebalance" && read.flag("yes")};
 }
 
 Command scale(const Reader& read) {

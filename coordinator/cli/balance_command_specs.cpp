@@ -17,7 +17,7 @@ std::vector<OptionSpec> with_choice(std::vector<OptionSpec> more) {
          .repeatable = true},
         {.name = "leave",
          .value = value(ValueKind::node, "NODE"),
-         .help = "a broker that shall have no replica any more",
+         .help = "move all replicas off this broker, even if it is no longer a node",
          .repeatable = true},
         {.name = "topic",
          .value = value(ValueKind::topic, "TOPIC"),
@@ -95,7 +95,8 @@ CommandSpec rebalance() {
             "By bytes, replicas and leaders, within 5 %, each partition's replicas in as many "
             "racks as there are; and with hardly a byte more than that takes. A few partitions "
             "move at a time, no faster than clients can bear. `ballast operations pause` and "
-            "`resume` work, and `cancel` brings all back to where it was.",
+            "`resume` work, and `cancel` moves partitions back, as far as their brokers "
+            "serve. Lowering a replication factor needs a confirmation.",
         .options = with_choice(
             {{.name = "disks",
               .value = flag(),
@@ -106,6 +107,10 @@ CommandSpec rebalance() {
                       "before its disk goes"},
              throttle(),
              operation_reason(),
+             {.letter = 'y',
+              .name = "yes",
+              .value = flag(),
+              .help = "do not ask before lowering a replication factor"},
              {.name = "dry-run", .value = flag(), .help = "only plan, as `ballast plan rebalance`"},
              wait_for_end(),
              output({"text", "json", "yaml"})}),
@@ -118,7 +123,7 @@ CommandSpec rebalance() {
         .exit_codes = {{0, "begun, or nothing has to move; with --wait: done"},
                        {1, "no such broker or topic; with --wait: it was paused or cancelled"},
                        {3, kNoCoordinator},
-                       {4, "refused: what stands in the way is printed"}}};
+                       {4, "refused or not confirmed: the reason is printed"}}};
 }
 
 CommandSpec plan_rebalance() {

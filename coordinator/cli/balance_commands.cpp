@@ -81,6 +81,14 @@ std::string refusal_lines(const Json::Value& plan, const Terminal& terminal) {
     return out;
 }
 
+std::string warning_lines(const Json::Value& plan) {
+    std::string out;
+    for (const auto& warning : plan["warnings"]) {
+        out += fmt::format("warning: {}\n", text_member(warning, "message"));
+    }
+    return out;
+}
+
 std::string disks_page(const Json::Value& plan, const Terminal& terminal) {
     if (!plan["refused"].empty()) {
         return refusal_lines(plan, terminal);
@@ -113,6 +121,7 @@ std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
         if (plan["later"].asInt64() > 0) {
             out += fmt::format("{} more are left for the next one\n", plan["later"].asInt64());
         }
+        out += warning_lines(plan);
     }
     return out + refusal_lines(plan, terminal);
 }
@@ -235,6 +244,25 @@ Result<void> prove_empty(const Json::Value& request, const ClusterChoice& choice
     }
 }
 
+// Any other exit code than kExitDone means that the rebalance must not begin.
+int confirm_fewer_replicas(Json::Value& request, const RebalanceOptions& options,
+                           const ClusterChoice& choice, Terminal& terminal) {
+    const auto plan = ask_for_plan(request, choice);
+    if (!plan) {
+        return report_error(terminal, plan.error());
+    }
+    if ((*plan)["warnings"].empty() || !(*plan)["refused"].empty()) {
+        return kExitDone;
+    }
+    terminal.write_error(warning_lines(*plan));
+    if (!options.yes && !terminal.confirm("Replicas will be deleted.", "yes")) {
+        return report_error(terminal, {ErrorKind::refused, "not confirmed: nothing is changed", {}},
+                            "type yes when asked, or give --yes");
+    }
+    request["accept_fewer_replicas"] = true;
+    return kExitDone;
+}
+
 int rebalance_for(const ScaleOptions& options, Json::Value request, bool wait,
                   const ClusterChoice& choice, Terminal& terminal) {
     request["throttle"] = options.throttle;
@@ -278,6 +306,12 @@ int run_rebalance(const RebalanceOptions& options, const ClusterChoice& choice,
     }
     if (options.dry_run) {
         return plan_rebalance(*request, options.output, choice, terminal);
+    }
+    if (!options.topic.empty() || !options.plan.empty()) {
+        if (const int code = confirm_fewer_replicas(*request, options, choice, terminal);
+            code != kExitDone) {
+            return code;
+        }
     }
     (*request)["throttle"] = options.throttle;
     (*request)["reason"] = options.reason;

@@ -9,12 +9,18 @@
 
 #include "coordinator/plan/disk_plan.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/move_checks.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
 Blocker blocker(const char* code, std::string message, std::string node = {}) {
     return {.code = code, .message = std::move(message), .node = std::move(node)};
+}
+
+// A broker that is no node any more may still have replicas in Kafka's metadata.
+bool names(const std::string& name, std::int32_t id) {
+    return name == fmt::format("kafka-{}", id) || name == std::to_string(id);
 }
 
 class Maker {
@@ -31,7 +37,7 @@ class Maker {
         check_names();
         refuse_others_moves();
         if (options_.disks) {
-            return plan_.refused.empty() ? plan_disks(view_, disks_, options_) : std::move(plan_);
+            return plan_.refused.empty() ? on_disks() : std::move(plan_);
         }
         auto input = ReassignmentInput{.table = table_, .sizes = sizes(), .brokers = spaces()};
         choose_topics(input);
@@ -44,7 +50,10 @@ class Maker {
             take_given();
         }
         look_at_leavers();
+        std::ranges::move(check_leaders(view_.kafka, plan_.moves, options_.exclude),
+                          std::back_inserter(plan_.refused));
         keep_the_largest();
+        plan_.warnings = warn_of_fewer_replicas(view_.kafka, plan_.moves);
         name_nodes();
         return std::move(plan_);
     }
@@ -58,9 +67,18 @@ class Maker {
     RebalancePlan plan_;
 
     bool leaves(std::int32_t id) const {
-        const auto* const node = find_broker(view_, id);
-        return node != nullptr &&
-               std::ranges::find(options_.leave, node->name) != options_.leave.end();
+        return std::ranges::any_of(options_.leave,
+                                   [id](const std::string& name) { return names(name, id); });
+    }
+
+    RebalancePlan on_disks() const {
+        auto plan = plan_disks(view_, disks_, options_);
+        plan.later += keep_what_fits(plan.disk_moves);
+        plan.bytes = 0;
+        for (const auto& move : plan.disk_moves) {
+            plan.bytes += move.bytes;
+        }
+        return plan;
     }
 
     const TopicEntry* find_topic(const std::string& name) const {
@@ -71,8 +89,10 @@ class Maker {
 
     void check_names() {
         for (const auto& name : options_.leave) {
-            const auto* const node = find_node(view_, name);
-            if (node == nullptr || node->role != Role::kafka) {
+            if (std::ranges::none_of(table_.brokers(), [&](auto id) { return names(name, id); }) &&
+                std::ranges::none_of(view_.nodes, [&](const NodeView& node) {
+                    return node.role == Role::kafka && names(name, node.id);
+                })) {
                 plan_.refused.push_back(
                     blocker("NO_SUCH_NODE", fmt::format("there is no broker {}", name), name));
             }
@@ -166,10 +186,10 @@ class Maker {
         if (const auto* const topic = find_topic(options_.topic)) {
             const auto least = topic->min_isr.value_or(0);
             if (options_.replicas < least) {
-                plan_.refused.push_back(
-                    blocker("UNDER_MIN_ISR", fmt::format("{} has min.insync.replicas={}: with {} "
-                                                         "nobody could write to it",
-                                                         topic->name, least, options_.replicas)));
+                plan_.refused.push_back(blocker(
+                    "UNDER_MIN_ISR", fmt::format("{} has min.insync.replicas={}: lower that "
+                                                 "first, or keep at least {} replicas",
+                                                 topic->name, least, least)));
             }
             // Nothing else moves then.
             input.stays.assign(topics.size(), true);
@@ -277,15 +297,7 @@ class Maker {
     }
 
     void keep_the_largest() {
-        if (plan_.moves.size() > kMostMoves) {
-            std::ranges::nth_element(plan_.moves, plan_.moves.begin() + kMostMoves, std::greater{},
-                                     &PartitionMove::bytes);
-            plan_.later = plan_.moves.size() - kMostMoves;
-            plan_.moves.resize(kMostMoves);
-        }
-        std::ranges::sort(plan_.moves, {}, [](const PartitionMove& move) {
-            return std::pair(std::string_view(move.topic), move.partition);
-        });
+        plan_.later = keep_what_fits(plan_.moves);
         for (const auto& move : plan_.moves) {
             for (const auto id : move.to) {
                 plan_.bytes += std::ranges::find(move.from, id) == move.from.end() ? move.bytes : 0;

@@ -25,6 +25,7 @@ struct RebalanceOptions {
     std::vector<PartitionMove> given = {};
     bool disks = false;      // between the directories of each broker, not between brokers
     std::string empty = {};  // one of these, that gives all it has to the others
+    bool accepts_fewer_replicas = false;
 
     bool operator==(const RebalanceOptions&) const = default;
 };
@@ -41,6 +42,7 @@ struct RebalancePlan {
     // What brokers that shall leave still have, by metadata and on their disks; or a directory.
     NamedPartitions held;
     std::vector<Blocker> refused;
+    std::vector<Blocker> warnings;  // FEWER_REPLICAS: it begins only if that is accepted
 };
 
 // `disks` by the brokers' ids; those that did not tell are missing.

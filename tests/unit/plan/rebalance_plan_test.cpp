@@ -50,7 +50,9 @@ TEST(RebalancePlan, SaysWhyNot) {
     auto down = view;
     take_down(down, "kafka-1");
     EXPECT_THAT(refusals({}, down), ElementsAre("BROKER_DOWN"));
-    EXPECT_THAT(refusals({.leave = {"kafka-1"}}, down), IsEmpty()) << "what is left makes new ones";
+    EXPECT_THAT(refusals({.leave = {"kafka-1"}}, down), ElementsAre("NO_LEADER"));
+    EXPECT_THAT(refusals({.leave = {"kafka-1"}, .exclude = {"other"}}, down), IsEmpty())
+        << "what is left makes new ones";
 }
 
 TEST(RebalancePlan, TakesThePlanOfOthers) {
