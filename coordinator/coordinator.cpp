@@ -24,6 +24,7 @@
 #include "coordinator/inventory/inventory_json.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
 #include "coordinator/operations/new_settings.hpp"
+#include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 
@@ -88,7 +89,9 @@ Coordinator::Coordinator(Inputs inputs)
                                                  moment);
               },
               clock_, {},
-              [this] { return planned_restarts(std::as_const(operations_).book().active()); }),
+              [this] {
+                  return operation_health(operations_.book().active(), operations_.last_step());
+              }),
       metrics_(in_.version),
       api_{.view = [this] { return view(); },
            .catch_up = [this] { return keeper_.catch_up(kCatchUp); },

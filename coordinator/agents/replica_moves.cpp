@@ -4,6 +4,7 @@
 #include <array>
 #include <span>
 
+#include "common/http/target.hpp"
 #include "common/kafka/describe_log_dirs.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/metadata.hpp"
@@ -18,6 +19,10 @@ using std::chrono::milliseconds;
 namespace {
 
 constexpr std::int16_t kUnknownTopic = 3;
+constexpr std::int16_t kNoReassignmentInProgress = 85;  // it ended before the cancel came
+// A KRaft controller writes at most 10,000 records for a request; ZooKeeper takes its time for
+// each.
+constexpr std::size_t kTopicsPerRequest = 200;
 constexpr std::array kRates{"leader.replication.throttled.rate",
                             "follower.replication.throttled.rate"};
 constexpr std::array kDiskRates{"replica.alter.log.dirs.io.max.bytes.per.second"};
@@ -91,7 +96,8 @@ kafka::IncrementalAlterConfigs with_rate(std::span<const char* const> settings, 
 
 Result<void> check_partitions(const std::vector<kafka::PartitionResult>& partitions) {
     for (const auto& partition : partitions) {
-        if (partition.error != 0 && partition.error != kUnknownTopic) {
+        if (partition.error != 0 && partition.error != kUnknownTopic &&
+            partition.error != kNoReassignmentInProgress) {
             return std::unexpected(
                 in_context(kafka::check_error(partition.error, partition.message).error(),
                            partition.topic + "-" + std::to_string(partition.partition)));
@@ -168,8 +174,24 @@ net::awaitable<Result<void>> count_moves(agent_api::Agent& agent,
             {.resource = {kafka::ResourceType::topic, topic.topic},
              .changes = {change("leader.replication.throttled.replicas", topic.senders),
                          change("follower.replication.throttled.replicas", topic.takers)}});
+        if (request.resources.size() == kTopicsPerRequest || &topic == &topics.back()) {
+            CO_TRY_VOID(co_await alter(agent, request, limit));
+            request.resources.clear();
+        }
     }
-    return alter(agent, std::move(request), limit);
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<std::string>> read_logged_errors(agent_api::Agent& agent,
+                                                       const std::string& pattern,
+                                                       std::chrono::seconds since,
+                                                       milliseconds limit) {
+    return agent.ask(
+        {.target = http::make_target("/v1/logs", {{"level", "ERROR"},
+                                                  {"grep", pattern},
+                                                  {"since", std::to_string(since.count()) + "s"},
+                                                  {"tail", "100"}})},
+        limit);
 }
 
 }  // namespace ballast::coordinator

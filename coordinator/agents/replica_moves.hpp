@@ -48,4 +48,10 @@ boost::asio::awaitable<Result<void>> count_moves(agent_api::Agent& agent,
                                                  const std::vector<TopicLimit>& topics,
                                                  std::chrono::milliseconds limit);
 
+// The broker's last errors that match the pattern, as JSON lines.
+boost::asio::awaitable<Result<std::string>> read_logged_errors(agent_api::Agent& agent,
+                                                               const std::string& pattern,
+                                                               std::chrono::seconds since,
+                                                               std::chrono::milliseconds limit);
+
 }  // namespace ballast::coordinator

@@ -8,6 +8,7 @@
 #include "common/process_identity.hpp"
 #include "coordinator/api/gauges.hpp"
 #include "coordinator/api/operation_figures.hpp"
+#include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/partition_counts.hpp"
 #include "coordinator/plan/verdict.hpp"
 
@@ -111,7 +112,8 @@ std::string ApiMetrics::text(const ClusterView* view, Moment moment, std::size_t
     }
     add_operations(now, operations.book, operations.step, moment);
     if (view != nullptr) {
-        add_view(now, *view, moment.steady, planned_restarts(operations.book.active()));
+        add_view(now, *view, moment.steady,
+                 operation_health(operations.book.active(), operations.step));
     }
     return prometheus::TextSerializer().Serialize(now.Collect());
 }

@@ -15,6 +15,7 @@
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/setting_routes.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
+#include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/birth.hpp"
 #include "coordinator/plan/evidence.hpp"
 
@@ -62,9 +63,11 @@ net::awaitable<Response> get_health(ApiParts& parts, Request request) {
         co_await parts.catch_up();
     }
     const auto view = parts.view();
-    co_return view ? http::json_response(health_answer(
-                         *view, now_of(parts), planned_restarts(parts.operations.book().active())))
-                   : no_view();
+    co_return view
+        ? http::json_response(health_answer(
+              *view, now_of(parts),
+              operation_health(parts.operations.book().active(), parts.operations.last_step())))
+        : no_view();
 }
 
 http::Handler over_view(ApiParts& parts, OfView answer) {

@@ -7,6 +7,7 @@
 
 #include "coordinator/operations/canaries.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/node_rule.hpp"
 
@@ -60,6 +61,26 @@ void claim_agents(const Attention& attention, const Situation& now, Step& step) 
     }
 }
 
+void note_move_answer(MoveAttention& moving, const Order& order, const Result<OrderState>& answer,
+                      bool refused) {
+    const auto problem = answer ? std::string() : answer.error().message;
+    if (order.kind == OrderKind::move && !order.moves.empty() && order.moves.front().to.empty()) {
+        moving.cancel_problem = problem;
+    } else if (order.kind == OrderKind::move || order.kind == OrderKind::move_on_disks) {
+        moving.problem = refused ? problem : std::string();
+    } else if (order.kind == OrderKind::limit || order.kind == OrderKind::limit_topics) {
+        if (!answer) {
+            moving.throttle_problem = problem;
+        } else if (order.kind == OrderKind::limit) {
+            moving.limits[order.broker] = order.limit;
+        } else {
+            moving.throttled = {order.throttled.begin(), order.throttled.end()};
+            moving.topics = order.throttled.empty() ? MoveAttention::Topics::free
+                                                    : MoveAttention::Topics::limited;
+        }
+    }
+}
+
 }  // namespace
 
 std::string_view to_string(OrderKind kind) {
@@ -95,10 +116,12 @@ Step advance(Operation& operation, Attention& attention, const Situation& situat
         if (turns.is_felt()) {
             note_waits(operation, situation.view);
         }
+        note_stage(operation, attention, situation.now);
         claim_agents(attention, situation, step);
         if (step.waits.empty()) {
             take_turns(turns, operation, attention, situation, step);
         }
+        watch_progress(operation, attention, situation, step);
         if (turns.is_felt() && !step.fenced) {
             keep_canaries(attention, situation, step);
         }
@@ -122,16 +145,7 @@ void note_answer(Attention& attention, const Order& order, const Result<OrderSta
         attention.quorum.problem = answer ? std::string() : answer.error().message;
         attention.quorum.is_handed_back = answer && order.kind == OrderKind::hand_back;
     }
-    if (order.kind == OrderKind::move || order.kind == OrderKind::move_on_disks) {
-        attention.moving.problem = refused ? answer.error().message : std::string();
-    } else if (order.kind == OrderKind::limit && answer) {
-        attention.moving.limits[order.broker] = order.limit;
-    } else if (order.kind == OrderKind::limit_topics && answer) {
-        const bool limited = std::ranges::any_of(
-            order.topics, [](const TopicLimit& topic) { return !topic.senders.empty(); });
-        attention.moving.topics =
-            limited ? MoveAttention::Topics::limited : MoveAttention::Topics::free;
-    }
+    note_move_answer(attention.moving, order, answer, refused);
     const auto node = attention.nodes.find(order.node);
     const bool is_for_turn = order.kind == OrderKind::restart ||
                              order.kind == OrderKind::upgrade_agent || order.kind == OrderKind::set;

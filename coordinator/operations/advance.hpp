@@ -63,7 +63,7 @@ struct Order {
     std::string document = {};                       // of a restart: by which it starts anew
     BrokerSettings settings = {};
     std::int32_t broker = 0;                // that is to take them, or the limit
-    std::vector<PartitionMove> moves = {};  // by `to` alone
+    std::vector<PartitionMove> moves = {};  // by `to` alone; an empty one cancels
     std::int64_t limit = 0;                 // 0: none any more
     std::vector<TopicLimit> topics = {};    // without replicas: none any more
     struct Controller {
@@ -76,6 +76,7 @@ struct Order {
     std::vector<Controller> controllers = {};  // that hand back, or whose vote changes
     std::vector<DiskMove> disk_moves = {};     // by `to` alone
     bool of_disks = false;                     // a limit for those
+    std::vector<std::size_t> throttled = {};   // the indexes of the moves that `topics` lists
 
     bool operator==(const Order&) const = default;
 };
@@ -102,7 +103,19 @@ struct MoveAttention {
     };
     std::map<std::int32_t, Directories> directories;
     std::deque<std::pair<SteadyTime, std::int64_t>> pace;  // how many had been copied, and when
-    std::string problem;  // what Kafka said to the last order; or empty
+    std::string problem;            // what Kafka said to the last order; or empty
+    std::string cancel_problem;     // why the last cancel of reassignments failed
+    std::string throttle_problem;   // why the last change of a throttle failed
+    std::vector<Blocker> failures;  // what brokers logged about replicas that they cannot copy
+    // Indexes of moves: those that Kafka's throttled replica lists should have, and do have.
+    std::vector<std::size_t> to_throttle;
+    std::set<std::size_t> throttled;
+    // The fewest bytes that each new replica has lacked so far, by move and broker.
+    std::map<std::pair<std::size_t, std::int32_t>, std::int64_t> least_lag;
+    std::uint64_t gains = 0;              // how often one of them has fallen
+    SteadyTime cancelled{};               // when reassignments were cancelled last
+    std::optional<SteadyTime> abandoned;  // when a cancel stopped moving replicas back
+    std::optional<SteadyTime> settled;    // the first snapshot in which a cancel had nothing to do
 };
 
 // What a coordinator knows of the nodes in hand beside the journal: how patient it has been. Gone
@@ -124,6 +137,13 @@ struct Attention {
     };
     std::map<std::string, Node, std::less<>> nodes;
     MoveAttention moving;
+    struct Progress {
+        std::string operation;
+        std::string stage;
+        std::set<std::string> milestones;  // reached in this stage
+        std::uint64_t gains = 0;
+        SteadyTime last{};
+    } progress;
     struct Quorum {
         SteadyTime ordered{};  // last
         std::string problem;   // with that order; or empty
@@ -153,6 +173,7 @@ struct Attention {
 
     // Until now no order could leave: that nothing moved is nobody's fault.
     void excuse(SteadyTime now) {
+        progress.last = now;
         for (auto& [name, node] : nodes) {
             node.moved = now;
         }
@@ -204,6 +225,8 @@ struct Step {
     using Asked = std::map<std::int32_t, std::vector<kafka::TopicPartitions>>;
     Asked copying = {};  // what is under way, by who takes it
     Asked written = {};  // all that moves, by who has every record of it
+    // What a cancel would leave undone if it ended now, in whole sentences; empty: nothing.
+    std::string remains = {};
 };
 
 struct Situation {

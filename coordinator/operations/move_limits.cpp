@@ -20,11 +20,14 @@ constexpr std::int64_t kMost = 10'240 * kMebi;
 constexpr std::chrono::seconds kAdjusted{5};
 constexpr std::chrono::seconds kOrderedAgain{2};  // an order that was not obeyed
 constexpr std::chrono::milliseconds kFelt{300};
+constexpr std::size_t kLongestList = 32'767;  // bytes of a string in Kafka's protocol
+constexpr std::size_t kMostThrottledTopics = 1000;
 
 bool moves_bytes(const Operation& operation) {
     return operation.moves.on_disks ||
-           std::ranges::any_of(*operation.moves.all, [](const PartitionMove& move) {
-               return copies_made(move.from, move.to) > 0;
+           std::ranges::any_of(*operation.moves.all, [&](const PartitionMove& move) {
+               return (operation.moves.back ? copies_made(move.to, move.from)
+                                            : copies_made(move.from, move.to)) > 0;
            });
 }
 
@@ -44,30 +47,45 @@ std::vector<std::int32_t> brokers_of(const Operation& operation) {
 
 // Brokers send what others do not have yet; those that lose theirs go on unlimited, or they would
 // fall out of sync.
-std::vector<TopicLimit> topic_limits(const Moves& moves, bool none) {
-    std::map<std::string, TopicLimit> topics;
-    for (const auto& move : *moves.all) {
-        auto& topic = topics.try_emplace(move.topic, TopicLimit{.topic = move.topic}).first->second;
-        const auto& have = moves.back ? move.to : move.from;
-        const auto& take = moves.back ? move.from : move.to;
-        if (none) {
-            continue;
-        }
-        const auto add = [&](std::string& list, std::int32_t id) {
-            list += fmt::format("{}{}:{}", list.empty() ? "" : ",", move.partition, id);
-        };
-        for (const auto id : have) {
-            add(topic.senders, id);
-        }
-        for (const auto id : take) {
-            if (std::ranges::find(have, id) == have.end()) {
-                add(topic.takers, id);
-            }
+TopicLimit entries_of(const Moves& moves, std::size_t index) {
+    const auto& move = (*moves.all)[index];
+    const auto& have = moves.back ? move.to : move.from;
+    TopicLimit entries{.topic = move.topic};
+    for (const auto id : have) {
+        entries.senders += fmt::format(",{}:{}", move.partition, id);
+    }
+    for (const auto id : moves.back ? move.from : move.to) {
+        if (std::ranges::find(have, id) == have.end()) {
+            entries.takers += fmt::format(",{}:{}", move.partition, id);
         }
     }
+    return entries;
+}
+
+std::vector<TopicLimit> topic_limits(const Moves& moves, const std::vector<std::size_t>& listed) {
+    std::map<std::string, TopicLimit> topics;
+    for (const auto index : listed) {
+        const auto entries = entries_of(moves, index);
+        auto& topic = topics[entries.topic];
+        topic.senders += entries.senders;
+        topic.takers += entries.takers;
+    }
     std::vector<TopicLimit> out;
-    for (auto& [name, topic] : topics) {
-        out.push_back(std::move(topic));
+    out.reserve(topics.size());
+    for (const auto& [name, topic] : topics) {
+        out.push_back(
+            {.topic = name, .senders = topic.senders.substr(1), .takers = topic.takers.substr(1)});
+    }
+    return out;
+}
+
+std::vector<TopicLimit> no_topic_limits(const Moves& moves) {
+    std::set<std::string_view> names;
+    std::vector<TopicLimit> out;
+    for (const auto& move : *moves.all) {
+        if (names.insert(move.topic).second) {
+            out.push_back({.topic = move.topic});
+        }
     }
     return out;
 }
@@ -100,14 +118,31 @@ bool may_order(MoveAttention& moving, const Situation& now) {
     return true;
 }
 
-void order_topics(const Operation& operation, const Situation& now, bool none, Step& step) {
-    const auto any = std::ranges::find_if(now.view.nodes, [&](const NodeView& node) {
-        return node.role == Role::kafka && serving_broker(now.view, node.id) != nullptr;
-    });
-    if (any != now.view.nodes.end()) {
-        step.orders.push_back({.kind = OrderKind::limit_topics,
-                               .node = any->name,
-                               .topics = topic_limits(operation.moves, none)});
+// If no move is listed, the lists of all topics are removed. Empty if no broker serves.
+std::optional<Order> topics_order(const Moves& moves, const ClusterView& view,
+                                  const std::vector<std::size_t>& listed) {
+    const auto* const broker = any_serving_broker(view);
+    if (broker == nullptr) {
+        return std::nullopt;
+    }
+    return Order{.kind = OrderKind::limit_topics,
+                 .node = broker->name,
+                 .topics = listed.empty() ? no_topic_limits(moves) : topic_limits(moves, listed),
+                 .throttled = listed};
+}
+
+void order_topics(const Moves& moves, const ClusterView& view,
+                  const std::vector<std::size_t>& listed, Step& step) {
+    if (auto order = topics_order(moves, view, listed)) {
+        step.orders.push_back(*std::move(order));
+    }
+}
+
+void tell_throttle_problem(const MoveAttention& moving, Step& step) {
+    if (!moving.throttle_problem.empty()) {
+        step.waits.push_back(
+            {.code = "KAFKA_REFUSES",
+             .message = "a replication throttle cannot be changed: " + moving.throttle_problem});
     }
 }
 
@@ -125,6 +160,35 @@ const NodeView* serving_broker(const ClusterView& view, std::int32_t id) {
     const auto* const node = find_broker(view, id);
     return node != nullptr && node->state == "SERVING" && is_fresh(view, node->heard) ? node
                                                                                       : nullptr;
+}
+
+const NodeView* any_serving_broker(const ClusterView& view) {
+    const auto found = std::ranges::find_if(view.nodes, [&](const NodeView& node) {
+        return node.role == Role::kafka && serving_broker(view, node.id) != nullptr;
+    });
+    return found == view.nodes.end() ? nullptr : &*found;
+}
+
+std::vector<std::size_t> choose_throttled(const Moves& moves,
+                                          const std::vector<std::size_t>& candidates) {
+    std::map<std::string_view, std::size_t> lengths;
+    std::vector<std::size_t> chosen;
+    for (const auto index : candidates) {
+        const auto& topic = (*moves.all)[index].topic;
+        const auto known = lengths.find(topic);
+        if (known == lengths.end() ? lengths.size() >= kMostThrottledTopics
+                                   : known->second > kLongestList) {
+            continue;
+        }
+        const auto entries = entries_of(moves, index);
+        if (!entries.takers.empty() &&
+            (lengths[topic] += std::max(entries.senders.size(), entries.takers.size())) <=
+                kLongestList) {
+            chosen.push_back(index);
+        }
+    }
+    std::ranges::sort(chosen);
+    return chosen;
 }
 
 bool keep_limits(Operation& operation, Attention& attention, const Situation& now, Step& step) {
@@ -145,10 +209,14 @@ bool keep_limits(Operation& operation, Attention& attention, const Situation& no
         }
     }
     const bool topics_stand =
-        !operation.moves.limited_topics || moving.topics == MoveAttention::Topics::limited;
+        moving.to_throttle.empty() || moving.topics == MoveAttention::Topics::limited;
+    if (without.empty() && topics_stand) {
+        moving.throttle_problem.clear();
+    }
+    tell_throttle_problem(moving, step);
     if ((!without.empty() || !topics_stand) && may_order(moving, now)) {
         if (!topics_stand) {
-            order_topics(operation, now, false, step);
+            order_topics(operation.moves, now.view, moving.to_throttle, step);
         }
         for (const auto* const node : without) {
             step.orders.push_back(limit_of(operation.moves, *node, moving.rate));
@@ -180,9 +248,10 @@ bool lift_limits(Operation& operation, Attention& attention, const Situation& no
         return true;
     }
     step.waits.push_back({.code = "LIMITS_GO", .message = "the limits of brokers are taken back"});
+    tell_throttle_problem(moving, step);
     if (may_order(moving, now)) {
         if (moves.limited_topics) {
-            order_topics(operation, now, true, step);
+            order_topics(moves, now.view, {}, step);
         }
         for (const auto* const node : with) {
             step.orders.push_back(limit_of(operation.moves, *node, 0));
@@ -194,6 +263,11 @@ bool lift_limits(Operation& operation, Attention& attention, const Situation& no
 std::vector<LeftLimit> limits_left(const std::deque<Operation>& operations, const Situation& now) {
     std::vector<LeftLimit> left;
     for (const auto& operation : operations) {
+        if (is_over(operation.state) && operation.moves.limited_topics) {
+            if (auto order = topics_order(operation.moves, now.view, {})) {
+                left.push_back({.operation = operation.id, .order = *std::move(order)});
+            }
+        }
         for (const auto id : operation.moves.limited_brokers) {
             const auto* const node = serving_broker(now.view, id);
             if (is_over(operation.state) && node != nullptr) {
@@ -203,6 +277,14 @@ std::vector<LeftLimit> limits_left(const std::deque<Operation>& operations, cons
         }
     }
     return left;
+}
+
+void note_lifted(Moves& moves, const Order& order) {
+    if (order.kind == OrderKind::limit_topics) {
+        moves.limited_topics = false;
+    } else {
+        std::erase(moves.limited_brokers, order.broker);
+    }
 }
 
 }  // namespace ballast::coordinator

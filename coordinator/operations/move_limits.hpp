@@ -8,6 +8,13 @@ namespace ballast::coordinator {
 
 // Null where it does not serve, or that is not known.
 const NodeView* serving_broker(const ClusterView& view, std::int32_t id);
+const NodeView* any_serving_broker(const ClusterView& view);
+
+// Kafka takes a topic's throttled replicas as one string of at most 32,767 bytes. These are the
+// first of the candidates (indexes of moves) that fit, in ascending order. Moves that copy nothing
+// are left out.
+std::vector<std::size_t> choose_throttled(const Moves& moves,
+                                          const std::vector<std::size_t>& candidates);
 
 // Orders what is missing. True once the limits stand with all who serve: not before does a replica
 // move.
@@ -22,5 +29,7 @@ struct LeftLimit {
     Order order;
 };
 std::vector<LeftLimit> limits_left(const std::deque<Operation>& operations, const Situation& now);
+// Takes the limit out of the ledger, once Kafka has obeyed that order.
+void note_lifted(Moves& moves, const Order& order);
 
 }  // namespace ballast::coordinator

@@ -8,9 +8,10 @@ namespace ballast::coordinator {
 namespace {
 
 template <class Move>
-MoveAttention::Size size_at(std::int32_t broker, const Move& move, const Measures& measures) {
-    const auto use = measures.written.find(broker);
-    if (use == measures.written.end()) {
+MoveAttention::Size size_at(std::int32_t broker, const Move& move,
+                            const std::map<std::int32_t, DiskUse>& told) {
+    const auto use = told.find(broker);
+    if (use == told.end()) {
         return {};
     }
     const auto sizes = use->second.partitions.find(move.topic);
@@ -26,7 +27,7 @@ MoveAttention::Size size_at(std::int32_t broker, const Move& move, const Measure
 MoveAttention::Size size_at_leader(const PartitionMove& move, const Measures& measures) {
     for (const auto* const brokers : {&move.from, &move.to}) {
         for (const auto broker : *brokers) {
-            if (const auto size = size_at(broker, move, measures); size.broker >= 0) {
+            if (const auto size = size_at(broker, move, measures.written); size.broker >= 0) {
                 return size;
             }
         }
@@ -47,7 +48,7 @@ std::int64_t most_written(MoveAttention& moving, const Moves& moves, const Measu
     for (std::size_t i = 0; i < moves.count(); ++i) {
         if (moves.on_disks) {
             const auto& move = (*moves.on_disks)[i];
-            taken[move.broker] += growth(i, size_at(move.broker, move, measures));
+            taken[move.broker] += growth(i, size_at(move.broker, move, measures.written));
             continue;
         }
         const auto& move = (*moves.all)[i];
@@ -68,7 +69,27 @@ std::int64_t most_written(MoveAttention& moving, const Moves& moves, const Measu
     return most;
 }
 
+void note_lags(MoveAttention& moving, const Moves& moves, const Measures& measures) {
+    for (std::size_t i = 0; i < moves.all->size(); ++i) {
+        const auto& move = (*moves.all)[i];
+        for (const auto id : moves.back ? move.from : move.to) {
+            const auto copy = size_at(id, move, measures.copying);
+            if (copy.broker >= 0 && moving.sizes[i].broker >= 0) {
+                note_lag(moving, i, id, moving.sizes[i].bytes - copy.bytes);
+            }
+        }
+    }
+}
+
 }  // namespace
+
+void note_lag(MoveAttention& moving, std::size_t move, std::int32_t broker, std::int64_t bytes) {
+    auto& least = moving.least_lag.try_emplace({move, broker}, INT64_MAX).first->second;
+    if (const auto lag = std::max<std::int64_t>(bytes, 0); lag < least) {
+        least = lag;
+        ++moving.gains;
+    }
+}
 
 void ask_about(Step::Asked& asked, std::int32_t broker, const std::string& topic,
                std::int32_t partition) {
@@ -88,6 +109,7 @@ void note_measures(MoveAttention& moving, const Moves& moves, Measures measures)
         measures.taken - std::exchange(moving.sized, measures.taken);
     const auto bytes = static_cast<double>(most_written(moving, moves, measures));
     moving.inbound = time.count() > 0 ? static_cast<std::int64_t>(bytes / time.count()) : 0;
+    note_lags(moving, moves, measures);
     if (moves.on_disks) {
         for (auto& [broker, use] : measures.written) {
             moving.directories[broker] = {.told = std::move(use.directories)};

@@ -10,6 +10,10 @@ namespace ballast::coordinator {
 void ask_about(Step::Asked& asked, std::int32_t broker, const std::string& topic,
                std::int32_t partition);
 
+// A new replica lacks this many bytes. Only a new low is progress: a copy that grows more slowly
+// than clients write never arrives.
+void note_lag(MoveAttention& moving, std::size_t move, std::int32_t broker, std::int64_t bytes);
+
 // The answers to a step's questions, of the brokers that gave one.
 struct Measures {
     std::map<std::int32_t, DiskUse> copying;

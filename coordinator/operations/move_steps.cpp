@@ -1,11 +1,13 @@
 #include "coordinator/operations/move_steps.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "common/units.hpp"
 #include "coordinator/operations/move_limits.hpp"
+#include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/settled.hpp"
 
 namespace ballast::coordinator {
@@ -47,7 +49,16 @@ bool begin_move_step(Operation& operation, Attention& attention, const Situation
     if (operation.state == OperationState::cancelling && !operation.moves.back) {
         operation.moves.back = true;
         attention.moving.topics = MoveAttention::Topics::not_known;
+        attention.moving.least_lag.clear();
+        attention.moving.problem.clear();
         operation.tell(now.wall, "what has moved goes back to where it was");
+    }
+    if (operation.moves.back && !attention.moving.abandoned &&
+        now.now - attention.progress.last >= kCancelAbandons) {
+        attention.moving.abandoned = now.now;
+        operation.tell(now.wall, fmt::format("the cancel has made no progress for {}, so no more "
+                                             "replicas are moved back",
+                                             format_duration(kCancelAbandons)));
     }
     return true;
 }
@@ -64,6 +75,26 @@ void sum_up_moves(const Moves& moves, MoveAttention& moving, SteadyTime now, Ste
     progress.rate = measure_pace(moving, progress.bytes.done, now);
 }
 
+void tell_problems(const MoveAttention& moving, Step& step) {
+    step.waits.insert(step.waits.end(), moving.failures.begin(), moving.failures.end());
+    for (const auto* const problem : {&moving.cancel_problem, &moving.problem}) {
+        if (!problem->empty()) {
+            step.waits.push_back({.code = "KAFKA_REFUSES", .message = *problem});
+        }
+    }
+}
+
+bool is_out_of_time(const MoveAttention& moving, SteadyTime now) {
+    constexpr std::chrono::seconds kCleansUp{15};
+    return moving.abandoned && now - *moving.abandoned >= kCleansUp;
+}
+
+std::string all_named(const NamedPartitions& partitions) {
+    const auto more = partitions.count - partitions.names.size();
+    return fmt::format("{}{}", fmt::join(partitions.names, ", "),
+                       more == 0 ? "" : fmt::format(" and {} more", more));
+}
+
 bool go_on_moving(Operation& operation, Attention& attention, const Situation& now, Step& step) {
     const auto& moving = attention.moving;
     step.waits.push_back({.code = "REPLICAS_MOVE",
@@ -71,9 +102,7 @@ bool go_on_moving(Operation& operation, Attention& attention, const Situation& n
                                                  step.moved.partitions_done, step.moved.partitions,
                                                  rounded_size(step.moved.bytes.done),
                                                  rounded_size(step.moved.bytes.all))});
-    if (!moving.problem.empty()) {
-        step.waits.push_back({.code = "KAFKA_REFUSES", .message = moving.problem});
-    }
+    tell_problems(moving, step);
     if (const auto limit = operation.moves.limit; limit > 0 && limit <= moving.inbound) {
         step.waits.push_back(
             {.code = "THROTTLE_TOO_LOW",
@@ -107,6 +136,11 @@ bool end_moves(Operation& operation, Attention& attention, const Situation& now,
             node.turn = waiting == 0 && !operation.moves.back ? Turn::done : Turn::waiting;
             node.ended = now.wall;
         }
+    }
+    if (!step.remains.empty()) {
+        tell_problems(attention.moving, step);
+        end_incomplete_cancel(operation, now.wall, step);
+        return false;
     }
     return true;
 }

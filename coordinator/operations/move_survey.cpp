@@ -51,12 +51,14 @@ void MoveSurvey::look(const PartitionMove& move, const TopicEntry* topic) {
     const auto number = static_cast<std::uint32_t>(move.partition);
     takers_.emplace_back();
     leaders_.emplace_back();
+    in_table_.emplace_back();
     if (topic == nullptr || number >= topic->count) {
         places_.push_back(MovePlace::there);
         return;
     }
     const std::size_t at = topic->first + number;
     const auto partition = table_.at(at);
+    in_table_.back() = at;
     Ids all;
     Ids stay;
     for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
@@ -88,9 +90,19 @@ MovePlace MoveSurvey::place_of(const PartitionView& partition, const Ids& all, c
                : has_same(all, move.from) || has_same(all, move.to) ? MovePlace::waits
                                                                     : MovePlace::elsewhere;
     }
-    return has_same(stay, wanted)                   ? MovePlace::moves
-           : moves_.back && has_same(stay, move.to) ? MovePlace::waits
-                                                    : MovePlace::elsewhere;
+    if (!moves_.back) {
+        return has_same(stay, wanted) ? MovePlace::moves : MovePlace::elsewhere;
+    }
+    auto origin = all;
+    std::erase_if(origin, [&](std::int32_t id) { return is_adding(partition, all, id); });
+    // If the old replica list is submitted over a running reassignment, KRaft both adds and removes
+    // the new replicas, for ever. Earlier versions cancelled that way.
+    const bool is_knotted = (partition.adding & partition.removing) != 0;
+    if (has_same(origin, move.from) && has_same(stay, is_knotted ? move.from : move.to)) {
+        return MovePlace::outbound;
+    }
+    return has_same(origin, move.to) && has_same(stay, move.from) ? MovePlace::moves
+                                                                  : MovePlace::elsewhere;
 }
 
 }  // namespace ballast::coordinator

@@ -14,6 +14,7 @@ namespace ballast::coordinator {
 enum class MovePlace : std::uint8_t {
     waits,  // where it was
     moves,
+    outbound,   // the operation is cancelled, and Kafka still runs its reassignment
     there,      // or gone with its topic
     elsewhere,  // somebody else moves or moved it: that is respected
 };
@@ -34,6 +35,8 @@ class MoveSurvey {
     // Of the replicas that come, who has them not yet.
     const Ids& takers(std::size_t move) const { return takers_[move]; }
     std::optional<std::int32_t> leader(std::size_t move) const { return leaders_[move]; }
+    // Its place in the table; empty: it is gone with its topic.
+    std::optional<std::size_t> in_table(std::size_t move) const { return in_table_[move]; }
     std::size_t count(MovePlace place) const;
     // Places in the table of those that are there and are led by another than the preferred one.
     const std::vector<std::size_t>& led_by_others() const { return led_by_others_; }
@@ -44,6 +47,7 @@ class MoveSurvey {
     std::vector<MovePlace> places_;
     std::vector<Ids> takers_;
     std::vector<std::optional<std::int32_t>> leaders_;
+    std::vector<std::optional<std::size_t>> in_table_;
     std::vector<std::size_t> led_by_others_;
 
     void look(const PartitionMove& move, const TopicEntry* topic);

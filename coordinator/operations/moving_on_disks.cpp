@@ -1,5 +1,7 @@
 #include "coordinator/operations/moving_on_disks.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "coordinator/operations/move_limits.hpp"
@@ -15,6 +17,7 @@ struct Whereabouts {
     std::string_view present;
     std::string_view future;
     std::int64_t copied = 0;  // into that one
+    std::int64_t bytes = 0;   // in the present one
 };
 using Replicas = std::map<std::pair<std::string_view, std::int32_t>, Whereabouts>;
 
@@ -26,6 +29,7 @@ Replicas replicas_in(const kafka::LogDirs& told) {
                 auto& replica = replicas[{topic.name, partition.index}];
                 (partition.future ? replica.future : replica.present) = directory.path;
                 replica.copied += partition.future ? partition.bytes : 0;
+                replica.bytes += partition.future ? 0 : partition.bytes;
             }
         }
     }
@@ -51,26 +55,41 @@ struct BrokerDisks {
     std::size_t under_way = 0;
     std::size_t left_to_others = 0;
     std::vector<DiskMove> waiting;  // by `to` alone
+    std::vector<DiskMove> stops;    // that end the copies under way
 };
 
-std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, const MoveAttention& moving,
+std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, MoveAttention& moving,
                                                  Step& step) {
     std::map<std::int32_t, BrokerDisks> brokers;
     for (const auto& [id, directories] : moving.directories) {
         brokers[id] = {.replicas = replicas_in(directories.told), .is_known = directories.is_new};
     }
     step.moved = {};
-    for (const auto& move : *moves.on_disks) {
+    NamedPartitions open;
+    for (std::size_t i = 0; i < moves.on_disks->size(); ++i) {
+        const auto& move = (*moves.on_disks)[i];
+        const auto name = [&] {
+            return fmt::format("{}-{} on kafka-{}", move.topic, move.partition, move.broker);
+        };
         ask_about(step.written, move.broker, move.topic, move.partition);
         auto& broker = brokers[move.broker];
         auto& bytes = step.moved.brokers[move.broker];
         bytes.all += move.bytes;
         if (!moving.directories.contains(move.broker)) {
+            open.add(name());
             continue;
         }
         const auto& replica = broker.replicas[{move.topic, move.partition}];
         const auto& target = moves.back ? move.from : move.to;
         const auto place = place_on_disks(replica, moves.back ? move.to : move.from, target);
+        if (place == MovePlace::waits || place == MovePlace::moves) {
+            open.add(name());
+            if (!replica.future.empty()) {
+                broker.stops.push_back({.topic = move.topic,
+                                        .partition = move.partition,
+                                        .to = std::string(replica.present)});
+            }
+        }
         if (place == MovePlace::waits) {
             // First of all copies end that go the other way.
             broker.waiting.insert(
@@ -78,12 +97,17 @@ std::map<std::int32_t, BrokerDisks> survey_disks(const Moves& moves, const MoveA
                 {.topic = move.topic, .partition = move.partition, .to = target});
         } else if (place == MovePlace::moves) {
             ++broker.under_way;
+            note_lag(moving, i, move.broker, replica.bytes - replica.copied);
             bytes.done += std::min(replica.copied, move.bytes);
         } else {
             broker.left_to_others += place == MovePlace::elsewhere ? 1 : 0;
             ++step.moved.partitions_done;
             bytes.done += move.bytes;
         }
+    }
+    if (moves.back && open.count > 0) {
+        step.remains = fmt::format("These replicas may not be in their original log directory: {}.",
+                                   all_named(open));
     }
     return brokers;
 }
@@ -97,6 +121,25 @@ void begin_on_disks(const NodeView& node, BrokerDisks& broker, MoveAttention& mo
                                .node = node.name,
                                .disk_moves = std::move(broker.waiting)});
     }
+}
+
+// Of a cancel that was abandoned. True while a broker that serves may still copy.
+bool stop_copies(const std::map<std::int32_t, BrokerDisks>& brokers, MoveAttention& moving,
+                 const Situation& now, Step& step) {
+    bool copies = false;
+    for (const auto& [id, broker] : brokers) {
+        const auto* const node = serving_broker(now.view, id);
+        if (node == nullptr || (broker.is_known && broker.stops.empty())) {
+            continue;
+        }
+        copies = true;
+        if (broker.is_known) {
+            moving.directories[id].is_new = false;
+            step.orders.push_back(
+                {.kind = OrderKind::move_on_disks, .node = node->name, .disk_moves = broker.stops});
+        }
+    }
+    return copies;
 }
 
 }  // namespace
@@ -123,6 +166,13 @@ bool follow_moves_on_disks(Operation& operation, Attention& attention, const Sit
         is_busy = is_busy || (has_work && (!is_away || operation.state == OperationState::running));
         waiting += has_work || !broker.waiting.empty() ? 1 : 0;
         left_to_others += broker.left_to_others;
+    }
+    if (attention.moving.abandoned) {
+        if (!is_out_of_time(attention.moving, now.now) &&
+            stop_copies(brokers, attention.moving, now, step)) {
+            return false;
+        }
+        is_busy = false;
     }
     if (!is_busy) {
         return end_moves(operation, attention, now, step, waiting, left_to_others);

@@ -9,10 +9,12 @@
 
 #include "common/units.hpp"
 #include "coordinator/operations/leaders_return.hpp"
+#include "coordinator/operations/move_cancel.hpp"
+#include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/move_steps.hpp"
 #include "coordinator/operations/move_survey.hpp"
-#include "coordinator/plan/ensemble.hpp"
+#include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -57,55 +59,128 @@ void ask_for_measures(const Moves& moves, const MoveSurvey& survey, Step& step) 
     }
 }
 
-// As many as each broker may take at a time; larger ones come first in the plan.
-void begin_next(const Operation& operation, const MoveSurvey& survey, const Situation& now,
-                Step& step) {
-    std::map<std::int32_t, std::size_t> takes;
-    for (std::size_t i = 0; i < operation.moves.all->size(); ++i) {
-        if (survey.place(i) == MovePlace::moves) {
-            for (const auto id : survey.takers(i)) {
-                ++takes[id];
-            }
-        }
+// The indexes of the moves that are not finished.
+struct OpenMoves {
+    std::vector<std::size_t> running;
+    std::vector<std::size_t> ready;
+    std::vector<std::size_t> blocked;
+};
+
+void wait_on(const char* code, NamedPartitions partitions, std::string_view what, Step& step) {
+    if (partitions.count > 0) {
+        auto message = fmt::format("{} {}", what, words(partitions));
+        step.waits.push_back(
+            {.code = code, .message = std::move(message), .partitions = std::move(partitions)});
     }
-    Order order{.kind = OrderKind::move, .node = {}};
+}
+
+// Also adds to the waits what blocks them.
+OpenMoves find_open_moves(const Moves& moves, const MoveSurvey& survey, const ClusterView& view,
+                          Step& step) {
+    const auto& table = view.kafka.partitions;
+    OpenMoves open;
     std::set<std::int32_t> away;
-    for (std::size_t i = 0; i < operation.moves.all->size(); ++i) {
-        if (survey.place(i) != MovePlace::waits || order.moves.size() >= kAskedAtOnce) {
+    NamedPartitions leaderless;
+    NamedPartitions needed;
+    for (std::size_t i = 0; i < moves.all->size(); ++i) {
+        const auto place = survey.place(i);
+        const auto at = survey.in_table(i);
+        if (!at || (place != MovePlace::waits && place != MovePlace::moves)) {
             continue;
         }
-        const auto& move = (*operation.moves.all)[i];
-        const auto may = std::ranges::all_of(survey.takers(i), [&](std::int32_t id) {
-            const auto* const node = find_broker(now.view, id);
-            if (node == nullptr || node->state != "SERVING" || !is_registered(now.view.kafka, id)) {
+        bool is_blocked = false;
+        for (const auto id : survey.takers(i)) {
+            if (serving_broker(view, id) == nullptr || !is_registered(view.kafka, id)) {
                 away.insert(id);
-                return false;
+                is_blocked = true;
             }
-            return takes[id] < kTakenAtOnce;
-        });
-        if (may) {
-            for (const auto id : survey.takers(i)) {
-                ++takes[id];
-            }
-            order.moves.push_back({.topic = move.topic,
-                                   .partition = move.partition,
-                                   .from = {},
-                                   .to = survey.target(move)});
         }
+        if (!survey.takers(i).empty() && !survey.leader(i)) {
+            leaderless.add(table.name(*at));
+            is_blocked = true;
+        }
+        if (moves.back && place == MovePlace::waits &&
+            !may_go_back(view.kafka, table.at(*at), (*moves.all)[i].from)) {
+            needed.add(table.name(*at));
+            is_blocked = true;
+        }
+        auto& waiting = is_blocked ? open.blocked : open.ready;
+        (place == MovePlace::moves ? open.running : waiting).push_back(i);
     }
     for (const auto id : away) {
         step.waits.push_back(broker_away(id));
     }
-    const auto* const controller = way_to_controller(now.view);
+    wait_on("NO_LEADER", std::move(leaderless), "there is no leader to copy from for", step);
+    wait_on("UNDER_MIN_ISR", std::move(needed),
+            "the original assignment has too few in-sync replicas for", step);
+    return open;
+}
+
+void name_running(const Moves& moves, const OpenMoves& open, Step& step) {
+    NamedPartitions running;
+    for (const auto i : open.running) {
+        running.add(fmt::format("{}-{}", (*moves.all)[i].topic, (*moves.all)[i].partition));
+    }
+    wait_on("REASSIGNING", std::move(running), "Kafka has not finished reassigning", step);
+}
+
+std::vector<std::size_t> by_urgency(const OpenMoves& open) {
+    auto all = open.running;
+    all.insert(all.end(), open.ready.begin(), open.ready.end());
+    all.insert(all.end(), open.blocked.begin(), open.blocked.end());
+    return all;
+}
+
+// As many as each broker may take at a time, and only those that Kafka throttles.
+void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& open,
+                MoveAttention& moving, const Situation& now, Step& step) {
+    std::map<std::int32_t, std::size_t> takes;
+    for (const auto i : open.running) {
+        for (const auto id : survey.takers(i)) {
+            ++takes[id];
+        }
+    }
+    Order order{.kind = OrderKind::move, .node = {}};
+    for (const auto i : open.ready) {
+        const auto& takers = survey.takers(i);
+        if (order.moves.size() >= kAskedAtOnce ||
+            std::ranges::any_of(takers, [&](auto id) { return takes[id] >= kTakenAtOnce; })) {
+            continue;
+        }
+        if (!takers.empty() && !moving.throttled.contains(i)) {
+            if (std::ranges::binary_search(moving.to_throttle, i)) {
+                moving.topics = MoveAttention::Topics::not_known;  // the lists are written again
+            }
+            continue;
+        }
+        for (const auto id : takers) {
+            ++takes[id];
+        }
+        const auto& move = (*moves.all)[i];
+        order.moves.push_back({.topic = move.topic,
+                               .partition = move.partition,
+                               .from = {},
+                               .to = survey.target(move)});
+    }
+    const auto* const broker = reassignment_broker(now.view);
     if (order.moves.empty()) {
         return;
     }
-    if (controller == nullptr) {
+    if (broker == nullptr) {
         step.waits.push_back({.code = "NO_CONTROLLER", .message = "Kafka has no controller now"});
         return;
     }
-    order.node = controller->name;
+    order.node = broker->name;
     step.orders.push_back(std::move(order));
+}
+
+// One snapshot is no proof that a cancel is finished: it may be older than the last reassignment
+// that was submitted, or have the replicas and the reassignments of two different moments.
+bool has_settled(MoveAttention& moving, const KafkaView& kafka) {
+    constexpr std::chrono::seconds kConfirmed{3};
+    const auto taken = kafka.taken.value_or(SteadyTime{});
+    moving.settled = moving.settled.value_or(taken);
+    return taken - *moving.settled >= kConfirmed;
 }
 
 }  // namespace
@@ -144,26 +219,45 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
     if (!begin_move_step(operation, attention, now, step)) {
         return true;
     }
+    const auto& moves = operation.moves;
+    auto& moving = attention.moving;
     if (auto missing = missing_facts(now.view); !missing.empty()) {
         step.waits = std::move(missing);
         return false;
     }
-    const MoveSurvey survey(operation.moves, now.view.kafka.partitions);
-    count_progress(operation.moves, survey, attention.moving, step.moved);
-    sum_up_moves(operation.moves, attention.moving, now.now, step);
-    ask_for_measures(operation.moves, survey, step);
+    const MoveSurvey survey(moves, now.view.kafka.partitions);
+    count_progress(moves, survey, moving, step.moved);
+    sum_up_moves(moves, moving, now.now, step);
+    ask_for_measures(moves, survey, step);
+    const auto open = find_open_moves(moves, survey, now.view, step);
     const auto waits = survey.count(MovePlace::waits);
-    if (survey.count(MovePlace::moves) == 0 &&
-        (waits == 0 || operation.state == OperationState::pausing)) {
-        if (waits == 0 && return_leaders(survey.led_by_others(), attention, now, step) ==
-                              LeadersReturn::under_way) {
+    bool is_finished = open.running.empty() && survey.count(MovePlace::outbound) == 0 &&
+                       (waits == 0 || operation.state == OperationState::pausing);
+    if (moves.back) {
+        step.remains = describe_remains(moves, survey);
+        const bool cancels = cancel_reassignments(moves, survey, moving, now, step);
+        is_finished =
+            is_finished || (moving.abandoned && !cancels) || is_out_of_time(moving, now.now);
+    }
+    if (is_finished) {
+        if (waits == 0 && !moving.abandoned &&
+            return_leaders(survey.led_by_others(), attention, now, step) ==
+                LeadersReturn::under_way) {
             return false;
         }
-        return end_moves(operation, attention, now, step, waits,
+        return (!moves.back || has_settled(moving, now.view.kafka)) &&
+               end_moves(operation, attention, now, step, waits,
                          survey.count(MovePlace::elsewhere));
     }
-    if (go_on_moving(operation, attention, now, step)) {
-        begin_next(operation, survey, now, step);
+    moving.settled.reset();
+    moving.to_throttle = choose_throttled(moves, by_urgency(open));
+    if (moving.abandoned) {
+        tell_problems(moving, step);
+    } else if (go_on_moving(operation, attention, now, step)) {
+        begin_next(moves, survey, open, moving, now, step);
+    }
+    if (now.now - attention.progress.last >= kLookForFailures) {
+        name_running(moves, open, step);
     }
     return false;
 }

@@ -16,14 +16,15 @@
 
 #include "common/blocking.hpp"
 #include "coordinator/agents/broker_settings.hpp"
-#include "coordinator/agents/replica_moves.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_measures.hpp"
+#include "coordinator/operations/move_questions.hpp"
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/operations/preferred_leaders.hpp"
 #include "coordinator/operations/quorum_orders.hpp"
 #include "coordinator/operations/send_order.hpp"
+#include "coordinator/operations/stalls.hpp"
 
 namespace ballast::coordinator {
 
@@ -62,6 +63,7 @@ struct OperationRunner::State {
     std::string given_seen;         // the brokers at the last look at what Kafka was given
     SteadyTime given_again{};       // not before
     SteadyTime measured_again{};    // likewise
+    SteadyTime searched_again{};    // likewise
     SteadyTime lifted_again{};      // likewise
     SteadyTime introduced_again{};  // likewise
     std::uint64_t last_epoch;
@@ -189,18 +191,8 @@ struct OperationRunner::State {
         }
     }
 
-    net::awaitable<std::map<std::int32_t, DiskUse>> read_disks(Step::Asked asked) {
-        std::map<std::int32_t, DiskUse> told;
-        for (const auto& [broker, topics] : asked) {
-            auto* const agent = parts.agent(fmt::format("kafka-{}", broker));
-            if (agent == nullptr || serving_broker(parts.view(), broker) == nullptr) {
-                continue;
-            }
-            if (auto use = co_await read_disk_use(*agent, topics, times.answer)) {
-                told[broker] = *std::move(use);
-            }
-        }
-        co_return told;
+    BrokerQuestions brokers() const {
+        return {.agent = parts.agent, .view = parts.view, .limit = times.answer};
     }
 
     net::awaitable<void> measure_moves(std::string id) {
@@ -212,13 +204,31 @@ struct OperationRunner::State {
             co_return;
         }
         Measures measures;
-        measures.copying = co_await read_disks(step.copying);
+        measures.copying = co_await read_disks(brokers(), step.copying);
         measures.taken = parts.clock.steady();
-        measures.written = co_await read_disks(step.written);
+        measures.written = co_await read_disks(brokers(), step.written);
         measured_again = parts.clock.steady() + kAgain;
         if (const auto* const operation = std::as_const(book).find(id)) {
             note_measures(attention.moving, operation->moves, std::move(measures));
         }
+    }
+
+    net::awaitable<void> search_logs(std::string id) {
+        constexpr std::chrono::seconds kAgain{10};
+        const auto* const operation = std::as_const(book).find(id);
+        const auto now = parts.clock.steady();
+        if (operation == nullptr || now < searched_again ||
+            now - attention.progress.last < kLookForFailures) {
+            co_return;
+        }
+        const auto age =
+            std::chrono::ceil<std::chrono::seconds>(parts.clock.wall() - operation->created);
+        const auto& copying = operation->moves.on_disks ? step.written : step.copying;
+        auto failures = co_await read_replica_failures(brokers(), copying, age);
+        if (!failures.empty()) {  // they are kept until there is progress
+            attention.moving.failures = std::move(failures);
+        }
+        searched_again = parts.clock.steady() + kAgain;
     }
 
     net::awaitable<Result<OrderState>> give(agent_api::Agent& agent, const Order& order,
@@ -323,8 +333,9 @@ struct OperationRunner::State {
                 continue;
             }
             if (auto* const operation = book.find_to_change(id); operation != nullptr) {
-                std::erase(operation->moves.limited_brokers, order.broker);
-                parts.log(fmt::format("{}: {} has no limit any more", id, order.node));
+                note_lifted(operation->moves, order);
+                parts.log(fmt::format("{}: removed the replication throttle of {}", id,
+                                      order.topics.empty() ? order.node : "its topics"));
                 (void)co_await keep(*operation);
             }
         }
@@ -363,6 +374,7 @@ struct OperationRunner::State {
         }
         co_await take_step(id);
         co_await measure_moves(id);
+        co_await search_logs(id);
     }
 
     net::awaitable<void> run() {

@@ -37,7 +37,9 @@ kafka::AlterPartitionReassignments to_request(const std::vector<PartitionMove>& 
         if (topics.empty() || topics.back().name != move.topic) {
             topics.push_back({.name = move.topic, .partitions = {}});
         }
-        topics.back().partitions.push_back({.index = move.partition, .replicas = move.to});
+        topics.back().partitions.push_back(
+            {.index = move.partition,
+             .replicas = move.to.empty() ? std::nullopt : std::optional(move.to)});
     }
     return request;
 }

@@ -30,7 +30,8 @@ std::vector<Finding> tell_planned(const ClusterView& view, const PlannedRestarts
              .severity = is_up ? Severity::info : Severity::warning,
              .message = fmt::format("{} {} as planned, {} of {} ({})", name, planned.does, place,
                                     planned.total, planned.operation),
-             .next_step = "nothing needs you; ballast operations watch shows it",
+             .next_step = planned.trouble ? "ballast operations explain"
+                                          : "nothing needs you; ballast operations watch shows it",
              .blocks_restart = true,
              .nodes = {name},
              .partitions = {}});
@@ -38,6 +39,9 @@ std::vector<Finding> tell_planned(const ClusterView& view, const PlannedRestarts
     std::ranges::sort(findings, {}, [&](const Finding& finding) {
         return planned.nodes.find(finding.nodes.front())->second;
     });
+    if (planned.trouble) {
+        findings.push_back(*planned.trouble);
+    }
     return findings;
 }
 

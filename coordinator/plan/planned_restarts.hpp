@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,11 +18,12 @@ struct PlannedRestarts {
     std::string_view does = "restarts";                     // what each node does
     std::size_t total = 0;                                  // nodes that have their turn in all
     std::map<std::string, std::size_t, std::less<>> nodes;  // in hand, each with its place: 4 of 6
+    std::optional<Finding> trouble = {};  // the operation is halted or makes no progress
 
     bool contains(const NodeView& node) const { return nodes.contains(node.name); }
 };
 
-// "kafka-2 restarts as planned, 4 of 6", one for each node in hand.
+// "kafka-2 restarts as planned, 4 of 6", one for each node in hand; then the operation's trouble.
 std::vector<Finding> tell_planned(const ClusterView& view, const PlannedRestarts& planned);
 
 // What is missing while nodes restart as planned is nobody's task.

@@ -5,204 +5,17 @@
 #include <gmock/gmock.h>
 #include <json/value.h>
 
-#include <map>
-
 #include "common/json.hpp"
 #include "common/units.hpp"
-#include "coordinator/operations/move_limits.hpp"
-#include "coordinator/operations/move_measures.hpp"
-#include "coordinator/operations/operation_book.hpp"
-#include "coordinator/operations/operation_json.hpp"
-#include "tests/unit/plan/clusters.hpp"
+#include "tests/unit/operations/moving_cluster.hpp"
 
 namespace ballast::coordinator::test {
 namespace {
 
-using std::chrono::seconds;
 using ::testing::Each;
 using ::testing::IsEmpty;
 using ::testing::Pair;
-using Ids = std::vector<std::int32_t>;
-
-constexpr int kPartitions = 60;
-const Ids kBefore{0, 1, 2};
-const Ids kAfter{0, 1, 3};
-
-// Four brokers, and one topic whose partitions take some seconds to move.
-class MovingCluster {
-  public:
-    struct Partition {
-        Ids replicas = kBefore;
-        Ids target = {};  // empty: it does not move
-        int left = 0;     // seconds
-    };
-    std::vector<Partition> partitions = std::vector<Partition>(kPartitions);
-    std::map<std::int32_t, std::int64_t> limits;
-    std::string senders;
-    std::string takers;
-    std::string down;  // a broker that does not serve
-    SteadyTime now = SteadyTime{} + std::chrono::hours{1};
-    std::size_t most_at_once = 0;
-    bool moved_without_limit = false;
-
-    ClusterView view() const {
-        PartitionTableBuilder table;
-        auto view = cluster_of(4, 1, {});
-        for (int id = 0; id < 4; ++id) {
-            table.add_broker(id);
-        }
-        table.begin_topic("t", false, std::int16_t{1});
-        for (int i = 0; i < kPartitions; ++i) {
-            const auto& one = partitions[static_cast<std::size_t>(i)];
-            PartitionTable::NewPartition known{.partition = i, .replicas = one.replicas};
-            known.isr = one.replicas;
-            known.leader = one.replicas.front();
-            if (!one.target.empty()) {
-                known.replicas = one.target;
-                for (const auto id : one.replicas) {
-                    if (std::ranges::find(one.target, id) == one.target.end()) {
-                        known.replicas.push_back(id);
-                        known.removing.push_back(id);
-                    }
-                }
-                for (const auto id : one.target) {
-                    if (std::ranges::find(one.replicas, id) == one.replicas.end()) {
-                        known.adding.push_back(id);
-                    }
-                }
-            }
-            EXPECT_TRUE(table.add_partition(known));
-        }
-        view.kafka.partitions = std::move(table).build();
-        view.now = now;
-        view.kafka.taken = now;
-        for (auto& node : view.nodes) {
-            node.heard = now;
-            node.epoch = 7;
-            node.clients_wait = std::chrono::milliseconds{20};
-        }
-        if (!down.empty()) {
-            take_down(view, down);
-        }
-        return view;
-    }
-
-    Result<OrderState> obey(const Order& order) {
-        if (order.node == down) {
-            return fail(ErrorKind::unreachable, "it is down");
-        }
-        if (order.kind == OrderKind::limit) {
-            limits[order.broker] = order.limit;
-            std::erase_if(limits, [](const auto& limit) { return limit.second == 0; });
-        } else if (order.kind == OrderKind::limit_topics) {
-            senders = order.topics.front().senders;
-            takers = order.topics.front().takers;
-        } else if (order.kind == OrderKind::move) {
-            for (const auto& move : order.moves) {
-                auto& one = partitions.at(static_cast<std::size_t>(move.partition));
-                one.target = move.to == one.replicas ? Ids{} : move.to;
-                one.left = 3;
-                moved_without_limit = moved_without_limit || limits.size() < 3 || takers.empty();
-            }
-        }
-        return OrderState::done;
-    }
-
-    void pass() {
-        now += seconds{1};
-        const auto moves = std::ranges::count_if(
-            partitions, [](const Partition& one) { return !one.target.empty(); });
-        most_at_once = std::max(most_at_once, static_cast<std::size_t>(moves));
-        for (auto& one : partitions) {
-            if (!one.target.empty() && --one.left <= 0) {
-                one.replicas = std::exchange(one.target, {});
-            }
-        }
-    }
-
-    std::vector<Ids> replicas() const {
-        std::vector<Ids> all;
-        for (const auto& one : partitions) {
-            all.push_back(one.replicas);
-        }
-        return all;
-    }
-};
-
-class MovingReplicas : public ::testing::Test {
-  protected:
-    MovingCluster cluster;
-    OperationBook book;
-    Attention attention;
-    Step step;  // the last one
-
-    void begin(std::int64_t limit = 0) {
-        std::vector<PartitionMove> moves;
-        for (int i = 0; i < kPartitions; ++i) {
-            moves.push_back(
-                {.topic = "t", .partition = i, .from = kBefore, .to = kAfter, .bytes = 1000});
-        }
-        OperationRequest request{
-            .work = {.kind = OperationKind::rebalance,
-                     .options = {.nodes = {"kafka-0", "kafka-1", "kafka-2", "kafka-3"}}}};
-        request.moves = {.all = std::make_shared<const std::vector<PartitionMove>>(moves),
-                         .limit = limit};
-        const auto begun = book.begin(request, cluster.view(), {});
-        ASSERT_TRUE(begun) << begun.error().error.message;
-    }
-    void tick() {
-        const auto view = cluster.view();
-        const Situation now{.view = view, .epoch = 7, .now = cluster.now, .wall = {}};
-        if (auto* const operation = book.active()) {
-            step = advance(*operation, attention, now);
-            for (const auto& order : step.orders) {
-                note_answer(attention, order, cluster.obey(order));
-            }
-        } else {
-            for (const auto& [id, order] : limits_left(book.all(), now)) {
-                if (cluster.obey(order)) {
-                    std::erase(book.find_to_change(id)->moves.limited_brokers, order.broker);
-                }
-            }
-        }
-        cluster.pass();
-    }
-    bool run(int most = 200) {
-        while (book.active() != nullptr && most-- > 0) {
-            tick();
-        }
-        return book.active() == nullptr;
-    }
-    // Another coordinator goes on with what the journal has.
-    void crash() {
-        attention = {};
-        std::vector<Operation> kept;
-        for (const auto& operation : book.all()) {
-            kept.push_back(read_operation(to_json(to_json_value(operation))).value());
-        }
-        book = OperationBook(std::move(kept));
-    }
-    // Each partition grows by a MiB a second, and none arrives.
-    void tick_while_clients_write(int count) {
-        for (int second = 1; second <= count; ++second) {
-            for (auto& one : cluster.partitions) {
-                one.left = count;
-            }
-            tick();
-            Measures measures{.taken = cluster.now};
-            for (const auto& [broker, topics] : step.written) {
-                measures.written[broker].partitions["t"].assign(kPartitions, second * kMebi);
-            }
-            note_measures(attention.moving, book.all().back().moves, std::move(measures));
-        }
-    }
-    void expect_no_limit() const {
-        EXPECT_THAT(cluster.limits, IsEmpty());
-        EXPECT_EQ(cluster.senders + cluster.takers, "");
-        EXPECT_THAT(book.all().back().moves.limited_brokers, IsEmpty());
-        EXPECT_FALSE(book.all().back().moves.limited_topics);
-    }
-};
+using namespace moving;
 
 TEST_F(MovingReplicas, ComeAFewAtATimeAndNeverWithoutALimit) {
     begin();
@@ -370,6 +183,7 @@ TEST_F(MovingReplicas, LeaveNoLimitWithABrokerThatWasAway) {
 TEST_F(MovingReplicas, RespectWhatOthersMove) {
     const Ids others{3, 2, 1};
     cluster.partitions[7].replicas = others;
+    cluster.partitions[7].isr = {1, 2, 3};
     begin();
     ASSERT_TRUE(run());
     EXPECT_EQ(cluster.partitions[7].replicas, others);

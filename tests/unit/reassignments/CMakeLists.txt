@@ -1,0 +1,2 @@
+ballast_test(reassignment_decisions_test SOURCES cancel_test.cpp move_checks_test.cpp
+  DEPS ballast_coordinator_operations)
