@@ -8,6 +8,7 @@
 #include "agent/archive/class_path.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/machine_rack.hpp"
+#include "common/document/principals.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/files.hpp"
 #include "common/replication_password.hpp"
@@ -76,6 +77,23 @@ Result<void> take_credentials(const JoinInputs& inputs, FileCalls& calls) {
         TRY([[maybe_unused]] const bool changed,
             update_file_durably(file, content, kPrivateFile, calls));
     }
+    return {};
+}
+
+// The chart's configuration of a new cluster gets the principal mapping that the coordinator gives
+// it. Whatever else a node is given was accepted before.
+Result<void> take_first_document(const JoinInputs& inputs, const ClusterNodes& cluster, bool born,
+                                 FileCalls& calls) {
+    auto file = settled(inputs.document, inputs, born);
+    if (!born && !cluster.born_together) {
+        TRY(const auto given, read_document(file));
+        const auto document = document::with_principal_mapping(given, nullptr);
+        if (document.kafka.config != given.kafka.config) {
+            file = inputs.secrets / "cluster.yaml";
+            TRY_VOID(write_file_durably(file, document::to_yaml(document), kPrivateFile, calls));
+        }
+    }
+    TRY([[maybe_unused]] const auto accepted, accept_document(inputs.folder, file, calls));
     return {};
 }
 
@@ -152,8 +170,7 @@ Result<NodeIdentity> join_cluster(const JoinInputs& inputs, FileCalls& calls) {
     TRY_VOID(take_credentials(inputs, calls));
     std::error_code error;
     if (!fs::exists(folder.accepted(), error)) {
-        TRY([[maybe_unused]] const auto document,
-            accept_document(folder, settled(inputs.document, inputs, born), calls));
+        TRY_VOID(take_first_document(inputs, cluster, born, calls));
     }
     TRY_VOID(take_kafka_that_is_there(inputs, calls));
     TRY_VOID(choose_rack(inputs, calls));

@@ -23,10 +23,11 @@ constexpr std::array<std::string_view, 8> kMinors{"3.7", "3.8", "3.9", "4.0",
                                                   "4.1", "4.2", "4.3", "4.4"};
 constexpr std::string_view kDefaultMinor = "3.9";
 
-// What Kafka's own plug-ins read, which stands in no ConfigDef of the broker.
+// What Kafka's own plug-ins and Ballast read, which stands in no ConfigDef of the broker.
 constexpr std::array kOfPlugIns{
     ConfigKey{"allow.everyone.if.no.acl.found", "boolean", "", ""},
     ConfigKey{"authorizer.zookeeper.*", "string", "", ""},
+    ConfigKey{"ballast.principal.mapping", "string", "strict|legacy", ""},
     ConfigKey{"kafka.csv.metrics.*", "string", "", ""},
     ConfigKey{"metrics.context.*", "string", "", ""},
     ConfigKey{"metrics.jmx.*", "string", "", ""},

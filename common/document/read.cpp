@@ -8,6 +8,8 @@
 #include "common/document/document.hpp"
 #include "common/document/foreign_files.hpp"
 #include "common/document/members.hpp"
+#include "common/document/principals.hpp"
+#include "common/document/security_review.hpp"
 #include "common/document/values.hpp"
 #include "common/text.hpp"
 #include "common/units.hpp"
@@ -161,6 +163,7 @@ std::expected<Reading, std::vector<Problem>> read(std::string_view text, const s
     read_heap(reader.root(), "controllers", document.controllers.jvm,
               accepted == nullptr ? nullptr : &accepted->controllers.jvm, warnings);
     review_config(document, accepted, refused, warnings);
+    document = with_principal_mapping(std::move(document), accepted);
     // Who has left is the cluster's history, not a wish.
     document.kafka.removed =
         accepted == nullptr
@@ -176,6 +179,7 @@ std::expected<Reading, std::vector<Problem>> read(std::string_view text, const s
                     "leave it out; for a new cluster without ZooKeeper write kafka: {version: "
                     "4.4.0}; one that runs moves by `ballast migrate kraft`");
     }
+    review_security(document, accepted, refused, warnings);
     reader.refuse(check(document));
     reader.refuse(refused.take());
     if (auto problems = reader.problems(); !problems.empty()) {

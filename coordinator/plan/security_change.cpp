@@ -1,8 +1,12 @@
 #include "coordinator/plan/security_change.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "common/document/listeners.hpp"
+#include "common/document/principals.hpp"
+#include "common/text.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -17,14 +21,50 @@ std::vector<Listener> listeners_of(const Document& document) {
     return listeners;
 }
 
+bool is_weaker(const Listener& now, const Listener& other) {
+    return (other.tls && !now.tls) || (!other.authentication.empty() && now.authentication.empty());
+}
+
+// A listener is compared with those that had its name or its port. One that is new, or newly
+// reachable from outside, is compared with all.
 bool opens_a_listener(const Document& from, const Document& to) {
-    const auto after = listeners_of(to);
-    return std::ranges::any_of(listeners_of(from), [&](const Listener& before) {
-        const auto now = std::ranges::find(after, before.name, &Listener::name);
-        return now != after.end() &&
-               ((before.tls && !now->tls) ||
-                (!before.authentication.empty() && now->authentication.empty()));
+    const auto before = listeners_of(from);
+    return std::ranges::any_of(listeners_of(to), [&](const Listener& now) {
+        const auto precedes = [&](const Listener& old) {
+            return old.name == now.name || old.port == now.port;
+        };
+        const bool is_new = std::ranges::none_of(before, [&](const Listener& old) {
+            return precedes(old) && (old.type != "internal" || now.type == "internal");
+        });
+        return std::ranges::any_of(before, [&](const Listener& old) {
+            return (is_new || precedes(old)) && is_weaker(now, old);
+        });
     });
+}
+
+// mTLS listeners of both whose certificates get their principals by other rules.
+std::vector<std::string> remapped_listeners(const Document& from, const Document& to) {
+    std::vector<std::string> names;
+    for (const auto& now : to.kafka.listeners) {
+        const auto old = std::ranges::find(from.kafka.listeners, now.name, &Listener::name);
+        if (now.authentication == "mtls" && old != from.kafka.listeners.end() &&
+            old->authentication == "mtls" &&
+            mapping_rules(from, now.name) != mapping_rules(to, now.name)) {
+            names.push_back(now.name);
+        }
+    }
+    return names;
+}
+
+// Of a long list only the beginning.
+std::string listed(const std::set<std::string>& names) {
+    constexpr std::size_t kMost = 100;
+    std::vector<std::string> shown(names.begin(), names.end());
+    if (shown.size() > kMost) {
+        shown.resize(kMost);
+        shown.push_back(fmt::format("and {} more (`ballast acl list`)", names.size() - kMost));
+    }
+    return join(shown, "; ");
 }
 
 bool allows_more(const document::Authorization& from, const document::Authorization& to) {
@@ -50,8 +90,57 @@ bool is_less_secure(std::string_view difference, const Document& from, const Doc
     return (difference.starts_with("kafka.listeners:") && opens_a_listener(from, to)) ||
            (difference.starts_with("tls.replication:") && !to.security.replication_tls) ||
            (difference.starts_with("tls.zookeeper:") && !to.security.zookeeper_tls) ||
+           (difference.starts_with("kafka.config.authorizer.class.name:") && has_authorizer(from) &&
+            !has_authorizer(to)) ||
+           (difference.starts_with(
+                fmt::format("kafka.config.{}:", document::kPrincipalMappingKey)) &&
+            has_legacy_mapping(to) && !has_legacy_mapping(from)) ||
            (difference.starts_with("authorization.") &&
             allows_more(from.authorization, to.authorization));
+}
+
+bool changes_principals(const Document& from, const Document& to) {
+    return !remapped_listeners(from, to).empty();
+}
+
+std::vector<std::string> principal_notes(const Document& from, const Document& to,
+                                         const std::optional<std::set<std::string>>& with_acls) {
+    const auto listeners = remapped_listeners(from, to);
+    if (listeners.empty()) {
+        return {};
+    }
+    const bool is_builtin = std::ranges::all_of(listeners, [&](const std::string& name) {
+        const auto is_ours = [](const std::string& rules) {
+            return rules == document::kStrictRules || rules == document::kLegacyRules;
+        };
+        return is_ours(mapping_rules(from, name)) && is_ours(mapping_rules(to, name));
+    });
+    std::vector<std::string> notes{fmt::format(
+        "on listener {}, {}", join(listeners, ", "),
+        is_builtin ? "a certificate gets another principal if its subject has several CNs, a comma "
+                     "in the CN, or a CN in a multi-valued RDN; all others keep theirs"
+                   : "other rules map certificates to principals")};
+    const auto add = [&](std::string_view what, std::set<std::string> names) {
+        std::erase_if(names, [](const std::string& name) {
+            return !name.starts_with("User:") || name == "User:*" || name == "User:ANONYMOUS";
+        });
+        if (!names.empty()) {
+            notes.push_back(fmt::format("{} stop matching each client whose principal changes: {}",
+                                        what, listed(names)));
+        }
+    };
+    if (with_acls) {
+        add("the ACLs of these principals", *with_acls);
+    } else if (has_authorizer(from)) {
+        notes.emplace_back(
+            "the ACLs could not be read: check `ballast acl list` for principals that change");
+    }
+    std::set<std::string> super_users;
+    for (const auto& user : to.authorization.super_users) {
+        super_users.insert(user.contains(':') ? user : "User:" + user);
+    }
+    add("these super users", std::move(super_users));
+    return notes;
 }
 
 }  // namespace ballast::coordinator

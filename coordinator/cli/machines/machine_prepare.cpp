@@ -46,15 +46,26 @@ Result<bool> has_machines(const ClusterFolder& folder) {
     return is_there;
 }
 
-Result<document::Document> wanted_on_machines(const PrepareInputs& inputs) {
+ClusterFolder folder_of(const PrepareInputs& inputs, const ClusterIndex& index,
+                        const std::string& name) {
+    return {canonical_folder(inputs.dir.empty() ? index.default_folder(name) : inputs.dir)};
+}
+
+Result<document::Document> wanted_on_machines(const PrepareInputs& inputs,
+                                              const ClusterIndex& index) {
     if (inputs.decided) {
         return *inputs.decided;
     }
     TRY(const auto file, open_document(inputs.document));
-    TRY(auto reading, read_document(file, nullptr));
-    if (!inputs.name.empty() || reading.document.name.empty()) {
-        reading.document.name = inputs.name.empty() ? "demo" : inputs.name;
-    }
+    const std::string name = !inputs.name.empty()    ? inputs.name
+                             : !file.cluster.empty() ? file.cluster
+                                                     : "demo";
+    // What an existing cluster has accepted keeps its meaning. No file continues a migration.
+    const auto present = read_cluster_document(folder_of(inputs, index, name));
+    TRY(auto reading,
+        read_document(file, present && !is_migrating(*present) ? &*present : nullptr));
+    reading.document.name = name;
+    reading.document.kafka.removed.clear();
     return std::move(reading.document);
 }
 
@@ -128,12 +139,11 @@ void add_former_machines(const ClusterFolder& folder, MachineLayout& layout) {
 
 Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     TRY(const auto folders, user_folders());
-    TRY(auto document, wanted_on_machines(inputs));
+    ClusterIndex index(folders.data);
+    TRY(auto document, wanted_on_machines(inputs, index));
     TRY(const auto hosts, read_hosts(inputs));
     const auto name = document.name;
-    ClusterIndex index(folders.data);
-    const ClusterFolder folder{inputs.dir.empty() ? canonical_folder(index.default_folder(name))
-                                                  : canonical_folder(inputs.dir)};
+    const auto folder = folder_of(inputs, index, name);
     TRY(const bool is_there, has_machines(folder));
     const bool is_new_wish = is_there && !inputs.decided;
     if (is_new_wish) {

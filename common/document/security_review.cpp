@@ -1,0 +1,258 @@
+#include "common/document/security_review.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "common/document/brokers_listeners.hpp"
+#include "common/document/listeners.hpp"
+#include "common/document/principals.hpp"
+#include "common/document/tls_settings.hpp"
+#include "common/text.hpp"
+
+namespace ballast::document {
+namespace {
+
+// Ballast's keystores and truststores are PEM files without a password.
+constexpr std::array<std::string_view, 4> kReplacedStoreKeys{
+    "ssl.keystore.location", "ssl.keystore.type", "ssl.truststore.location", "ssl.truststore.type"};
+constexpr std::array<std::string_view, 6> kConflictingStoreKeys{
+    "ssl.key.password",      "ssl.keystore.certificate.chain", "ssl.keystore.key",
+    "ssl.keystore.password", "ssl.truststore.certificates",    "ssl.truststore.password"};
+
+class SecurityReview {
+  public:
+    explicit SecurityReview(const Document& document) : document_(document) {
+        const auto& security = document.security;
+        for (const auto& listener : document.kafka.listeners) {
+            if (listener.tls) {
+                check_tls(listener.name,
+                          security.certificates.empty() ? KeyAlgorithm::ec : KeyAlgorithm::unknown);
+                check_client_auth(listener);
+            }
+            check_sasl(listener);
+            check_principals(listener);
+        }
+        for (const auto& listener : brokers_listeners(security)) {
+            if (listener.tls) {
+                check_tls(to_lower(listener.name), KeyAlgorithm::ec);
+            }
+        }
+        if (security.replication_tls && (!has_zookeeper(document) || is_migrating(document))) {
+            check_tls("controller", KeyAlgorithm::ec);
+        }
+        check_super_users();
+    }
+
+    const std::vector<Problem>& errors() const { return errors_; }
+    const std::vector<Problem>& warnings() const { return warnings_; }
+
+  private:
+    const Document& document_;
+    std::vector<Problem> errors_;
+    std::vector<Problem> warnings_;
+
+    static std::string path(std::string_view key) { return fmt::format("kafka.config.{}", key); }
+    static void add(std::vector<Problem>& to, std::string key, std::string message,
+                    std::string hint) {
+        if (std::ranges::none_of(to, [&](const Problem& known) {
+                return known.key == key && known.message == message;
+            })) {
+            to.push_back({"", 0, 0, std::move(key), std::move(message), std::move(hint)});
+        }
+    }
+    std::optional<ConfigEntry> setting(std::string_view listener, std::string_view key) const {
+        auto entry = listener_setting(document_.kafka, listener, key);
+        return entry && !entry->value.empty() ? entry : std::nullopt;
+    }
+    // Keys of SASL may also be given for one mechanism of the listener.
+    std::optional<ConfigEntry> sasl_setting(const Listener& listener, std::string_view key) const {
+        auto entry =
+            setting(listener.name, fmt::format("{}.{}", to_lower(sasl_mechanism(listener)), key));
+        return entry ? entry : setting(listener.name, key);
+    }
+
+    void check_tls(std::string_view listener, KeyAlgorithm algorithm) {
+        if (auto problem = handshake_problem(document_.kafka, listener, algorithm)) {
+            add(errors_, path(problem->key), std::move(problem->message), std::move(problem->hint));
+        }
+        if (setting(listener, "ssl.engine.factory.class")) {
+            return;
+        }
+        constexpr const char* kHint =
+            "leave it out; tls.certificates names a folder with certificates of your own";
+        for (const auto key : kReplacedStoreKeys) {
+            if (const auto entry = setting(listener, key); entry && entry->value != "PEM") {
+                add(warnings_, path(entry->key),
+                    "has no effect: Ballast sets the keystore and truststore of each TLS listener",
+                    kHint);
+            }
+        }
+        for (const auto key : kConflictingStoreKeys) {
+            if (const auto entry = setting(listener, key)) {
+                add(errors_, path(entry->key),
+                    "a broker does not start with it: Ballast gives each TLS listener PEM files "
+                    "without a password",
+                    kHint);
+            }
+        }
+    }
+
+    // Kafka itself ignores the general key on SASL_SSL listeners.
+    void check_client_auth(const Listener& listener) {
+        const auto entry = setting(listener.name, "ssl.client.auth");
+        const bool is_mtls = listener.authentication == "mtls";
+        if (!entry || to_lower(entry->value) == (is_mtls ? "required" : "none") ||
+            (entry->key == "ssl.client.auth" && !sasl_mechanism(listener).empty())) {
+            return;
+        }
+        add(to_lower(entry->value) == "required" ? errors_ : warnings_, path(entry->key),
+            fmt::format("has no effect: listener {} {} client certificates", listener.name,
+                        is_mtls ? "requires" : "does not ask for"),
+            "leave it out; a listener requires them with `authentication: mtls`");
+    }
+
+    void check_sasl(const Listener& listener) {
+        const auto mechanism = sasl_mechanism(listener);
+        if (mechanism.empty()) {
+            return;
+        }
+        if (const auto entry = setting(listener.name, "sasl.enabled.mechanisms");
+            entry && entry->value != mechanism) {
+            add(warnings_, path(entry->key),
+                fmt::format("has no effect: listener {} offers only {}", listener.name, mechanism),
+                "leave it out, and add a listener for each `authentication` that clients use");
+        }
+        if (const auto entry = sasl_setting(listener, "sasl.jaas.config")) {
+            add(warnings_, path(entry->key),
+                "has no effect: Ballast writes the JAAS configuration of each SASL listener",
+                "leave it out");
+        }
+        if (listener.authentication == "oauthbearer") {
+            check_oauth(listener);
+        }
+    }
+
+    void check_oauth(const Listener& listener) {
+        const auto& security = document_.security;
+        if (const auto entry = sasl_setting(listener, "sasl.server.callback.handler.class");
+            entry && !entry->value.ends_with(".OAuthBearerValidatorCallbackHandler")) {
+            add(warnings_, path(entry->key),
+                fmt::format("has no effect: listener {} validates tokens with Kafka's own handler",
+                            listener.name),
+                "leave it out");
+        }
+        const auto check_replaced = [&](const std::string& key, std::string_view ours,
+                                        std::string_view value) {
+            const auto given = document_.kafka.config.find(key);
+            if (given != document_.kafka.config.end() && !value.empty() &&
+                trim(given->second) != value) {
+                add(warnings_, path(key), fmt::format("has no effect: {} overrides it", ours),
+                    "leave one of them out");
+            }
+        };
+        check_replaced("sasl.oauthbearer.jwks.endpoint.url", "oauth.keys", security.oauth_keys);
+        for (const auto& [claim, value] : {std::pair{"issuer", security.oauth_issuer},
+                                           std::pair{"audience", security.oauth_audience}}) {
+            const auto expected = fmt::format("sasl.oauthbearer.expected.{}", claim);
+            const auto unverified = fmt::format("sasl.oauthbearer.allow.unverified.{}", claim);
+            const auto ours = fmt::format("oauth.{}", claim);
+            check_replaced(expected, ours, value);
+            const auto allowed = sasl_setting(listener, unverified);
+            if (requires_oauth_claims() && value.empty() && !sasl_setting(listener, expected) &&
+                !sasl_setting(listener, "sasl.oauthbearer.jwt.validator.class") &&
+                (!allowed || to_lower(allowed->value) != "true")) {
+                add(errors_, ours,
+                    "is missing: from Kafka 4.4 on, a broker with an OAuth listener does not start "
+                    "without it",
+                    fmt::format("write the {0} that your tokens have; to accept any {0}, set {1} "
+                                "to true",
+                                claim, path(unverified)));
+            }
+        }
+    }
+
+    bool requires_oauth_claims() const {
+        const auto parts = split(document_.kafka.version, '.');
+        return parts.size() > 1 && std::pair(parse_integer(parts[0]).value_or(0),
+                                             parse_integer(parts[1]).value_or(0)) >=
+                                       std::pair<std::int64_t, std::int64_t>(4, 4);
+    }
+
+    void check_principals(const Listener& listener) {
+        if (listener.authentication.empty()) {
+            return;
+        }
+        if (const auto builder = own_principal_builder(document_.kafka, listener.name)) {
+            if (has_authorizer(document_)) {
+                add(warnings_, path(builder->key),
+                    "replaces Ballast's principal builder: a client that it names "
+                    "User:ballast-broker or User:ballast-agent is a super user",
+                    "make sure that it never gives a client these names");
+            }
+            return;
+        }
+        if (listener.authentication != "mtls" || !has_legacy_mapping(document_)) {
+            return;
+        }
+        const auto hint = fmt::format(
+            "set {} to strict; `ballast diff` then names the ACLs that may no longer match",
+            path(kPrincipalMappingKey));
+        if (const auto rules = own_mapping_rules(document_.kafka, listener.name)) {
+            add(warnings_, path(rules->key),
+                "has no effect: this cluster keeps the legacy mapping of client certificates",
+                hint);
+        } else {
+            add(warnings_, "tls.certificates",
+                "this cluster keeps the legacy mapping of client certificates: those with several "
+                "CNs, or with a comma in the CN, can be taken for one user",
+                hint);
+        }
+    }
+
+    // Without rules of the user, a subject with one CN is never a principal.
+    void check_super_users() {
+        const auto& listeners = document_.kafka.listeners;
+        const auto keeps_subjects = [&](const Listener& listener) {
+            return listener.authentication == "mtls" &&
+                   (own_mapping_rules(document_.kafka, listener.name) ||
+                    own_principal_builder(document_.kafka, listener.name));
+        };
+        if (std::ranges::find(listeners, "mtls", &Listener::authentication) == listeners.end() ||
+            std::ranges::any_of(listeners, keeps_subjects)) {
+            return;
+        }
+        const auto& users = document_.authorization.super_users;
+        for (std::size_t i = 0; i < users.size(); ++i) {
+            const auto first = users[i].find("CN=");
+            if (first != std::string::npos && first == users[i].rfind("CN=") &&
+                !users[i].contains('+')) {
+                add(warnings_, fmt::format("authorization.superUsers[{}]", i),
+                    "matches no client: a certificate with one CN is named by that CN alone",
+                    fmt::format("write the CN, or set {} to DEFAULT for whole subjects",
+                                path(kMappingRulesKey)));
+            }
+        }
+    }
+};
+
+}  // namespace
+
+void review_security(const Document& document, const Document* accepted, Findings& refused,
+                     Findings& warnings) {
+    const SecurityReview review(document);
+    const auto before =
+        accepted == nullptr ? std::vector<Problem>() : SecurityReview(*accepted).errors();
+    for (const auto& error : review.errors()) {
+        const bool stood = std::ranges::any_of(before, [&](const Problem& old) {
+            return old.key == error.key && old.message == error.message;
+        });
+        (stood ? warnings : refused).add(error.key, error.message, error.hint);
+    }
+    for (const auto& warning : review.warnings()) {
+        warnings.add(warning.key, warning.message, warning.hint);
+    }
+}
+
+}  // namespace ballast::document
