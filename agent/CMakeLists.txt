@@ -1,4 +1,4 @@
-ballast_add_folders(init config secrets logs events health recovery facts process node archive upgrade jmx
+ballast_add_folders(init config extensions secrets logs events health recovery facts process node archive upgrade jmx
   metrics relay canary api)
 
 ballast_executable(ballast-agent IO

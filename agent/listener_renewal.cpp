@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <openssl/crypto.h>
 
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
@@ -11,17 +12,16 @@
 #include "agent/node/accepted_document.hpp"
 #include "agent/relay/broker_login.hpp"
 #include "agent/relay/peer_login.hpp"
-#include "agent/secrets/listener_secrets.hpp"
+#include "agent/secrets/reload_schedule.hpp"
+#include "agent/secrets/tls_ports.hpp"
 #include "common/await.hpp"
 #include "common/blocking.hpp"
+#include "common/bytes.hpp"
 #include "common/cluster_nodes.hpp"
-#include "common/document/brokers_listeners.hpp"
-#include "common/document/listeners.hpp"
+#include "common/files.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/roles.hpp"
-#include "common/text.hpp"
 #include "common/tls/served_certificate.hpp"
-#include "common/tls/server_pair.hpp"
 
 namespace ballast::agent {
 
@@ -32,54 +32,81 @@ namespace {
 constexpr std::chrono::seconds kLook{2};
 constexpr std::chrono::seconds kEach{5};  // request to the broker
 
-// By the document that the JVM runs by: a new one counts from its next start on.
-Result<ChangedSecrets> take_new_secrets(const ListenerRenewal& parts) {
-    if (!has_listener_secrets(parts.identity.secrets_dir)) {
-        return ChangedSecrets{};
-    }
-    TRY(const auto document, load_accepted(parts.folders));
-    return update_listener_secrets(document, parts.folders, parts.identity, SystemClock().wall());
-}
+constexpr const char* kNotServed = "CERTIFICATE_NOT_SERVED";
 
-// A port that shows a certificate, and what the broker should show there.
-struct TlsPort {
-    std::string name;
-    std::uint16_t port = 0;
+// A TLS port, and what the JVM's stores hold for it.
+struct ExpectedPort {
+    TlsPort port;
     tls::Files files;
+    std::string certificates;  // PEM
 };
 
-Result<std::vector<TlsPort>> tls_ports(const ListenerRenewal& parts) {
-    TRY(const auto document, load_accepted(parts.folders));
-    const auto stores = listener_stores(document, parts.folders, parts.identity);
-    std::vector<TlsPort> ports;
-    if (parts.identity.role == Role::zookeeper) {
-        for (const auto& [name, port] :
-             {std::pair{"clients", ports::kZooKeeperTls}, std::pair{"quorum", ports::kElection}}) {
-            ports.push_back({name, port, stores.front().source});
+struct StoresLook {
+    std::vector<ExpectedPort> ports;
+    bool has_new_certificates = false;
+    bool has_new_keytab = false;
+    bool takes_reload = false;     // Kafka reads its stores again only when it is asked to
+    std::optional<Error> refused;  // why newer files were not taken
+    std::optional<Finding> no_handshake;
+};
+
+// One store may have been replaced although the next one was refused.
+std::string digest_of_stores(const std::filesystem::path& secrets) {
+    std::string digests;
+    for (const auto* const file :
+         {kOwnStore.pair, kOwnStore.authority, kGivenStore.pair, kGivenStore.authority}) {
+        auto content = read_file(secrets / file).value_or("");
+        digests += sha256(content);
+        OPENSSL_cleanse(content.data(), content.size());
+    }
+    return digests;
+}
+
+Result<ChangedSecrets> take_new_secrets(const ListenerRenewal& parts,
+                                        const document::Document& document) {
+    const auto now = SystemClock().wall();
+    TRY_VOID(check_renewed_certificates(document, parts.folders, parts.identity, now));
+    return update_listener_secrets(document, parts.folders, parts.identity, now);
+}
+
+// By the document that the JVM runs by: a new one counts from its next start on.
+StoresLook look_at_stores(const ListenerRenewal& parts) {
+    StoresLook look;
+    const auto& secrets = parts.identity.secrets_dir;
+    if (!has_listener_secrets(secrets)) {
+        return look;
+    }
+    const auto document = load_accepted(parts.folders);
+    if (!document) {
+        look.refused = document.error();
+        return look;
+    }
+    const auto before = digest_of_stores(secrets);
+    if (const auto taken = take_new_secrets(parts, *document)) {
+        look.has_new_keytab = taken->keytab;
+    } else {
+        look.refused = taken.error();
+    }
+    look.has_new_certificates = digest_of_stores(secrets) != before;
+    const auto role = parts.identity.role;
+    look.takes_reload = role == Role::kafka ||
+                        (role == Role::controller && !controllers_reload_themselves(*document));
+    for (auto& port : tls_ports(*document, parts.folders, parts.identity)) {
+        const auto pair = secrets / port.store.files.pair;
+        auto certificates = certificates_in(pair);
+        const auto problem =
+            runs_kafka(role) ? handshake_problem(*document, port, certificates) : std::nullopt;
+        if (problem) {
+            look.no_handshake = {.code = kHandshakeFails,
+                                 .reason = fmt::format("{}: {}", problem->key, problem->message),
+                                 .next_step = problem->hint};
+            continue;
         }
-        return ports;
+        tls::Files files{
+            .ca = secrets / port.store.files.authority, .certificate = pair, .key = pair};
+        look.ports.push_back({std::move(port), std::move(files), std::move(certificates)});
     }
-    if (parts.identity.quorum.has_controller(parts.identity.id) &&
-        document.security.replication_tls) {
-        ports.push_back({"controller", ports::kController, stores.front().source});
-    }
-    if (parts.identity.role == Role::controller) {
-        return ports;
-    }
-    for (const auto& listener : brokers_listeners(document.security)) {
-        if (listener.tls) {
-            ports.push_back({to_lower(listener.name), listener.port, stores.front().source});
-        }
-    }
-    for (const auto& listener : document.kafka.listeners) {
-        if (listener.tls) {
-            ports.push_back(
-                {listener.name,
-                 listening_endpoint(listener, parts.identity.address, parts.identity.id).port,
-                 stores.back().source});
-        }
-    }
-    return ports;
+    return look;
 }
 
 // A broker reads the stores of all its listeners again at any change to its own settings, and this
@@ -127,73 +154,169 @@ net::awaitable<Result<void>> reload(const ListenerRenewal& parts, const std::str
     co_return touched;
 }
 
-net::awaitable<Result<void>> check_served(const ListenerRenewal& parts, const TlsPort& port) {
-    CO_TRY(const auto context, tls::client_context(port.files));
-    CO_TRY(const auto wanted, tls::read_server_pair(port.files, SystemClock().wall()));
-    CO_TRY(const auto served,
-           co_await tls::served_certificate(parts.identity.address, port.port, context, kEach));
-    co_return wanted.pair.contains(served)
-        ? Result<void>{}
-        : fail(ErrorKind::refused, fmt::format("{} still serves the one of before", port.name));
+// Errors: refused (it presents another certificate); with code kHandshakeFails; those of a
+// connection.
+net::awaitable<Result<void>> check_served(const ListenerRenewal& parts,
+                                          const ExpectedPort& expected) {
+    const auto& name = expected.port.name;
+    CO_TRY(const auto context, co_await run_blocking(parts.disk, [&expected] {
+               return tls::client_context(expected.files);
+           }));
+    const auto served = co_await tls::served_certificate(parts.identity.address, expected.port.port,
+                                                         context, kEach);
+    if (served && expected.certificates.contains(*served)) {
+        co_return Result<void>{};
+    }
+    // A certificate that does not verify is one of the previous CA.
+    if (served || served.error().message.contains("certificate verify failed")) {
+        co_return fail(ErrorKind::refused,
+                       fmt::format("listener {} still presents the previous certificate", name));
+    }
+    const auto& error = served.error();
+    co_return fail(error.kind, fmt::format("listener {}: {}", name, error.message),
+                   error.message.starts_with("no TLS") ? kHandshakeFails : "");
 }
 
-// Names the listeners.
-net::awaitable<Result<std::string>> serve_new_certificate(const ListenerRenewal& parts) {
-    CO_TRY(const auto ports,
-           co_await run_blocking(parts.disk, [&parts] { return tls_ports(parts); }));
-    std::vector<std::string> names;
-    for (const auto& port : ports) {
-        if (names.empty() && runs_kafka(parts.identity.role)) {
-            CO_TRY_VOID(co_await reload(parts, port.name));
+// What is known about the JVM that serves now.
+class Follower {
+  public:
+    explicit Follower(const ListenerRenewal& parts)
+        : parts_(parts), schedule_(runs_kafka(parts.identity.role)) {}
+
+    net::awaitable<std::vector<Finding>> look() {
+        const auto stores =
+            co_await run_blocking(parts_.disk, [this] { return look_at_stores(parts_); });
+        if (stores.has_new_keytab) {
+            parts_.tell(
+                "the broker has new keys of Kerberos, without a restart; those of before "
+                "count until its tickets are old");
         }
-        CO_TRY_VOID(co_await check_served(parts, port));
-        names.push_back(port.name);
+        if (stores.has_new_certificates) {
+            schedule_.renewed();
+            is_renewed_ = true;
+            unserved_.reset();
+        }
+        if (!stores.ports.empty() && schedule_.is_due(SystemClock().steady())) {
+            note(co_await attempt(stores), stores);
+        }
+        std::vector<Finding> found;
+        for (const auto& finding : {stores.no_handshake, refusal(stores), unserved_}) {
+            if (finding && (found.empty() || found.back().code != finding->code)) {
+                found.push_back(*finding);
+            }
+        }
+        co_return found;
     }
-    co_return fmt::format("{}", fmt::join(names, ", "));
-}
+
+  private:
+    const ListenerRenewal& parts_;
+    ReloadSchedule schedule_;
+    bool is_renewed_ = false;
+    std::optional<Finding> unserved_;
+    std::string refused_;  // at the last look
+    std::string told_;
+
+    net::awaitable<Result<void>> attempt(const StoresLook& stores) {
+        if (stores.takes_reload && schedule_.wants_reload()) {
+            CO_TRY_VOID(co_await reload(parts_, stores.ports.front().port.name));
+            schedule_.reloaded();
+        }
+        for (const auto& expected : stores.ports) {
+            const auto served = co_await check_served(parts_, expected);
+            if (!served && served.error().kind == ErrorKind::refused) {
+                schedule_.found_stale();
+                is_renewed_ = true;  // perhaps under the agent before this one
+            }
+            CO_TRY_VOID(served);
+        }
+        co_return Result<void>{};
+    }
+
+    void note(const Result<void>& served, const StoresLook& stores) {
+        if (served) {
+            schedule_.succeeded();
+            unserved_.reset();
+            told_.clear();
+            if (std::exchange(is_renewed_, false)) {
+                std::vector<std::string> names;
+                names.reserve(stores.ports.size());
+                for (const auto& expected : stores.ports) {
+                    names.push_back(expected.port.name);
+                }
+                parts_.tell(
+                    fmt::format("the node's certificate was renewed, and clients get it on {} "
+                                "without a restart",
+                                fmt::join(names, ", ")));
+            }
+            return;
+        }
+        schedule_.failed(SystemClock().steady());
+        const auto& error = served.error();
+        const auto& node = parts_.identity.name;
+        if (!schedule_.is_overdue()) {
+            return;
+        }
+        if (error.code == kHandshakeFails) {
+            unserved_ = {.code = kHandshakeFails,
+                         .reason = "the TLS handshake fails on " + error.message,
+                         .next_step = fmt::format("check the cipher suites and protocols in "
+                                                  "kafka.config, and `ballast logs {} --grep SSL`",
+                                                  node)};
+        } else if (is_renewed_) {
+            unserved_ = {
+                .code = kNotServed,
+                .reason = "the renewed certificate is not served: " + error.message,
+                .next_step = fmt::format("`ballast logs {0} --level ERROR` may show why; a restart "
+                                         "loads it: `ballast roll --node {0}`",
+                                         node)};
+            tell_once(error.message);
+        }
+    }
+
+    // Only what two looks in a row found: the files may be just being replaced.
+    std::optional<Finding> refusal(const StoresLook& stores) {
+        const auto before = std::exchange(refused_, stores.refused ? stores.refused->message : "");
+        if (!stores.refused || refused_ != before) {
+            if (!stores.refused && !unserved_) {
+                told_.clear();
+            }
+            return std::nullopt;
+        }
+        if (!unserved_) {
+            tell_once(refused_);
+        }
+        if (stores.refused->code != "CERTIFICATES_UNUSABLE") {
+            return std::nullopt;
+        }
+        return Finding{.code = kNotServed,
+                       .reason = "the previous certificate stays in use: " + refused_,
+                       .next_step = "replace the certificate before the node restarts"};
+    }
+
+    void tell_once(const std::string& why) {
+        if (std::exchange(told_, why) != why) {
+            parts_.tell("the node's new certificate does not reach clients yet: " + why);
+        }
+    }
+};
 
 }  // namespace
 
 net::awaitable<void> follow_certificate(ListenerRenewal parts) {
     net::steady_timer pause(co_await net::this_coro::executor);
-    bool is_due = false;
-    std::string seen;  // why it is not served yet, at the last look
-    std::string told;
+    std::optional<Follower> follower;
     for (;;) {
         pause.expires_after(kLook);
         (void)co_await pause.async_wait(kAwait);
         if (!parts.serves()) {
-            continue;  // the start takes what there is
-        }
-        const auto is_new =
-            co_await run_blocking(parts.disk, [&parts] { return take_new_secrets(parts); });
-        is_due = is_due || (is_new && is_new->certificates);
-        if (is_new && is_new->keytab) {
-            parts.tell(
-                "the broker has new keys of Kerberos, without a restart; those of before "
-                "count until its tickets are old");
-        }
-        if (is_new && !is_due) {
-            seen.clear();
-            told.clear();
+            follower.reset();  // the start takes what there is
+            parts.warnings.clear();
             continue;
         }
-        const auto served =
-            is_new ? co_await serve_new_certificate(parts) : std::unexpected(is_new.error());
-        if (served) {
-            is_due = false;
-            if (!served->empty()) {
-                parts.tell(
-                    fmt::format("the node's certificate was renewed, and clients get it on {} "
-                                "without a restart",
-                                *served));
-            }
-        } else if (seen != served.error().message) {
-            seen = served.error().message;  // perhaps the files are just being replaced
-        } else if (told != seen) {
-            told = seen;
-            parts.tell("the node's new certificate does not reach clients yet: " + told);
+        if (!follower) {
+            follower.emplace(parts);
         }
+        parts.warnings = co_await follower->look();
     }
 }
 

@@ -6,7 +6,9 @@
 #include <boost/asio/thread_pool.hpp>
 #include <functional>
 #include <string>
+#include <vector>
 
+#include "agent/recovery/finding.hpp"
 #include "common/node_folder.hpp"
 #include "common/node_identity.hpp"
 
@@ -18,6 +20,7 @@ struct ListenerRenewal {
     boost::asio::thread_pool& disk;
     std::function<bool()> serves;                  // its JVM, now
     std::function<void(const std::string&)> tell;  // as an event
+    std::vector<Finding>& warnings;                // for `status`; outlives the event loop's work
 };
 
 // Looks every few seconds, for as long as the event loop runs.

@@ -6,6 +6,7 @@
 #include "agent/archive/class_path.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/next_document.hpp"
+#include "agent/secrets/tls_ports.hpp"
 #include "agent/start_sequence.hpp"
 #include "common/blocking.hpp"
 
@@ -30,6 +31,12 @@ Result<void> find_other_version(const PreparationInputs& inputs, const std::stri
                                                         kafka.home.string(), found));
 }
 
+Result<void> check_tls(const PreparationInputs& inputs, const document::Document& offered) {
+    const auto present = load_accepted(inputs.folders);
+    return present ? check_offered_tls(*present, offered, inputs.folders, inputs.identity)
+                   : Result<void>{};
+}
+
 std::unexpected<Error> could_not_start(const std::string& code, const std::string& reason) {
     return fail(ErrorKind::refused,
                 fmt::format("by that document the node could not start: {}: {}", code, reason),
@@ -48,6 +55,11 @@ boost::asio::awaitable<Result<void>> Agent::take_offer(std::string command,
     }
     if (const auto brought = co_await fetched_.bring(document); !brought) {
         co_return could_not_start(brought.error().code, brought.error().message);
+    }
+    if (const auto works =
+            co_await run_blocking(probes_, [&] { return check_tls(inputs, document); });
+        !works) {
+        co_return could_not_start(works.error().code, works.error().message);
     }
     inputs.document = document;
     const auto held = co_await run_blocking(

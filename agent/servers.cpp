@@ -29,7 +29,8 @@ Result<void> Servers::listen() {
                                               .identity = in_.identity,
                                               .disk = api_.log_readers,
                                               .serves = [this] { return api_.node.served(); },
-                                              .tell = in_.tell}),
+                                              .tell = in_.tell,
+                                              .warnings = of_listeners_}),
                           boost::asio::detached);
     probes_ = std::make_unique<ProbePort>(executor_, make_probe_routes(api_), in_.log);
     probes_->listen(in_.identity.address, in_.identity.ports.probes);
@@ -44,7 +45,7 @@ Result<void> Servers::listen() {
 }
 
 std::vector<Finding> Servers::warnings() const {
-    std::vector<Finding> found;
+    auto found = of_listeners_;
     if (probes_ && !probes_->why_closed().empty()) {
         found.push_back({.code = "PROBES_CLOSED",
                          .reason = "nobody can ask the node whether it lives and is ready: " +

@@ -30,7 +30,7 @@ class Servers {
 
     // `api` outlives the executor's work.
     Servers(boost::asio::any_io_executor executor, ApiParts& api, Inputs inputs);
-    // Ports that should listen and do not, with the reason.
+    // Ports that should listen and do not, or whose TLS is not as it should be, with the reason.
     std::vector<Finding> warnings() const;
 
     // Errors: the port of the API is taken, a certificate cannot be used.
@@ -44,6 +44,7 @@ class Servers {
     std::unique_ptr<ProbePort> probes_;
     std::unique_ptr<web::GuardedServer> metrics_;
     std::unique_ptr<tls::Renewal> renewal_;
+    std::vector<Finding> of_listeners_;
 };
 
 }  // namespace ballast::agent

@@ -6,6 +6,7 @@
 #include <array>
 #include <optional>
 
+#include "agent/config/listener_security.hpp"
 #include "agent/config/zookeeper_security.hpp"
 #include "common/address.hpp"
 #include "common/bytes.hpp"
@@ -322,7 +323,10 @@ class CommandBuilder {
 
     // A ':' separates jars and cannot be quoted.
     Result<std::string> join_class_path() const {
-        const Words texts(in_.jars.begin(), in_.jars.end());
+        Words texts(in_.jars.begin(), in_.jars.end());
+        if (needs_extensions(*in_.document, in_.identity->role)) {
+            texts.push_back(in_.paths.secrets / kExtensions);
+        }
         const auto bad =
             std::ranges::find_if(texts, [](const auto& jar) { return jar.contains(':'); });
         if (bad != texts.end()) {

@@ -2,8 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listeners.hpp"
+#include "common/document/principals.hpp"
+#include "common/document/protocol_version.hpp"
 #include "common/replication_password.hpp"
 #include "common/text.hpp"
 
@@ -21,7 +25,15 @@ class ListenerKeys {
         out_[fmt::format("listener.name.{}.{}", listener_, key)] = std::move(value);
     }
     // The files change under a running broker.
-    void set_stores(const NodePaths& paths, const CertificateStore& store) {
+    void set_stores(const Document& document, const NodePaths& paths,
+                    const CertificateStore& store) {
+        // Otherwise Kafka refuses a renewed certificate with another subject or fewer SANs. The
+        // agent checks for the names that matter (agent/secrets/tls_ports.hpp).
+        for (const auto* const key : {"ssl.allow.dn.changes", "ssl.allow.san.changes"}) {
+            if (!listener_setting(document.kafka, listener_, key)) {
+                set(key, "true");
+            }
+        }
         set("ssl.keystore.type", "PEM");
         set("ssl.keystore.location", paths.secrets / store.pair);
         set("ssl.truststore.type", "PEM");
@@ -122,7 +134,7 @@ void add_brokers_login(const Document& document, const NodePaths& paths,
         const auto name = to_lower(listener.name);
         ListenerKeys keys(name, out);
         if (listener.tls) {
-            keys.set_stores(paths, kOwnStore);
+            keys.set_stores(document, paths, kOwnStore);
         }
         if (replication == ReplicationSecurity::sasl) {
             out["sasl.mechanism.inter.broker.protocol"] = "PLAIN";
@@ -141,18 +153,42 @@ void add_controllers_login(const Document& document, const NodePaths& paths, Pro
     keys.set("sasl.enabled.mechanisms", "PLAIN");
     keys.set("plain.sasl.jaas.config", secret(paths, "replication.jaas"));
     if (has_tls) {
-        keys.set_stores(paths, kOwnStore);
+        keys.set_stores(document, paths, kOwnStore);
     }
+    if (controllers_reload_themselves(document)) {
+        keys.set("ssl.engine.factory.class", "ballast.ReloadingSslEngineFactory");
+    }
+}
+
+bool controllers_reload_themselves(const Document& document) {
+    const auto minor = document::minor_version(document.kafka.version);
+    return document.security.replication_tls && document.controllers.replicas > 0 &&
+           (minor.starts_with("3.") || minor == "4.0" || minor == "4.1" || minor == "4.2") &&
+           !listener_setting(document.kafka, "controller", "ssl.engine.factory.class");
+}
+
+bool needs_extensions(const Document& document, Role role) {
+    const auto is_guarded = [&](const Listener& listener) {
+        return guards_reserved_names(document, listener);
+    };
+    return role != Role::zookeeper &&
+           (controllers_reload_themselves(document) ||
+            (role == Role::kafka && std::ranges::any_of(document.kafka.listeners, is_guarded)));
 }
 
 void add_clients_login(const Document& document, const Listener& listener, std::string_view host,
                        const NodePaths& paths, Properties& out) {
     ListenerKeys keys(listener.name, out);
     if (listener.tls) {
-        keys.set_stores(paths, document.security.certificates.empty() ? kOwnStore : kGivenStore);
+        keys.set_stores(document, paths,
+                        document.security.certificates.empty() ? kOwnStore : kGivenStore);
         keys.set("ssl.client.auth", listener.authentication == "mtls" ? "required" : "none");
-        // Clients are known by their names alone.
-        keys.set("ssl.principal.mapping.rules", "RULE:^(?:.*,)?CN=([^,]+).*$/$1/,DEFAULT");
+    }
+    if (listener.authentication == "mtls") {
+        keys.set(document::kMappingRulesKey, mapping_rules(document, listener.name));
+    }
+    if (guards_reserved_names(document, listener)) {
+        keys.set("principal.builder.class", "ballast.ClientPrincipalBuilder");
     }
     if (const auto mechanism = sasl_mechanism(listener); !mechanism.empty()) {
         keys.set("sasl.enabled.mechanisms", std::string(mechanism));

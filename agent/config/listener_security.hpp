@@ -49,6 +49,15 @@ void add_authorizer(const document::Document& document, const NodeIdentity& iden
 void add_controllers_login(const document::Document& document, const NodePaths& paths,
                            Properties& out);
 
+// Before Kafka 4.3, no request makes a dedicated controller reload its certificate (KAFKA-18928).
+// The controller listener then gets an SSL engine factory that watches the files.
+bool controllers_reload_themselves(const document::Document& document);
+
+// Whether server.properties names a class of agent/extensions. They are in kExtensions, below the
+// node's folder for secrets: that path is known to have no ':', which a class path cannot hold.
+bool needs_extensions(const document::Document& document, Role role);
+constexpr const char* kExtensions = "classes";
+
 constexpr const char* kZooKeeperAuthorizer = "kafka.security.authorizer.AclAuthorizer";
 constexpr const char* kControllersAuthorizer =
     "org.apache.kafka.metadata.authorizer.StandardAuthorizer";

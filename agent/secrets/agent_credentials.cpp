@@ -11,8 +11,9 @@
 #include <cerrno>
 #include <string_view>
 
-#include "agent/config/server_properties.hpp"
+#include "agent/config/listener_security.hpp"
 #include "agent/config/zookeeper_security.hpp"
+#include "agent/extensions/extensions.hpp"
 #include "common/bytes.hpp"
 #include "common/files.hpp"
 #include "common/replication_password.hpp"
@@ -124,6 +125,7 @@ Result<void> make_secrets_folder(const std::filesystem::path& folder) {
 
 Result<void> make_agent_credentials(const std::filesystem::path& folder) {
     TRY_VOID(make_secrets_folder(folder));
+    TRY_VOID(write_extensions(folder / kExtensions));
     auto password = random_hex(32);
     auto written = write_file_durably(folder / "agent.password", password, kReadable);
     if (written) {
@@ -158,6 +160,7 @@ Result<void> make_broker_credentials(const std::filesystem::path& folder,
 Result<void> make_controller_credentials(const std::filesystem::path& folder,
                                          const std::filesystem::path& password_file, bool has_tls) {
     TRY_VOID(make_broker_credentials(folder, password_file));
+    TRY_VOID(write_extensions(folder / kExtensions));
     std::error_code ignored;  // it is not there, as a rule
     std::filesystem::remove(folder / kControllerTls, ignored);
     if (has_tls) {

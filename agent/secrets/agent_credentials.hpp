@@ -11,7 +11,8 @@
 namespace ballast::agent {
 
 // Makes the folder (0700), checks that it is ours alone and on tmpfs, and writes a new password
-// into agent.password and, as the broker's JAAS entry, into agent.jaas (0400 both).
+// into agent.password and, as the broker's JAAS entry, into agent.jaas (0400 both). Also writes
+// the classes of agent/extensions there, which guard the agent's name.
 // Errors: refused with code SECRETS_NOT_ON_TMPFS, SECRETS_NOT_PRIVATE or SECRETS_BAD_PATH; io.
 Result<void> make_agent_credentials(const std::filesystem::path& folder);
 
@@ -22,7 +23,7 @@ Result<void> make_broker_credentials(const std::filesystem::path& folder,
                                      const std::filesystem::path& password_file);
 
 // Of a controller on a node of its own, whose agent has no other way in: also as
-// kControllerPassword.
+// kControllerPassword. The classes of agent/extensions are written, too.
 constexpr const char* kControllerPassword = "controller.password";
 constexpr const char* kControllerTls = "controller.tls";  // is there where its listener has TLS
 Result<void> make_controller_credentials(const std::filesystem::path& folder,

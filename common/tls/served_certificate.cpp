@@ -42,8 +42,14 @@ net::awaitable<Result<std::string>> served_certificate(std::string address, std:
     if (refused) {
         co_return fail(ErrorKind::unreachable, "no connection: " + refused.message());
     }
-    CO_TRY_VOID(co_await with_deadline(shake_hands(stream), limit));
+    // Nothing is sent, so any suite that the server's owner allows will do.
+    SSL_set_cipher_list(stream.native_handle(), "DEFAULT");
+    const auto shaken = co_await with_deadline(shake_hands(stream), limit);
+    // With TLS 1.2 a server presents its certificate and may then refuse ours.
     const Certificate shown(SSL_get1_peer_certificate(stream.native_handle()));
+    if (!shaken && !shown) {
+        co_return std::unexpected(shaken.error());
+    }
     co_return to_pem(shown.get());
 }
 

@@ -176,7 +176,7 @@ std::vector<std::string> read_secrets(const std::filesystem::path& folder) {
     for (std::filesystem::recursive_directory_iterator at(folder, error), end; !error && at != end;
          at.increment(error)) {
         const auto content = read_file(at->path());
-        if (!content) {
+        if (!content || at->path().extension() == ".class") {  // agent/extensions: no secrets
             continue;
         }
         for (const std::string_view line : split(*content, '\n')) {
