@@ -32,6 +32,7 @@ ballast_library(cli_commands
           system_inits.cpp temporary_folder.cpp topic_access.cpp topic_commands.cpp user_commands.cpp version_command.cpp
           remaining_metadata.cpp
           user_directory.cpp
+          broker_removal.cpp scale_defaults.cpp
   DEPS ballast_cli_canary ballast_cli_contexts ballast_cli_groups ballast_cli_jvm ballast_cli_loggers ballast_cli_machines ballast_cli_node
        ballast_cli_overview ballast_cli_support ballast_cli_topics ballast_cli_output ballast_cli_agents
        ballast_cli_cluster ballast_coordinator_inventory ballast_document ballast_kafka)

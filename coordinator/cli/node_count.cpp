@@ -106,7 +106,8 @@ int add_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& te
     return kExitDone;
 }
 
-int remove_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal) {
+int remove_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal,
+                 const std::function<Result<void>()>& once_stopped) {
     if (const auto helm = helm_upgrade(wanted, folder); !helm.empty()) {
         terminal.write(
             fmt::format("the {} pods are not needed any more: {}\n", to_string(wanted.role), helm));
@@ -122,7 +123,7 @@ int remove_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal&
     } else {
         const auto present = read_cluster_document(folder);
         const int code = present ? part_with(folder, wanted.role, wanted.applied_to(*present),
-                                             wanted.purge, terminal)
+                                             wanted.purge, terminal, once_stopped)
                                  : report_error(terminal, present.error());
         if (code != kExitDone) {
             return code;

@@ -1,6 +1,8 @@
 // Nodes come and go: on this machine at once, on several by archives, in Kubernetes by the chart.
 #pragma once
 
+#include <functional>
+
 #include "common/document/members.hpp"
 #include "coordinator/cli/cluster/cluster_folder.hpp"
 #include "coordinator/cli/commands.hpp"
@@ -33,8 +35,9 @@ struct NodeCount {
 
 // Until all of them serve. Broken off, the same call goes on. The exit code.
 int add_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal);
-// Those that nobody needs any more. Likewise.
-int remove_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal);
+// Those that nobody needs any more. Likewise. `once_stopped` is as in part_with().
+int remove_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal,
+                 const std::function<Result<void>()>& once_stopped = {});
 
 // Of a cluster on machines, by the document in force; prints them. Errors: as prepare_machines().
 Result<void> write_archives(const NodeCount& wanted, const ClusterFolder& folder,

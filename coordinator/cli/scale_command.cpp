@@ -8,25 +8,44 @@
 #include "common/roles.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/balance_requests.hpp"
+#include "coordinator/cli/broker_removal.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/cluster/helm_release.hpp"
 #include "coordinator/cli/cluster/node_layout.hpp"
+#include "coordinator/cli/cluster/processes.hpp"
 #include "coordinator/cli/commands.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
+#include "coordinator/cli/machines/machine_departures.hpp"
 #include "coordinator/cli/node_count.hpp"
 #include "coordinator/cli/scale_controllers.hpp"
+#include "coordinator/cli/scale_defaults.hpp"
 #include "coordinator/cli/scale_zookeeper.hpp"
 
 namespace ballast::cli {
 namespace {
 
+// From this number of brokers on, the default replication factors no longer change.
+constexpr int kFullReplication = 3;
+
+bool is_on_this_machine(const ClusterFolder& folder) {
+    return !is_on_machines(folder) && !read_release(folder).value_or(std::nullopt);
+}
+
 int grow(const ScaleOptions& options, const ClusterChoice& choice, const ClusterFolder& folder,
-         Terminal& terminal) {
+         int present, Terminal& terminal) {
     if (const int code = add_nodes(NodeCount::of(Role::kafka, options), folder, terminal);
         code != kExitDone) {
+        terminal.write_error(terminal.suggested(
+            fmt::format("to continue, run `ballast scale kafka {}` again\n", options.count)));
         return code;
+    }
+    // A command that resumes does not know how many brokers there were.
+    if (present < kFullReplication || present == options.count) {
+        if (const int code = update_defaults(options.count, folder, terminal); code != kExitDone) {
+            return code;
+        }
     }
     if (!options.rebalance) {
         terminal.write("the new brokers have nothing yet: ballast rebalance\n");
@@ -35,14 +54,58 @@ int grow(const ScaleOptions& options, const ClusterChoice& choice, const Cluster
     return fill_brokers(options, choice, terminal);
 }
 
+// A topic created between the last reassignment and the stop can have replicas on those brokers.
 int shrink(const ScaleOptions& options, const ClusterChoice& choice, const ClusterFolder& folder,
-           const std::vector<std::string>& leaving, Terminal& terminal) {
-    terminal.write(fmt::format("first others take the replicas of {}\n", join(leaving, ", ")));
-    // Whoever breaks off here runs it again: the operation goes on, and the brokers stay till then.
-    if (const int code = empty_brokers(leaving, options, choice, terminal); code != kExitDone) {
-        return code;
+           const document::Document& document, Terminal& terminal) {
+    constexpr int kMostAttempts = 3;
+    const auto wanted = NodeCount::of(Role::kafka, options);
+    const auto leaving = wanted.leaving(document);
+    for (int attempt = 1;; ++attempt) {
+        terminal.write(fmt::format("first others take the replicas of {}\n", join(leaving, ", ")));
+        // Whoever breaks off here runs it again: the operation goes on, and the brokers stay.
+        if (const int code = empty_brokers(leaving, options, choice, terminal); code != kExitDone) {
+            return code;
+        }
+        bool got_replicas = false;
+        const int code = remove_nodes(wanted, folder, terminal, [&] {
+            auto released =
+                release_stopped_brokers(document, wanted.applied_to(document), choice, terminal);
+            got_replicas = !released && released.error().code == kBrokerNotEmpty;
+            return released;
+        });
+        if (!got_replicas) {
+            return code == kExitDone && options.count < kFullReplication &&
+                           is_on_this_machine(folder)
+                       ? update_defaults(options.count, folder, terminal)
+                       : code;
+        }
+        terminal.write("starting the stopped brokers again\n");
+        const int started =
+            add_nodes({.role = Role::kafka, .count = document.kafka.replicas}, folder, terminal);
+        if (started != kExitDone || attempt == kMostAttempts) {
+            return code;
+        }
     }
-    return remove_nodes(NodeCount::of(Role::kafka, options), folder, terminal);
+}
+
+// An interrupted `scale` leaves brokers without partitions beside others that run: stopped, or not
+// yet part of a rebalance.
+bool has_unfinished_brokers(const ClusterFolder& folder, const document::Document& document) {
+    SystemProcesses processes;
+    bool any_runs = false;
+    bool any_has_partitions = false;
+    bool any_is_empty = false;
+    bool any_empty_is_stopped = false;
+    for (const int id : ids_of(document, Role::kafka)) {
+        const auto node = folder.node(node_name(Role::kafka, id));
+        const bool runs = processes.find_init(node).state != InitFact::State::none;
+        const bool is_empty = partitions_on(node, document).empty();
+        any_runs = any_runs || runs;
+        any_has_partitions = any_has_partitions || !is_empty;
+        any_is_empty = any_is_empty || is_empty;
+        any_empty_is_stopped = any_empty_is_stopped || (is_empty && !runs);
+    }
+    return any_runs && (any_empty_is_stopped || (any_is_empty && any_has_partitions));
 }
 
 int scale_brokers(const ScaleOptions& options, const ClusterChoice& choice,
@@ -55,6 +118,11 @@ int scale_brokers(const ScaleOptions& options, const ClusterChoice& choice,
         const auto& last = joining.back();
         terminal.write(fmt::format("{} would join, with an equal part of all replicas\n",
                                    first == last ? first : first + " to " + last));
+        if (present < kFullReplication) {
+            terminal.write(
+                "the default replication factor would rise, for which the other nodes are "
+                "restarted if that is safe\n");
+        }
         return kExitDone;
     }
     if (options.dry_run) {
@@ -64,11 +132,13 @@ int scale_brokers(const ScaleOptions& options, const ClusterChoice& choice,
     // On machines it goes on with brokers that were installed after it was broken off.
     if (options.count == present && !is_on_machines(folder)) {
         terminal.write(fmt::format("there are {} brokers already\n", present));
-        return kExitDone;
+        if (!is_on_this_machine(folder) || !has_unfinished_brokers(folder, document)) {
+            return kExitDone;
+        }
+        terminal.write("some of them have no partitions yet: resuming\n");
     }
-    return options.count >= present
-               ? grow(options, choice, folder, terminal)
-               : shrink(options, choice, folder, wanted.leaving(document), terminal);
+    return options.count >= present ? grow(options, choice, folder, present, terminal)
+                                    : shrink(options, choice, folder, document, terminal);
 }
 
 // A broker that votes on the metadata stays.

@@ -9,6 +9,7 @@
 #include "coordinator/cli/commands.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/overview/coordinator_client.hpp"
+#include "coordinator/cli/scale_defaults.hpp"
 #include "coordinator/cli/topic_access.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
 
@@ -78,12 +79,14 @@ int run_topic_create(const TopicCreateOptions& options, const ClusterChoice& cho
     if (!client) {
         return report_error(terminal, client.error());
     }
-    const auto done = client->create(
-        {.name = options.topic,
-         .partitions = options.partitions.value_or(-1),
-         .replication_factor = static_cast<std::int16_t>(options.replication_factor.value_or(-1)),
-         .assignments = {},
-         .configs = options.config});
+    const auto factor = options.replication_factor ? options.replication_factor
+                                                   : pending_replication_factor(choice);
+    const auto done =
+        client->create({.name = options.topic,
+                        .partitions = options.partitions.value_or(-1),
+                        .replication_factor = static_cast<std::int16_t>(factor.value_or(-1)),
+                        .assignments = {},
+                        .configs = options.config});
     if (!done) {
         return report_error(terminal, done.error());
     }

@@ -60,7 +60,8 @@ Result<void> stop(const ClusterFolder& folder, std::vector<StopTarget> targets,
 }
 
 Result<void> leave(const ClusterFolder& folder, Role role, const document::Document& after,
-                   bool purge, Terminal& terminal) {
+                   bool purge, Terminal& terminal,
+                   const std::function<Result<void>()>& once_stopped) {
     const SystemClock clock;
     SystemProcesses processes;
     auto lock = FileLock::take(folder.lock());
@@ -81,6 +82,9 @@ Result<void> leave(const ClusterFolder& folder, Role role, const document::Docum
     }
     if (!targets.empty()) {
         TRY_VOID(stop(folder, std::move(targets), processes, clock, terminal));
+    }
+    if (once_stopped) {
+        TRY_VOID(once_stopped());
     }
     for (const auto& node : nodes) {
         if (leaves(node)) {
@@ -104,8 +108,8 @@ Result<void> leave(const ClusterFolder& folder, Role role, const document::Docum
 }  // namespace
 
 int part_with(const ClusterFolder& folder, Role role, const document::Document& after, bool purge,
-              Terminal& terminal) {
-    const auto done = leave(folder, role, after, purge, terminal);
+              Terminal& terminal, const std::function<Result<void>()>& once_stopped) {
+    const auto done = leave(folder, role, after, purge, terminal, once_stopped);
     return done ? kExitDone : print_error(terminal, done.error());
 }
 

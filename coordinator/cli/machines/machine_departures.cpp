@@ -50,7 +50,7 @@ std::vector<std::string> partitions_on(const NodeFolder& node, const document::D
         for (const auto& folder : look_at_log_directory(node.volume() / dir).partitions) {
             const auto name = folder.filename().string();
             // Not those that Kafka is deleting: "orders-3.UUID-delete".
-            if (names_partition(name) && !name.starts_with(own)) {
+            if (names_partition(name) && name != kMetadataLog && !name.starts_with(own)) {
                 names.push_back(name);
             }
         }

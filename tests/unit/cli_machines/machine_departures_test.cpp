@@ -57,6 +57,7 @@ class MachineDepartures : public testing::Test {
 
 TEST_F(MachineDepartures, EndsWhatTheClusterHasNoMore) {
     give_partition("__ballast_canary-3");
+    give_partition("__cluster_metadata-0");
     give_partition("orders-1.0123456789abcdef-delete");
     EXPECT_THAT(end().value(), ElementsAre("kafka-3"));
     EXPECT_EQ(init_.terminated, 1);

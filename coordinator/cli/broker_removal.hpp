@@ -1,0 +1,19 @@
+// The last step of removing brokers, after they have stopped and before their data is put aside.
+#pragma once
+
+#include "common/document/document.hpp"
+#include "common/result.hpp"
+#include "coordinator/cli/commands.hpp"
+
+namespace ballast::cli {
+
+// The code of an error: a topic was created after the brokers had been emptied.
+inline constexpr const char* kBrokerNotEmpty = "BROKER_NOT_EMPTY";
+
+// Proves by Kafka's metadata that the brokers which only `present` has hold no replica, and
+// unregisters them in KRaft mode. Errors: refused (kBrokerNotEmpty), and those of the brokers.
+Result<void> release_stopped_brokers(const document::Document& present,
+                                     const document::Document& after, const ClusterChoice& choice,
+                                     Terminal& terminal);
+
+}  // namespace ballast::cli

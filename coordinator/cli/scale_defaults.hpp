@@ -1,0 +1,19 @@
+// The defaults that follow the number of brokers: replication factors and min.insync.replicas.
+#pragma once
+
+#include <optional>
+
+#include "coordinator/cli/cluster/cluster_folder.hpp"
+#include "coordinator/cli/commands.hpp"
+
+namespace ballast::cli {
+
+// After scaling to `brokers`: restarts the nodes that have the old defaults, if that is safe, and
+// prints what is left for the user to do. Returns the exit code.
+int update_defaults(int brokers, const ClusterFolder& folder, Terminal& terminal);
+
+// The document's default replication factor while Kafka would still apply an outdated one. Empty
+// otherwise, and if the coordinator does not answer at once.
+std::optional<int> pending_replication_factor(const ClusterChoice& choice);
+
+}  // namespace ballast::cli
