@@ -104,7 +104,7 @@ CommandSpec rebalance() {
              {.name = "empty",
               .value = value(ValueKind::text, "DIR"),
               .help = "likewise, and this directory of brokers gives all it has to the others, "
-                      "before its disk goes"},
+                      "before its disk goes; exits with 4 if the KRaft metadata log stays there"},
              throttle(),
              operation_reason(),
              {.letter = 'y',

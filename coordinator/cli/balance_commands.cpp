@@ -18,6 +18,7 @@
 #include "coordinator/cli/operation_watch.hpp"
 #include "coordinator/cli/overview/operation_pages.hpp"
 #include "coordinator/cli/overview/pages.hpp"
+#include "coordinator/cli/remaining_metadata.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -210,7 +211,7 @@ int empty_directory(const Json::Value& request, const RebalanceOptions& options,
             return report_error(terminal, plan.error());
         }
         if ((*plan)["held"].empty() && (*plan)["refused"].empty()) {
-            return kExitDone;
+            return report_remaining_metadata(options.empty, choice, terminal);
         }
     }
     return report_error(
@@ -303,6 +304,9 @@ int run_rebalance(const RebalanceOptions& options, const ClusterChoice& choice,
     auto request = request_of(options);
     if (!request) {
         return report_error(terminal, request.error());
+    }
+    if (options.dry_run && !options.empty.empty()) {
+        warn_of_remaining_metadata(options.empty, choice, terminal);
     }
     if (options.dry_run) {
         return plan_rebalance(*request, options.output, choice, terminal);
