@@ -62,6 +62,7 @@ class Down {
     int tell(const StopResult& result, SteadyTime begin);
     int purge_all();
     void warn_of_next_up(const std::vector<StopTarget>& targets);
+    void warn_of_lost_quorum(const std::vector<StopTarget>& targets);
     void warn_of_unclean(const std::vector<std::string>& stopped);
 };
 
@@ -132,6 +133,27 @@ void Down::warn_of_next_up(const std::vector<StopTarget>& targets) {
     std::ranges::transform(targets, std::back_inserter(running), &StopTarget::identity);
     for (const auto& obstacle : obstacles_to_next_up(folder_, record_, running)) {
         print_warning(terminal_, "the next `ballast up` will not do as things are: " + obstacle);
+    }
+}
+
+// A controller that was down before this command is not started for it: someone may be working on
+// its disk.
+void Down::warn_of_lost_quorum(const std::vector<StopTarget>& targets) {
+    const NodeIdentity* broker = nullptr;
+    std::size_t voting = 0;
+    for (const auto& [node, folder] : targets) {
+        if (node.has_left_zookeeper() && processes_.find_jvm(folder)) {
+            voting += node.quorum.has_controller(node.id) ? 1U : 0U;
+            broker = node.role == Role::kafka ? &node : broker;
+        }
+    }
+    if (broker != nullptr && 2 * voting <= broker->quorum.controllers.size()) {
+        print_warning(
+            terminal_,
+            fmt::format("only {} of {} controllers are running, and without a quorum "
+                        "Kafka delays each broker's shutdown by five minutes. To avoid "
+                        "that, run `ballast node start` for the controllers before `down`",
+                        voting, broker->quorum.controllers.size()));
     }
 }
 
@@ -207,6 +229,7 @@ int Down::run() {
     if (!options_.purge) {
         warn_of_next_up(targets);
     }
+    warn_of_lost_quorum(targets);
     const bool was_up = !targets.empty();
     if (!was_up) {
         terminal_.write(fmt::format("nothing of {} is running\n", record_.name));
