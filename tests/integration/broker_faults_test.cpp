@@ -177,7 +177,7 @@ TEST_F(BrokerFaults, WhoseDisksAreLostComesBackUnderItsIdOnceTheLossIsAccepted) 
     std::filesystem::remove_all(faults().data("kafka-1"));
     const auto away = replace({"--accept-loss", "--yes"});
     EXPECT_EQ(away.exit_code, 4);
-    EXPECT_THAT(away.err, HasSubstr("broker 2 may have what kafka-1 had"));
+    EXPECT_THAT(away.err, HasSubstr("offline replicas on kafka-2 may have records"));
     ASSERT_TRUE(faults().start("kafka-2"));
     ASSERT_TRUE(faults().ready("kafka-2"));
     const auto refused = replace({});
