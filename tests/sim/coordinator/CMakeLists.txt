@@ -3,4 +3,4 @@ ballast_executable(roll_simulation IO
     simulation.cpp
   DEPS ballast_agent_decisions ballast_coordinator_operation_runner CLI11::CLI11)
 
-ballast_simulation(roll_simulation 500 each_crash)
+ballast_simulation(roll_simulation 500 each_crash cancels)

@@ -17,11 +17,13 @@ bool has(const List& list, std::int32_t id) {
 
 }  // namespace
 
-ClusterModel::ClusterModel(Timeline& timeline, Random& random, int brokers, bool topics_are_late)
+ClusterModel::ClusterModel(Timeline& timeline, Random& random, int brokers, bool topics_are_late,
+                           Quorum reassigns_as)
     : timeline_(timeline),
       random_(random),
       brokers_(brokers),
       topics_are_late_(topics_are_late),
+      reassigns_as_(reassigns_as),
       lives_(static_cast<std::size_t>(brokers)),
       knows_topics_from_(static_cast<std::size_t>(brokers)) {
     for (int first = 0; first < brokers; ++first) {
@@ -131,55 +133,54 @@ void ClusterModel::reassign(std::uint32_t which, Milliseconds span) {
     });
 }
 
-// As Kafka's ReplicaAssignment.reassignTo().
 bool ClusterModel::move(std::size_t place, const std::vector<std::int32_t>& to) {
     auto& partition = partitions_[place];
-    auto was = partition.replicas;
-    std::erase_if(was, [&](auto id) { return has(partition.adding, id); });
-    if (!std::ranges::all_of(to,
-                             [&](auto id) { return has(was, id) || registered_.contains(id); })) {
+    const auto before = partition.adding;
+    if (to.empty()) {
+        if (!partition.cancel(reassigns_as_)) {
+            return !partition.is_running();
+        }
+    } else if (reassigns_as_ == Quorum::zookeeper && !std::ranges::all_of(to, [&](auto id) {
+                   return (has(partition.replicas, id) && !has(before, id)) ||
+                          registered_.contains(id);
+               })) {
         return false;
+    } else {
+        partition.submit(reassigns_as_, to);
     }
-    partition.adding.clear();
-    partition.removing.clear();
-    partition.replicas = to;
-    std::ranges::copy_if(to, std::back_inserter(partition.adding),
-                         [&](auto id) { return !has(was, id); });
-    for (const auto id : was) {
-        if (!has(to, id)) {
-            partition.removing.push_back(id);
-            partition.replicas.push_back(id);
+    for (const auto id : partition.adding) {
+        if (!has(before, id)) {  // it copies for a while
+            partition.moves_since = timeline_.now();
+            timeline_.after(random_.between(5'000, 60'000), [this, id, place] { join(id, place); });
         }
     }
-    std::erase_if(partition.isr, [&](auto id) { return !has(partition.replicas, id); });
-    if (!partition.isr.contains(partition.leader)) {
-        partition.leader = partition.isr.empty() ? -1 : *partition.isr.begin();
-    }
-    partition.moves_since = timeline_.now();
-    for (const auto id : partition.adding) {  // it copies for a while
-        timeline_.after(random_.between(5'000, 60'000), [this, id, place] { join(id, place); });
-    }
-    finish(place, ++partition.move, to);
+    finish(place, ++partition.move);
     return true;
 }
 
-// Once all that shall have it are in sync.
-void ClusterModel::finish(std::size_t place, int move, const std::vector<std::int32_t>& to) {
+void ClusterModel::finish(std::size_t place, int move) {
     auto& partition = partitions_[place];
     if (partition.move != move) {
         return;
     }
-    if (!std::ranges::all_of(to, [&](auto id) { return partition.isr.contains(id); })) {
-        timeline_.after(500, [this, place, move, to] { finish(place, move, to); });
-        return;
+    partition.complete(reassigns_as_);
+    if (!partition.isr.contains(partition.leader)) {
+        const auto next = std::ranges::find_if(partition.replicas, [&](auto id) {
+            return partition.isr.contains(id) && serving_.contains(id);
+        });
+        partition.leader = next == partition.replicas.end() ? -1 : *next;
     }
-    partition.replicas = to;
-    partition.adding.clear();
-    partition.removing.clear();
-    std::erase_if(partition.isr, [&](auto id) { return !has(to, id); });
-    if (!has(to, partition.leader)) {
-        partition.leader = to.front();
+    if (partition.is_running()) {
+        timeline_.after(500, [this, place, move] { finish(place, move); });
     }
+}
+
+std::int64_t ClusterModel::bytes_of(std::size_t place, std::int32_t broker) const {
+    constexpr Milliseconds kLongestCopy = 66'000;
+    const auto& partition = partitions_[place];
+    return partition.isr.contains(broker)
+               ? kLongestCopy
+               : std::min(kLongestCopy, timeline_.now() - partition.moves_since);
 }
 
 void ClusterModel::server_serves(int id) {

@@ -10,6 +10,7 @@
 #include "coordinator/model/cluster_view.hpp"
 #include "tests/sim/agent/random.hpp"
 #include "tests/sim/agent/timeline.hpp"
+#include "tests/sim/coordinator/kafka_reassignment.hpp"
 #include "tests/sim/coordinator/planted_bugs.hpp"
 
 namespace ballast::sim::rolls {
@@ -23,18 +24,15 @@ class ClusterModel {
     // min.insync.replicas of a broker itself; the topic has none of its own.
     static constexpr std::int16_t min_isr_of(std::int32_t broker) { return broker == 0 ? 1 : 2; }
 
-    struct Partition {
-        std::vector<std::int32_t> replicas;
-        std::set<std::int32_t> isr;
+    struct Partition : KafkaReassignment {
         std::int32_t leader = -1;
-        std::vector<std::int32_t> adding;
-        std::vector<std::int32_t> removing;
         Milliseconds moves_since = 0;  // while it does
         int move = 0;                  // how many were asked for
     };
 
     // `topics_are_late`: a broker that has started knows them only after a while.
-    ClusterModel(Timeline& timeline, Random& random, int brokers, bool topics_are_late);
+    ClusterModel(Timeline& timeline, Random& random, int brokers, bool topics_are_late,
+                 Quorum reassigns_as);
 
     void broker_serves(std::int32_t id);
     // A clean stop leaves the ISR at once, another one when its session ends.
@@ -50,7 +48,7 @@ class ClusterModel {
     bool has_settings() const { return setting_steps_ == kSettingSteps; }
     // One partition moves from a broker to another one, by somebody else's wish.
     void reassign(std::uint32_t which, Milliseconds span);
-    // One that we asked for; it takes the place of the one before. False: Kafka refuses it.
+    // One that we asked for; an empty list cancels. False: Kafka refuses it.
     bool move(std::size_t place, const std::vector<std::int32_t>& to);
     void limit(std::int32_t broker, bool is_limited) {
         if (is_limited) {
@@ -70,6 +68,8 @@ class ClusterModel {
     bool topics_limited() const { return topics_limited_; }
     bool moved_by_others() const { return moved_by_others_; }
     bool is_in_sync(std::int32_t broker) const;  // of all its partitions
+    // Grows while a new replica is copied.
+    std::int64_t bytes_of(std::size_t place, std::int32_t broker) const;
     bool leaders_are_home() const;
     bool knows_topics(std::int32_t broker) const {
         return timeline_.now() >= knows_topics_from_[static_cast<std::size_t>(broker)];
@@ -87,6 +87,7 @@ class ClusterModel {
     Random& random_;
     int brokers_;
     bool topics_are_late_;
+    Quorum reassigns_as_;
     std::vector<Partition> partitions_;
     std::set<std::int32_t> registered_;
     std::set<std::int32_t> serving_;
@@ -104,7 +105,7 @@ class ClusterModel {
     void leave(std::int32_t id);
     void join(std::int32_t id, std::size_t partition);
     void choose_leader();
-    void finish(std::size_t place, int move, const std::vector<std::int32_t>& to);
+    void finish(std::size_t place, int move);
 };
 
 }  // namespace ballast::sim::rolls

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "coordinator/operations/move_limits.hpp"
+#include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/send_order.hpp"
 
 namespace ballast::sim::rolls {
@@ -208,6 +209,9 @@ void CoordinatorModel::decide() {
     if (operation->history.size() > before.history.size()) {
         parts_.trace(fmt::format("epoch {}: {}", epoch_, operation->history.back().text));
     }
+    if (operation->moves.all) {
+        measure(operation->moves, step);
+    }
     const auto send_all = [this, orders = step.orders, decided] {
         for (const auto& order : orders) {
             send(order, decided);
@@ -221,6 +225,27 @@ void CoordinatorModel::decide() {
     } else {
         save(*operation, send_all);
     }
+}
+
+void CoordinatorModel::measure(const coordinator::Moves& moves, const coordinator::Step& step) {
+    const auto read = [this](const coordinator::Step::Asked& asked) {
+        std::map<std::int32_t, coordinator::DiskUse> told;
+        for (const auto& [broker, topics] : asked) {
+            if (coordinator::serving_broker(view_, broker) == nullptr) {
+                continue;
+            }
+            auto& sizes = told[broker].partitions["orders"];
+            sizes.assign(parts_.cluster.partitions().size(), -1);
+            for (const auto partition : topics.front().partitions) {
+                const auto place = static_cast<std::size_t>(partition);
+                sizes[place] = parts_.cluster.bytes_of(place, broker);
+            }
+        }
+        return told;
+    };
+    note_measures(
+        attention_.moving, moves,
+        {.copying = read(step.copying), .written = read(step.written), .taken = clock_.steady()});
 }
 
 void CoordinatorModel::tend_leaders() {
@@ -252,13 +277,35 @@ void CoordinatorModel::lift_limits_left() {
         const auto place = place_of(order.node);
         deliver(place, parts_.random.between(1, 40), [this, place, id, order] {
             if (parts_.nodes[place]->serves() && !dead_) {
-                parts_.cluster.limit(order.broker, false);
+                if (order.kind == coordinator::OrderKind::limit_topics) {
+                    parts_.cluster.limit_topics(false);
+                } else {
+                    parts_.cluster.limit(order.broker, false);
+                }
                 auto& operation = *book_.find_to_change(id);
-                std::erase(operation.moves.limited_brokers, order.broker);
+                note_lifted(operation.moves, order);
                 save(operation, [] {});
             }
         });
     }
+}
+
+Result<coordinator::OrderState> CoordinatorModel::reassign(
+    const std::vector<coordinator::PartitionMove>& moves) {
+    Result<coordinator::OrderState> answer = coordinator::OrderState::done;
+    for (const auto& move : moves) {
+        parts_.on_move(move);
+        auto to = move.to;
+        if (to.empty() && parts_.plant == Plant::cancel_as_old_list) {
+            to = std::ranges::find(*operation()->moves.all, move.partition,
+                                   &coordinator::PartitionMove::partition)
+                     ->from;
+        }
+        if (!parts_.cluster.move(static_cast<std::size_t>(move.partition), to)) {
+            answer = fail(ErrorKind::refused, "INVALID_REPLICA_ASSIGNMENT");
+        }
+    }
+    return answer;
 }
 
 // By way of the agent of a broker that serves.
@@ -289,11 +336,8 @@ void CoordinatorModel::send_to_kafka(std::size_t place, const coordinator::Order
                 order.topics,
                 [](const coordinator::TopicLimit& topic) { return !topic.senders.empty(); }));
         } else {
-            for (const auto& move : order.moves) {
-                parts_.on_move(move);
-                taken =
-                    parts_.cluster.move(static_cast<std::size_t>(move.partition), move.to) && taken;
-            }
+            hear(order, reassign(order.moves));
+            return;
         }
         if (!is_granted) {
             hear(order, taken ? State::done : State::accepted);

@@ -65,6 +65,7 @@ class CoordinatorModel {
     }
     // Between a write and the orders that it allows.
     void freeze_after_a_write(Milliseconds span) { freezes_for_ = span; }
+    void die() { dead_ = true; }
     bool frozen() const { return parts_.timeline.now() < frozen_until_; }
     bool dead() const { return dead_; }
     bool in_charge() const { return epoch_ > 0; }
@@ -93,10 +94,12 @@ class CoordinatorModel {
     // Its own time: stands still while it is frozen, and ends with it.
     void later(Milliseconds delay, std::function<void()> what);
     void pass_over(const std::string& node);
+    void measure(const coordinator::Moves& moves, const coordinator::Step& step);
     void tend_leaders();
     void lift_limits_left();
     std::size_t place_of(const std::string& node) const;
     coordinator::Moves ledger() const;
+    Result<coordinator::OrderState> reassign(const std::vector<coordinator::PartitionMove>& moves);
     void send_to_kafka(std::size_t place, const coordinator::Order& order);
     void look();
     bool all_servers_had_their_turn() const;

@@ -58,6 +58,15 @@ struct Crash {
 };
 std::string to_string(const Crash& crash);
 
+// A person cancels the operation, and a node dies for good around that moment.
+struct Cancel {
+    Milliseconds at = 0;
+    std::size_t dead_node = 0;
+    Milliseconds dies_at = 0;
+    bool agent_survives = false;
+    bool coordinator_restarts = false;
+};
+
 struct History {
     std::uint64_t seed = 0;
     coordinator::OperationKind kind = coordinator::OperationKind::roll;
@@ -65,6 +74,7 @@ struct History {
     int brokers = 3;
     int max_parallel = 0;  // 0: as many as is safe
     std::vector<Fault> faults;
+    std::optional<Cancel> cancel = {};
 };
 // `kinds` empty: three of all.
 History make_history(std::uint64_t seed, std::vector<FaultKind> kinds = {});

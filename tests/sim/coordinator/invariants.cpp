@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "coordinator/operations/stalls.hpp"
+
 namespace ballast::sim::rolls {
 
 namespace {
@@ -213,7 +215,11 @@ void Invariants::check_moves(const coordinator::Operation& operation) {
         const auto& partition = cluster_.partitions().at(static_cast<std::size_t>(move.partition));
         const auto& wanted =
             operation.state == coordinator::OperationState::done ? move.to : move.from;
-        if (!cluster_.moved_by_others() && (partition.replicas != wanted)) {
+        const bool is_named =
+            operation.code == coordinator::kCancelIncomplete &&
+            (operation.message.contains(fmt::format("orders-{}", move.partition)) ||
+             operation.message.contains("not known which partitions"));
+        if (!cluster_.moved_by_others() && !is_named && partition.replicas != wanted) {
             fail("all_moved", fmt::format("{} is over, and orders-{} is elsewhere", operation.id,
                                           move.partition));
         }

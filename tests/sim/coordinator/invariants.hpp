@@ -17,10 +17,11 @@
 
 namespace ballast::sim::rolls {
 
-constexpr std::array<std::string_view, 15> kInvariants{
-    "min_isr",   "majority",         "leader_last",   "never_both",         "restarted_once",
-    "right_jvm", "no_term_in_start", "progress",      "everyone_restarted", "right_document",
-    "in_force",  "ledger",           "limited_first", "no_limit_left",      "all_moved"};
+constexpr std::array<std::string_view, 16> kInvariants{
+    "min_isr",    "majority",         "leader_last",   "never_both",         "restarted_once",
+    "right_jvm",  "no_term_in_start", "progress",      "everyone_restarted", "right_document",
+    "in_force",   "ledger",           "limited_first", "no_limit_left",      "all_moved",
+    "cancel_ends"};
 
 // "new" comes before it, and whoever runs by an older one is alone.
 constexpr const char* kLastDocument = "last";

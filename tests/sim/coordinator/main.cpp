@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
@@ -25,6 +26,7 @@ struct Options {
     std::size_t plant = 0;
     bool planted = false;
     bool each_crash = false;
+    bool cancels = false;
     bool traced = false;
 };
 
@@ -46,6 +48,9 @@ History planted_history(std::uint64_t seed, const PlantRow& row) {
     auto history = make_history(seed, row.faults);
     if (row.plant != Plant::none) {
         history.kind = row.kind;
+    }
+    if (row.invariant == "cancel_ends") {
+        history.faults.clear();
     }
     return history;
 }
@@ -173,6 +178,39 @@ int run_all_crashes(std::uint64_t seed) {
     return 0;
 }
 
+// Each kind of operation is cancelled at several moments, with each node dead for good.
+int run_cancels(std::uint64_t from) {
+    using enum coordinator::OperationKind;
+    constexpr std::array<Milliseconds, 4> kMoments{1500, 9000, 30'000, 55'000};
+    std::size_t count = 0;
+    // The seed chooses the quorum, so the second rebalance meets the other one at each moment.
+    for (const auto kind : {roll, apply, settings, agent_upgrade, rebalance, rebalance}) {
+        for (std::size_t node = 0; node < ClusterModel::kServers + 4; ++node) {
+            for (const auto at : kMoments) {
+                History history{
+                    .seed = from + count++, .kind = kind, .crash = {}, .brokers = 4, .faults = {}};
+                Random random(history.seed);
+                history.cancel = {
+                    .at = at,
+                    .dead_node = node,
+                    .dies_at = std::max<Milliseconds>(0, at + random.between(0, 25'000) - 20'000),
+                    .agent_survives = random.chance(50),
+                    .coordinator_restarts = random.chance(50)};
+                if (const auto found = run_history(history)) {
+                    run_history(history, Plant::none, true);
+                    fmt::print("seed {}, {} cancelled after {} ms, node {} dead: {}: {}\n",
+                               history.seed, to_string(kind), at, node, found->invariant,
+                               found->detail);
+                    return 1;
+                }
+            }
+        }
+        ++from;
+    }
+    fmt::print("{} cancels with a dead node: all ended\n", count);
+    return 0;
+}
+
 }  // namespace
 }  // namespace ballast::sim::rolls
 
@@ -188,10 +226,14 @@ int main(int argc, char** argv) {
         ->check(CLI::Range(std::size_t{1}, kPlants.size()));
     app.add_flag("--planted", options.planted, "look for each planted bug until it is found");
     app.add_flag("--each-crash", options.each_crash, "a crash at each write of one operation");
+    app.add_flag("--cancels", options.cancels, "cancel each kind of operation with each node dead");
     app.add_flag("--trace", options.traced, "with --seed: what happened");
     CLI11_PARSE(app, argc, argv);
     if (options.planted) {
         return run_plants(options.from);
+    }
+    if (options.cancels) {
+        return run_cancels(options.from);
     }
     if (options.each_crash) {
         return run_all_crashes(options.from);

@@ -41,6 +41,7 @@ enum class Plant : std::uint8_t {
     copying_unseen,
     limits_taken_for_granted,
     left_limits_forgotten,
+    cancel_as_old_list,
 };
 
 struct PlantRow {
@@ -52,7 +53,7 @@ struct PlantRow {
     std::string_view invariant = {};
     coordinator::OperationKind kind = coordinator::OperationKind::roll;
 };
-inline const std::array<PlantRow, 29> kPlants{{
+inline const std::array<PlantRow, 30> kPlants{{
     {Plant::expiry_unchecked,
      "agents take orders that lay in a buffer",
      {FaultKind::agent_frozen, FaultKind::coordinator_frozen, FaultKind::jvm_killed}},
@@ -131,6 +132,11 @@ inline const std::array<PlantRow, 29> kPlants{{
      "a replica counts as moved as soon as Kafka knows of it",
      {FaultKind::slow_catch_up},
      "all_moved",
+     coordinator::OperationKind::rebalance},
+    {Plant::cancel_as_old_list,
+     "a reassignment is cancelled by submitting the old replica list",
+     {},
+     "cancel_ends",
      coordinator::OperationKind::rebalance},
     {Plant::leader_misread, "another ZooKeeper server is taken for the leader", {}, "leader_last"},
 }};

@@ -3,10 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <memory>
 #include <vector>
 
+#include "coordinator/operations/stalls.hpp"
 #include "tests/sim/coordinator/coordinator_model.hpp"
 #include "tests/sim/coordinator/invariants.hpp"
 
@@ -17,6 +19,8 @@ using coordinator::OperationEvent;
 using coordinator::OperationState;
 
 constexpr Milliseconds kAfterwards = 45 * 60'000;  // within that the roll must end
+constexpr Milliseconds kCancelTakes = 4 * 60'000;
+constexpr Milliseconds kForEver = 24 * 3'600'000;
 
 class Simulation {
   public:
@@ -25,7 +29,8 @@ class Simulation {
           plant_(plant),
           traced_(traced),
           random_(history.seed ^ 0x5EEDU),
-          cluster_(timeline_, random_, history.brokers, history.seed % 5 == 0),
+          cluster_(timeline_, random_, history.brokers, history.seed % 5 == 0,
+                   history.seed % 2 == 0 ? Quorum::kraft : Quorum::zookeeper),
           invariants_(timeline_, cluster_, nodes_) {
         for (int id = 1; id <= ClusterModel::kServers; ++id) {
             add_node(Role::zookeeper, id);
@@ -51,6 +56,10 @@ class Simulation {
     std::optional<Violation> run() {
         watch();
         timeline_.after(12'000, [this] { ask_for_work(); });
+        if (history_.cancel) {
+            run_cancel(*history_.cancel);
+            return invariants_.violation();
+        }
         Milliseconds calm = 60'000;
         for (const auto& fault : history_.faults) {
             timeline_.after(20'000 + fault.at, [this, fault] { strike(fault); });
@@ -206,17 +215,56 @@ class Simulation {
     void ask_for_work() {
         if (current().operation() == nullptr) {
             const bool is_rebalance = history_.kind == coordinator::OperationKind::rebalance;
-            if (is_rebalance && random_.chance(30)) {
+            if (is_rebalance && !history_.cancel && random_.chance(30)) {
                 timeline_.after(random_.between(1000, 40'000),
                                 [this] { current().steer(OperationEvent::cancel); });
             }
             current().begin({.work = work(),
                              .moves = is_rebalance ? moves() : coordinator::Moves(),
                              .reason = {},
-                             .progress_deadline = std::chrono::seconds{120},
+                             .progress_deadline = std::chrono::seconds{history_.cancel ? 900 : 120},
                              .by = "alice",
                              .key = {}});
             timeline_.after(3000, [this] { ask_for_work(); });
+        }
+    }
+
+    void run_until(Milliseconds end, const std::function<bool()>& is_reached) {
+        while (!invariants_.violation() && !is_reached() && timeline_.step(end)) {
+        }
+    }
+
+    // The times count from the beginning of the operation.
+    void run_cancel(const Cancel& cancel) {
+        run_until(kAfterwards, [this] { return current().operation() != nullptr; });
+        timeline_.after(cancel.dies_at, [this, cancel] {
+            auto& node = *nodes_.at(cancel.dead_node);
+            node.start_takes_until = kForEver;
+            if (!cancel.agent_survives) {
+                node.kill_agent(kForEver);
+            }
+            node.kill_jvm();
+        });
+        timeline_.after(cancel.at, [this] { current().steer(OperationEvent::cancel); });
+        if (cancel.coordinator_restarts) {
+            timeline_.after(cancel.at + 2000, [this] {
+                current().die();
+                add_coordinator(current().disk());
+            });
+        }
+        const auto is_clean = [this] {
+            return is_over(current().operation()->state) && !cluster_.topics_limited();
+        };
+        run_until(timeline_.now() + cancel.at + kCancelTakes, is_clean);
+        const auto& operation = *current().operation();
+        invariants_.look(&operation);
+        if (!is_clean()) {
+            invariants_.fail("cancel_ends",
+                             fmt::format("{} is {}{}", operation.id, to_string(operation.state),
+                                         cluster_.topics_limited() ? ", with throttles" : ""));
+        } else if (operation.state == OperationState::cancelled &&
+                   std::ranges::any_of(cluster_.partitions(), &KafkaReassignment::is_running)) {
+            invariants_.fail("cancel_ends", "a reassignment still runs: " + operation.message);
         }
     }
 
@@ -348,6 +396,8 @@ class Simulation {
             invariants_.fail("progress",
                              fmt::format("{} is {}: {}", operation->id, to_string(operation->state),
                                          operation->history.back().text));
+        } else if (history_.faults.empty() && operation->code == coordinator::kCancelIncomplete) {
+            invariants_.fail("cancel_ends", "nothing went wrong, and yet: " + operation->message);
         } else {
             invariants_.on_done(*operation);
         }
