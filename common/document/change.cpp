@@ -88,10 +88,11 @@ void compare_maps(std::vector<std::string>& out, const std::string& path,
         if (value(from, key) == value(to, key)) {
             continue;
         }
-        const auto was = shown_value(key, value(from, key));
-        const auto is = shown_value(key, value(to, key));
-        out.push_back(was == is ? fmt::format("{}.{}: (a secret) changed", path, key)
-                                : fmt::format("{}.{}: {} -> {}", path, key, was, is));
+        const auto was = from.contains(key) ? shown_value(key, from.at(key)) : value(from, key);
+        const auto is = to.contains(key) ? shown_value(key, to.at(key)) : value(to, key);
+        out.push_back(was == is || was == kSecretShown || is == kSecretShown
+                          ? fmt::format("{}.{}: (a secret) changed", path, key)
+                          : fmt::format("{}.{}: {} -> {}", path, key, was, is));
     }
 }
 

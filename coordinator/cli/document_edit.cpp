@@ -6,6 +6,7 @@
 #include <array>
 #include <functional>
 
+#include "common/document/secrets.hpp"
 #include "common/text.hpp"
 #include "common/yaml/yaml.hpp"
 
@@ -91,7 +92,9 @@ Result<document::Reading> with_values(const document::Document& document,
         return fail(ErrorKind::internal, root.error().message);
     }
     std::vector<std::string> keys;
+    std::vector<std::string> shown;  // in errors and warnings
     for (const auto& assignment : assignments) {
+        shown.push_back(document::without_secret(assignment));
         const auto equals = assignment.find('=');
         if (equals == std::string::npos || equals == 0) {
             return fail(ErrorKind::invalid, fmt::format("--set {}: KEY=VALUE is wanted, like "
@@ -101,13 +104,12 @@ Result<document::Reading> with_values(const document::Document& document,
         const auto value = yaml::parse(assignment.substr(equals + 1));
         if (!value) {
             return fail(ErrorKind::invalid,
-                        fmt::format("--set {}: {}", assignment, value.error().message));
+                        fmt::format("--set {}: {}", shown.back(), value.error().message));
         }
         keys.push_back(assignment.substr(0, equals));
         put(*root, steps_of(keys.back()), *value);
     }
-    auto reading =
-        document::read(to_text(*root), "--set " + join(assignments, " --set "), &document);
+    auto reading = document::read(to_text(*root), "--set " + join(shown, " --set "), &document);
     if (reading) {
         const auto is_meant = [&](const document::Problem& warning) {
             return std::ranges::any_of(keys, [&](const std::string& key) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "common/document/secrets.hpp"
 #include "common/units.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/operation_book.hpp"
@@ -17,8 +18,10 @@ namespace {
 std::string in_words(const BrokerSettings& settings) {
     std::vector<std::string> words;
     for (const auto& setting : settings) {
-        words.push_back(setting.value ? fmt::format("{}={}", setting.name, *setting.value)
-                                      : fmt::format("{} as in their files", setting.name));
+        words.push_back(setting.value
+                            ? fmt::format("{}={}", setting.name,
+                                          document::shown_value(setting.name, *setting.value))
+                            : fmt::format("{} as in their files", setting.name));
     }
     return fmt::format("{}, without a restart", fmt::join(words, ", "));
 }

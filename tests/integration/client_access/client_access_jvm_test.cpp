@@ -73,6 +73,10 @@ class ClientAccess : public testing::TestWithParam<const char*> {
             EXPECT_TRUE(printed.contains("https://(a secret)@login.invalid"));
             EXPECT_FALSE(printed.contains("hunter2"));
         }
+        const auto diff =
+            cluster_.ballast("diff", {"--set", "kafka.config.store.account.key=hunter3"});
+        EXPECT_THAT(diff.out, HasSubstr("account.key: (a secret) changed"));
+        EXPECT_THAT(diff.out + diff.err, Not(HasSubstr("hunter3")));
         EXPECT_THAT(works("revisions", {"show", "1"}).out, HasSubstr("hunter2")) << "for apply";
     }
 
