@@ -39,6 +39,13 @@ std::int64_t measure_pace(MoveAttention& moving, std::int64_t done, SteadyTime n
 }  // namespace
 
 bool begin_move_step(Operation& operation, Attention& attention, const Situation& now, Step& step) {
+    const bool turns_back = operation.state == OperationState::cancelling && !operation.moves.back;
+    for (auto& node : operation.nodes) {
+        // A resumed operation may be cancelled before it has taken its brokers in hand again.
+        if (turns_back && node.began) {
+            node.turn = Turn::in_hand;
+        }
+    }
     step.phases.clear();
     for (const auto& node : operation.nodes) {
         step.phases.push_back(node.turn == Turn::in_hand ? NodePhase::moving : phase_of(node.turn));
@@ -46,7 +53,7 @@ bool begin_move_step(Operation& operation, Attention& attention, const Situation
     if (std::ranges::find(step.phases, NodePhase::moving) == step.phases.end()) {
         return false;
     }
-    if (operation.state == OperationState::cancelling && !operation.moves.back) {
+    if (turns_back) {
         operation.moves.back = true;
         attention.moving.topics = MoveAttention::Topics::not_known;
         attention.moving.least_lag.clear();

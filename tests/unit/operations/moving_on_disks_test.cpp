@@ -172,6 +172,24 @@ TEST_F(MovingOnDisks, GoBackWhenCancelledAtAnyMoment) {
     }
 }
 
+TEST_F(MovingOnDisks, StopCopiesThatNeverGetBackAndNameThem) {
+    tick(9);
+    ASSERT_GT(brokers[0].in("/new"), 0);
+    steer(OperationEvent::cancel);
+    for (int i = 0; i < 100; ++i) {
+        tick();
+        for (auto& replica : brokers[0].replicas) {
+            replica.left = 4;
+        }
+    }
+    EXPECT_EQ(last().state, OperationState::cancelled);
+    EXPECT_THAT(last().message, ::testing::HasSubstr("t-0 on kafka-0"));
+    EXPECT_EQ(std::ranges::count(brokers[0].replicas, "", &BrokerWithDisks::Replica::future),
+              kOnEachBroker);
+    EXPECT_EQ(brokers[0].limit, 0);
+    EXPECT_EQ(brokers[1].in("/old"), kOnEachBroker);
+}
+
 TEST_F(MovingOnDisks, PauseWithoutALimit) {
     tick(3);
     steer(OperationEvent::pause);

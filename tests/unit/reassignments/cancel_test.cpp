@@ -75,6 +75,19 @@ TEST_F(RebalanceCancel, UndoesWhatAnEarlierVersionLeftStuck) {
     EXPECT_THAT(cluster.replicas(), Each(kBefore));
 }
 
+TEST_F(RebalanceCancel, MovesBackRightAfterAResume) {
+    begin();
+    ticks(3);
+    ASSERT_TRUE(book.steer("rebalance-1", OperationEvent::pause, "a test", {}));
+    ticks(10);
+    ASSERT_EQ(last().state, OperationState::paused);
+    ASSERT_THAT(cluster.replicas(), Contains(kAfter));
+    ASSERT_TRUE(book.steer("rebalance-1", OperationEvent::resume, "a test", {}));
+    cancel();
+    ASSERT_TRUE(run(30));
+    EXPECT_THAT(cluster.replicas(), Each(kBefore));
+}
+
 TEST_F(RebalanceCancel, LeavesTheReassignmentsOfOthersRunning) {
     get_stuck();
     auto& theirs = cluster.partitions[50];
