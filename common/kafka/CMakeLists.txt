@@ -9,4 +9,6 @@ ballast_library(kafka
     wire_writer.cpp
     broker_registrations.cpp
     missing_replicas.cpp
+    describe_new_groups.cpp share_group_offsets.cpp
+    metadata_log.cpp stored_metadata.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)

@@ -10,7 +10,7 @@ namespace ballast::kafka {
 
 namespace {
 
-constexpr std::array<Api, 34> kApis{{
+constexpr std::array<Api, 39> kApis{{
     {ApiKey::list_offsets, "ListOffsets", 6, 6, 6},
     {ApiKey::metadata, "Metadata", 9, 12, 9},
     {ApiKey::offset_commit, "OffsetCommit", 8, 8, 8},
@@ -42,9 +42,14 @@ constexpr std::array<Api, 34> kApis{{
     {ApiKey::update_features, "UpdateFeatures", 1, 1, 0},
     {ApiKey::describe_cluster, "DescribeCluster", 0, 0, 0},
     {ApiKey::unregister_broker, "UnregisterBroker", 0, 0, 0},
+    {ApiKey::consumer_group_describe, "ConsumerGroupDescribe", 0, 0, 0},
     {ApiKey::describe_topic_partitions, "DescribeTopicPartitions", 0, 0, 0},
+    {ApiKey::share_group_describe, "ShareGroupDescribe", 1, 1, 0},
     {ApiKey::add_raft_voter, "AddRaftVoter", 0, 0, 0},
     {ApiKey::remove_raft_voter, "RemoveRaftVoter", 0, 0, 0},
+    {ApiKey::streams_group_describe, "StreamsGroupDescribe", 0, 0, 0},
+    {ApiKey::describe_share_group_offsets, "DescribeShareGroupOffsets", 0, 1, 0},
+    {ApiKey::alter_share_group_offsets, "AlterShareGroupOffsets", 0, 0, 0},
 }};
 
 }  // namespace

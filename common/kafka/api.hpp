@@ -45,9 +45,14 @@ enum class ApiKey : std::int16_t {
     update_features = 57,
     describe_cluster = 60,
     unregister_broker = 64,
+    consumer_group_describe = 69,
     describe_topic_partitions = 75,
+    share_group_describe = 77,
     add_raft_voter = 80,
     remove_raft_voter = 81,
+    streams_group_describe = 89,
+    describe_share_group_offsets = 90,
+    alter_share_group_offsets = 91,
 };
 
 // One row for each API that this module encodes.

@@ -15,6 +15,7 @@ struct CommittedOffset {
     std::int32_t partition = 0;
     std::int64_t offset = -1;  // of the next record to read; -1: none
     std::int16_t error = 0;
+    std::int64_t lag = -1;  // of a share group, as Kafka counts it; -1: not reported
     bool operator==(const CommittedOffset&) const = default;
 };
 

@@ -19,6 +19,7 @@
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/describe_groups.hpp"
 #include "common/kafka/describe_log_dirs.hpp"
+#include "common/kafka/describe_new_groups.hpp"
 #include "common/kafka/describe_quorum.hpp"
 #include "common/kafka/describe_topic_partitions.hpp"
 #include "common/kafka/elect_leaders.hpp"
@@ -31,6 +32,7 @@
 #include "common/kafka/offset_fetch.hpp"
 #include "common/kafka/sasl.hpp"
 #include "common/kafka/scram_users.hpp"
+#include "common/kafka/share_group_offsets.hpp"
 
 namespace {
 
@@ -125,9 +127,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             break;
         case 21:
             static_cast<void>(decode_describe_groups(frame));
+            static_cast<void>(decode_consumer_group_describe(frame));
+            static_cast<void>(decode_share_group_describe(frame));
+            static_cast<void>(decode_streams_group_describe(frame));
             break;
         case 22:
             static_cast<void>(decode_offset_fetch(frame));
+            static_cast<void>(decode_describe_share_offsets(0, frame));
+            static_cast<void>(decode_describe_share_offsets(1, frame));
             break;
         case 23:
             static_cast<void>(decode_list_offsets(frame));
@@ -137,6 +144,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             break;
         case 25:
             static_cast<void>(decode_offset_commit(frame));
+            static_cast<void>(decode_alter_share_offsets(frame));
             break;
         case 26:
             static_cast<void>(decode_delete_groups(frame));

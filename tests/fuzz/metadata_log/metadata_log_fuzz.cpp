@@ -5,9 +5,12 @@
 #include <string_view>
 
 #include "common/kafka/partition_epochs.hpp"
+#include "common/kafka/stored_metadata.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string_view batch(reinterpret_cast<const char*>(data), size);
+    ballast::kafka::StoredMetadata stored;
+    static_cast<void>(stored.apply(batch));
     ballast::kafka::PartitionEpochs epochs;
     static_cast<void>(ballast::kafka::BatchStart::read(batch));
     if (epochs.apply(batch) && epochs.by_topic().size() > size) {

@@ -1,0 +1,47 @@
+// Reads the KRaft metadata log (__cluster_metadata-0) from a node's disk.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <string_view>
+
+#include "common/kafka/wire.hpp"
+#include "common/result.hpp"
+
+namespace ballast::kafka {
+
+// In front of each record batch of a log: where it begins, and the size of what follows.
+struct BatchStart {
+    static constexpr std::size_t kSize = 12;
+
+    std::int64_t first_offset = 0;
+    std::int32_t size = 0;
+
+    // Empty: fewer bytes than that.
+    static std::optional<BatchStart> read(std::string_view bytes);
+};
+
+// The API keys of the records that Ballast reads. A log has others, too.
+enum class MetadataRecord : std::uint8_t {
+    topic = 2,
+    partition = 3,
+    config = 4,
+    partition_change = 5,
+    remove_topic = 9,
+    feature_level = 12,
+};
+
+// Reads as many of the record's fields as it needs.
+using MetadataRecordVisitor = std::function<void(MetadataRecord, Reader& fields)>;
+// `batch` is what follows a BatchStart. Control batches are skipped. Errors: invalid.
+Result<void> for_each_metadata_record(std::string_view batch, const MetadataRecordVisitor& visit);
+
+using MetadataBatchVisitor = std::function<Result<void>(BatchStart, std::string_view batch)>;
+// Visits the batches of the newest snapshot in `folder`, then those that follow it in the log.
+// Blocks. Errors: io, invalid, and those of `visit`.
+Result<void> replay_metadata_log(const std::filesystem::path& folder,
+                                 const MetadataBatchVisitor& visit);
+
+}  // namespace ballast::kafka
