@@ -22,10 +22,11 @@ CommandSpec group_list() {
             "LAG is the number of records that are written and that the group has not committed "
             "as read, of all its partitions; a dash: it has committed nothing; a plus: nothing of "
             "some partition that it reads; unknown: a partition has no leader, or it did not "
-            "answer.",
+            "answer. TYPE is the group's protocol: classic, consumer, share or streams.",
         .options = {{.name = "state",
                      .value = choice(
-                         "STATE", {"Stable", "Empty", "PreparingRebalance", "CompletingRebalance"}),
+                         "STATE", {"Stable", "Empty", "PreparingRebalance", "CompletingRebalance",
+                                   "Assigning", "Reconciling", "NotReady"}),
                      .help = "only groups in this state; may be given several times",
                      .repeatable = true},
                     lag_above("only groups with more lag than that, or with unknown lag"),
@@ -41,7 +42,9 @@ CommandSpec group_describe() {
             .summary = "show a consumer group's members, offsets and lag",
             .text =
                 "A row for each partition that the group reads or has committed, and for each "
-                "member that has none. A dash: nothing was committed there.",
+                "member that has none. A dash: nothing was committed there. For a share group, "
+                "CURRENT-OFFSET is the start offset, and a partition has a row for each member "
+                "that reads it.",
             .arguments = {{.value = value(ValueKind::group, "GROUP"), .help = "the group's name"}},
             .options = {lag_above("only partitions with more lag than that, or with unknown lag"),
                         output({"table", "json", "yaml"})},

@@ -79,6 +79,13 @@ std::map<std::int32_t, std::vector<kafka::TopicPartitions>> partitions_by_leader
 
 void add_ends(const Offsets& ends, std::vector<Group>& groups) {
     for (auto& group : groups) {
+        // The source topics of a streams task need not all have a partition of the task's number.
+        std::erase_if(group.partitions, [&](const GroupPartition& partition) {
+            const auto end = ends.find({partition.topic, partition.partition});
+            return group.type == kafka::GroupType::streams && !partition.committed &&
+                   end != ends.end() && !end->second &&
+                   end->second.error().kind == ErrorKind::not_found;
+        });
         for (auto& partition : group.partitions) {
             const auto end = ends.find({partition.topic, partition.partition});
             if (end == ends.end()) {

@@ -18,12 +18,18 @@ Group make_group(kafka::DescribedGroup described, const kafka::GroupOffsets& off
             partition.problem = kafka::error_name(committed.error);
         } else if (committed.offset >= 0) {
             partition.committed = committed.offset;
+            partition.share_lag = committed.lag >= 0 ? std::optional(committed.lag) : std::nullopt;
         }
     }
     for (const auto& member : described.members) {
         for (const auto& topic : member.assigned.value_or(std::vector<kafka::TopicPartitions>())) {
             for (const auto index : topic.partitions) {
-                partitions[{topic.topic, index}].member = member.id;
+                auto& partition = partitions[{topic.topic, index}];
+                if (described.type == kafka::GroupType::share && !partition.member.empty()) {
+                    partition.other_members.push_back(member.id);
+                } else {
+                    partition.member = member.id;
+                }
             }
         }
     }
@@ -33,7 +39,8 @@ Group make_group(kafka::DescribedGroup described, const kafka::GroupOffsets& off
                 .assignor = std::move(described.protocol),
                 .coordinator = std::move(coordinator),
                 .members = std::move(described.members),
-                .partitions = {}};
+                .partitions = {},
+                .type = described.type};
     for (auto& [where, partition] : partitions) {
         std::tie(partition.topic, partition.partition) = where;
         group.partitions.push_back(std::move(partition));
@@ -48,7 +55,7 @@ Lag lag_of(const GroupPartition& partition) {
     if (!partition.committed || !partition.end) {
         return {};
     }
-    return {.records = *partition.end - *partition.committed};
+    return {.records = partition.share_lag.value_or(*partition.end - *partition.committed)};
 }
 
 Lag lag_of(const Group& group) {

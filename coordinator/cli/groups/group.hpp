@@ -18,6 +18,9 @@ struct GroupPartition {
     std::optional<std::int64_t> end;        // of the log; none: not known
     std::string problem;                    // why something is not known
     std::string member;                     // its id; empty: nobody reads
+    // In a share group several members read a partition, and acknowledge records out of order.
+    std::vector<std::string> other_members = {};
+    std::optional<std::int64_t> share_lag = {};  // as Kafka counts it; none: not reported
 };
 
 struct Group {
@@ -28,6 +31,7 @@ struct Group {
     std::string coordinator;    // "kafka-1"
     std::vector<kafka::GroupMember> members;
     std::vector<GroupPartition> partitions;  // committed or assigned, by topic and number
+    kafka::GroupType type = kafka::GroupType::classic;
 };
 
 Group make_group(kafka::DescribedGroup described, const kafka::GroupOffsets& offsets,

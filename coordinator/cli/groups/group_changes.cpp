@@ -8,6 +8,7 @@
 #include "common/kafka/delete_groups.hpp"
 #include "common/kafka/list_offsets.hpp"
 #include "common/kafka/offset_commit.hpp"
+#include "common/kafka/share_group_offsets.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/groups/end_offsets.hpp"
 
@@ -100,6 +101,30 @@ Result<std::vector<GroupPartition>> chosen(AskedBrokers& brokers, const Group& g
     return partitions;
 }
 
+// The result for each partition.
+Result<std::vector<kafka::OffsetCommitted>> write_offsets(
+    AskedBrokers& brokers, const Group& group, const std::string& what,
+    const std::vector<kafka::NewOffset>& offsets) {
+    if (group.type != kafka::GroupType::share) {
+        const auto body = kafka::encode_offset_commit(group.name, offsets);
+        return change<std::vector<kafka::OffsetCommitted>>(
+            brokers, group, what, [&](auto& broker, auto limit) {
+                return broker.exchange.ask(ApiKey::offset_commit, body, kafka::decode_offset_commit,
+                                           limit);
+            });
+    }
+    const auto body = kafka::encode_alter_share_offsets(group.name, offsets);
+    TRY(auto altered,
+        change<kafka::AlteredShareOffsets>(brokers, group, what, [&](auto& broker, auto limit) {
+            return broker.exchange.ask(ApiKey::alter_share_group_offsets, body,
+                                       kafka::decode_alter_share_offsets, limit);
+        }));
+    if (altered.error != 0) {
+        return std::unexpected(to_error(altered.error, what));
+    }
+    return std::move(altered.partitions);
+}
+
 }  // namespace
 
 Result<void> check_without_members(const Group& group, std::string_view deed) {
@@ -163,12 +188,7 @@ Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& g
 Result<void> commit_offsets(AskedBrokers& brokers, const Group& group,
                             const std::vector<OffsetMove>& moves) {
     const auto what = fmt::format("resetting the group '{}'", group.name);
-    const auto body = kafka::encode_offset_commit(group.name, to_request(moves));
-    TRY(const auto results, change<std::vector<kafka::OffsetCommitted>>(
-                                brokers, group, what, [&](auto& broker, auto limit) {
-                                    return broker.exchange.ask(ApiKey::offset_commit, body,
-                                                               kafka::decode_offset_commit, limit);
-                                }));
+    TRY(const auto results, write_offsets(brokers, group, what, to_request(moves)));
     for (const auto& result : results) {
         if (result.error != 0) {
             return std::unexpected(to_error(

@@ -39,7 +39,8 @@ Answer::Members summary(const Group& group) {
             {"protocol_type", group.protocol_type},
             {"coordinator", group.coordinator},
             {"lag", or_null(lag.records)},
-            {"lag_known", !lag.unknown && !lag.more}};
+            {"lag_known", !lag.unknown && !lag.more},
+            {"type", std::string(to_string(group.type))}};
 }
 
 // Java writes an address with its name, which is empty, in front.
@@ -68,13 +69,18 @@ Answer to_answer(const Group& group, const std::vector<GroupPartition>& partitio
     }
     Answer::List rows;
     for (const auto& partition : partitions) {
+        Answer::List readers(partition.other_members.begin(), partition.other_members.end());
+        if (!partition.member.empty()) {
+            readers.insert(readers.begin(), Answer(partition.member));
+        }
         rows.emplace_back(Answer::Members{{"topic", partition.topic},
                                           {"partition", partition.partition},
                                           {"current_offset", or_null(partition.committed)},
                                           {"log_end_offset", or_null(partition.end)},
                                           {"lag", or_null(lag_of(partition).records)},
                                           {"member", partition.member},
-                                          {"problem", partition.problem}});
+                                          {"problem", partition.problem},
+                                          {"members", std::move(readers)}});
     }
     auto answer = summary(group);
     answer.emplace_back("assignor", group.assignor);
@@ -84,11 +90,13 @@ Answer to_answer(const Group& group, const std::vector<GroupPartition>& partitio
 }
 
 std::string head_line(const Group& group, const Terminal& terminal) {
-    return fmt::format("{}: {}, {} member{}, lag {}, coordinator {}{}\n",
-                       terminal.paint(Colour::bold, printable(group.name)), group.state,
-                       group.members.size(), group.members.size() == 1 ? "" : "s",
-                       to_text(lag_of(group)), group.coordinator,
-                       group.assignor.empty() ? "" : ", assignor " + printable(group.assignor));
+    return fmt::format(
+        "{}: {}, {} member{}, lag {}, coordinator {}{}{}\n",
+        terminal.paint(Colour::bold, printable(group.name)), group.state, group.members.size(),
+        group.members.size() == 1 ? "" : "s", to_text(lag_of(group)), group.coordinator,
+        group.assignor.empty() ? "" : ", assignor " + printable(group.assignor),
+        group.type == kafka::GroupType::classic ? ""
+                                                : fmt::format(", type {}", to_string(group.type)));
 }
 
 std::string note_of(const GroupPartition& partition) {
@@ -124,14 +132,16 @@ std::string render_groups(const std::vector<Group>& groups, OutputFormat format,
                  {.title = "PROTOCOL"},
                  {.title = "MEMBERS", .right = true},
                  {.title = "LAG", .right = true},
-                 {.title = "COORDINATOR"}});
+                 {.title = "COORDINATOR"},
+                 {.title = "TYPE"}});
     for (const auto& group : groups) {
         table.add({{group.name},
                    {group.state},
                    {or_dash(group.protocol_type)},
                    {std::to_string(group.members.size())},
                    {to_text(lag_of(group))},
-                   {group.coordinator}});
+                   {group.coordinator},
+                   {std::string(to_string(group.type))}});
     }
     return table.render(terminal);
 }
@@ -173,6 +183,14 @@ std::string render_group(const Group& group, std::optional<std::int64_t> lag_abo
                    row);
         row.push_back({note_of(partition), Colour::yellow});
         table.add(std::move(row));
+        for (const auto& other : group.members) {
+            if (std::ranges::count(partition.other_members, other.id) > 0) {
+                std::vector<Cell> also{
+                    {partition.topic}, {std::to_string(partition.partition)}, {""}, {""}, {""}};
+                add_member(other, with_instance, also);
+                table.add(std::move(also));
+            }
+        }
     }
     for (const auto& member : group.members) {
         if (!lag_above && partitions_of(member) == 0) {

@@ -18,6 +18,9 @@ using Names = std::vector<std::string>;
 // Its partitions keep the groups; who leads one of them coordinates those that are kept there.
 constexpr const char* kOffsetsTopic = "__consumer_offsets";
 
+// The state that a coordinator reports for a group that it does not know.
+constexpr const char* kDead = "Dead";
+
 // Errors of all: as Exchange::ask(). `limit` is that of each request; the exchange outlives them.
 
 // The first question to a broker, of which the others need the answer: negotiates versions.
@@ -32,6 +35,7 @@ struct ToldGroups {
     std::vector<kafka::DescribedGroup> groups;
     std::vector<kafka::GroupOffsets> offsets;  // in the same order
 };
+// Describes groups of any type. The offsets of a share group are its start offsets.
 boost::asio::awaitable<Result<ToldGroups>> ask_groups(kafka::Exchange& exchange, Names names,
                                                       kafka::CallLimit limit);
 // ask_group_names(), and all about them.

@@ -16,7 +16,10 @@ namespace {
 
 constexpr std::int16_t kUnknownTopic = 3;
 constexpr std::int16_t kNotCoordinator = 16;
-constexpr const char* kDead = "Dead";  // what a coordinator says of a group that it does not know
+
+std::string problem_of(const kafka::DescribedGroup& group) {
+    return group.message.empty() ? kafka::error_name(group.error) : group.message;
+}
 
 Result<Group> not_found(const std::string& name) {
     return fail(
@@ -100,8 +103,8 @@ Result<std::vector<Group>> GroupReader::list(const std::vector<std::string>& sta
         for (std::size_t k = 0; k < answers[i]->groups.size(); ++k) {
             auto& group = answers[i]->groups[k];
             if (group.error != 0) {  // it has got another coordinator meanwhile
-                gaps_.push_back(fmt::format("the group '{}' is not known: {}", group.name,
-                                            kafka::error_name(group.error)));
+                gaps_.push_back(
+                    fmt::format("the group '{}' is not known: {}", group.name, problem_of(group)));
             } else if (group.state != kDead) {
                 groups.push_back(make_group(std::move(group), answers[i]->offsets[k],
                                             coordinators[i]->agent.name));
@@ -128,8 +131,7 @@ Result<Group> GroupReader::describe(const std::string& name) {
         if (group.error != 0) {
             if (group.error != kNotCoordinator) {
                 gaps_.push_back(fmt::format("{} does not tell it yet: {}",
-                                            coordinators[i]->agent.name,
-                                            kafka::error_name(group.error)));
+                                            coordinators[i]->agent.name, problem_of(group)));
             }
             continue;
         }

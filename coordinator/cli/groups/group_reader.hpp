@@ -15,8 +15,8 @@ namespace ballast::cli {
 // Used on one thread; its calls block. Errors of all: unreachable (no broker answered).
 class GroupReader {
   public:
-    // `limit` is that of each request to a broker; there are at most six rounds of them, and two
-    // more for each 1,000 groups.
+    // `limit` is that of each request to a broker; there are at most eleven rounds of them, and
+    // seven more for each 1,000 groups.
     GroupReader(std::vector<BrokerAgent> agents, std::chrono::milliseconds limit)
         : brokers_(std::move(agents), limit) {}
 

@@ -132,12 +132,13 @@ TEST(GroupOutput, ListsOneRowAGroup) {
     const std::vector<Group> groups{with_ends(ends()),
                                     {.name = "old", .state = "Empty", .coordinator = "kafka-0"}};
     EXPECT_EQ(render_groups(groups, OutputFormat::table, fake.make()),
-              "NAME     STATE   PROTOCOL  MEMBERS  LAG  COORDINATOR\n"
-              "billing  Stable  consumer        2  15+  kafka-1\n"
-              "old      Empty   -               0    -  kafka-0\n");
+              "NAME     STATE   PROTOCOL  MEMBERS  LAG  COORDINATOR  TYPE\n"
+              "billing  Stable  consumer        2  15+  kafka-1      classic\n"
+              "old      Empty   -               0    -  kafka-0      classic\n");
     EXPECT_EQ(render_groups({groups.back()}, OutputFormat::yaml, fake.make()),
               "groups:\n  - name: old\n    state: Empty\n    protocol_type: \"\"\n"
-              "    coordinator: kafka-0\n    lag: null\n    lag_known: true\n    members: 0\n");
+              "    coordinator: kafka-0\n    lag: null\n    lag_known: true\n    type: classic\n"
+              "    members: 0\n");
 }
 
 using To = ResetTarget::To;
