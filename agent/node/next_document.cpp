@@ -16,6 +16,32 @@ namespace fs = std::filesystem;
 constexpr std::array<std::string_view, 5> kOfTheDocument{
     "CONFIG_REFUSED", "JVM_OPTION_REFUSED", "WRONG_JAVA", "HEAP_ABOVE_LIMIT", "OUT_OF_MEMORY"};
 
+// Exits that no condition explains, so the document may be their cause.
+constexpr std::array<std::string_view, 6> kUnexplained{
+    "", "FAILED", "ENDED_UNASKED", "JVM_ENDED", "JVM_CRASHED", "ZOOKEEPER_FAILED"};
+
+// What an exit before the node served says about a new document.
+enum class Blame : std::uint8_t { none, after_second_exit, at_once };
+
+// A new version can fail in ways that look like any other fault, and the old one is known to work.
+Blame blame_for(const ExitVerdict& verdict, bool is_new_version) {
+    const auto& code = verdict.finding.code;
+    if (std::ranges::count(kOfTheDocument, code) > 0 ||
+        (is_new_version && verdict.after != AfterExit::excused)) {
+        return Blame::at_once;
+    }
+    return is_new_version || std::ranges::count(kUnexplained, code) > 0 ? Blame::after_second_exit
+                                                                        : Blame::none;
+}
+
+bool versions_differ(const std::string& proven, const std::string& accepted) {
+    const auto before = document::read_accepted(proven, "");
+    const auto now = document::read_accepted(accepted, "");
+    return before && now &&
+           (before->kafka.version != now->kafka.version ||
+            before->zookeeper.version != now->zookeeper.version);
+}
+
 fs::path offer_file(const NodeFolder& folders) {
     return folders.state() / "next.json";
 }
@@ -89,15 +115,17 @@ void forget_new_documents(const NodeFolder& folders) {
 
 Result<bool> give_up_document(const NodeFolder& folders, const ExitVerdict& verdict,
                               FileCalls& calls) {
-    const auto& code = verdict.finding.code;
-    const bool is_its_fault = std::ranges::find(kOfTheDocument, code) != kOfTheDocument.end();
-    if (!is_there(proven_file(folders)) || (!is_its_fault && !code.empty())) {
+    if (!is_there(proven_file(folders))) {
         return false;
     }
     TRY(const auto proven, read_file(proven_file(folders)));
     TRY(const auto accepted, read_file(folders.accepted()));
+    const auto blame = blame_for(verdict, versions_differ(proven, accepted));
+    if (blame == Blame::none) {
+        return false;
+    }
     const bool is_given_up = accepted == proven;  // and this end may be told by init once more
-    if (is_given_up || !is_its_fault) {
+    if (is_given_up || blame == Blame::after_second_exit) {
         const bool is_second = is_there(doubt_file(folders));
         if (!is_second) {
             TRY_VOID(write_file_durably(doubt_file(folders), "", kPrivateFile, calls));

@@ -37,7 +37,8 @@ void keep_taken_document(const NodeFolder& folders);
 void forget_new_documents(const NodeFolder& folders);
 
 // After the end of a JVM that never served. True: its document was new, and the one of before is
-// accepted again. For an end of unknown cause only after the second one. Errors: io.
+// accepted again. An exit of unknown cause counts the second time. With a new version of Kafka or
+// ZooKeeper every exit counts at once, and an excused one the second time. Errors: io.
 Result<bool> give_up_document(const NodeFolder& folders, const ExitVerdict& verdict,
                               FileCalls& calls = system_files());
 
