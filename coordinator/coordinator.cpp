@@ -128,7 +128,8 @@ Coordinator::Coordinator(Inputs inputs)
                [this](std::string node, std::string name) {
                    return read_setting_now(std::move(node), std::move(name));
                },
-           .features = [this] { return read_features(); }} {}
+           .features = [this] { return read_features(); },
+           .agent = [this](const std::string& node) { return keeper_.agent(node); }} {}
 
 RunnerParts Coordinator::runner_parts() {
     return {

@@ -7,10 +7,12 @@
 #include "common/document/protocol_version.hpp"
 #include "common/http/envelope.hpp"
 #include "common/json.hpp"
+#include "common/text.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/revision_routes.hpp"
+#include "coordinator/api/version_change.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/plan/document_steps.hpp"
@@ -70,22 +72,10 @@ Json::Value change_answer(const DocumentChange& change, const Document& from, co
     return out;
 }
 
-// Beyond what the Kafka of this document can read; also where nobody tells.
-net::awaitable<bool> is_finalized(ApiParts& parts, const Document& to) {
-    if (has_zookeeper(to) || !parts.features) {
-        co_return true;
-    }
-    const auto levels = co_await parts.features();
-    co_return !levels || levels->empty() ||
-        !kafka::levels_above(*levels,
-                             kafka::release_levels(document::minor_version(to.kafka.version)))
-             .empty();
-}
-
 // Kafka is asked which settings brokers take while they run; where it does not answer, all restart.
 net::awaitable<DocumentChange> change_to(ApiParts& parts, Document from, Document to) {
     const bool finalized =
-        from.kafka.version == to.kafka.version || co_await is_finalized(parts, to);
+        from.kafka.version == to.kafka.version || co_await is_upgrade_finalized(parts, to);
     const auto view = parts.view();
     auto change = compare_documents(from, to, view ? *view : ClusterView{}, finalized);
     const auto settings = changed_settings(from, to);
@@ -111,6 +101,12 @@ net::awaitable<Response> get_document(ApiParts& parts, Request /*request*/) {
         }
     }
     co_return http::json_response(out);
+}
+
+void append_lines(Json::Value& answer, const char* member, const std::vector<std::string>& lines) {
+    for (const auto& line : lines) {
+        answer[member].append(line);
+    }
 }
 
 struct DiffRequest {
@@ -145,9 +141,17 @@ net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
         co_return wanted.error();
     }
     const auto change = co_await change_to(parts, *present, *wanted);
-    co_return http::json_response(
+    auto answer =
         change_answer(change, *present, *wanted,
-                      plan_documents(*present, *wanted, *parts.view(), parts.operations.book())));
+                      plan_documents(*present, *wanted, *parts.view(), parts.operations.book()));
+    if (present->kafka.version != wanted->kafka.version) {
+        const auto check = co_await check_running_cluster(parts, *present, *wanted);
+        const auto missing = co_await find_missing_installations(parts, wanted->kafka.version);
+        append_lines(answer, "refused", check.refusals);
+        append_lines(answer, "notes", check.notes);
+        append_lines(answer, "not_installed", missing);
+    }
+    co_return http::json_response(answer);
 }
 
 }  // namespace
@@ -202,6 +206,11 @@ net::awaitable<std::expected<OperationRequest, Response>> settle_document(ApiPar
             {ErrorKind::refused, "not all of that can change while the cluster runs",
              "NOT_WHILE_IT_RUNS"},
             blockers));
+    }
+    const auto check = co_await check_running_cluster(parts, *present, *wanted);
+    if (!check.refusals.empty()) {
+        co_return std::unexpected(http::error_response(
+            {ErrorKind::refused, join(check.refusals, "; "), "VERSION_REFUSES_CONFIG"}));
     }
     if (change.nodes.empty()) {
         co_return std::unexpected(http::error_response(

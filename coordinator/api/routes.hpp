@@ -63,6 +63,8 @@ struct ApiParts {
         setting = {};
     // That the cluster has finalized. Errors: unreachable, and those of a broker.
     std::function<boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>()> features = {};
+    // The agent of a node in the view. Null: nothing is checked against another Kafka version.
+    std::function<agent_api::Agent*(const std::string& node)> agent = {};
 };
 
 // The API alone, for its document and its tests.

@@ -108,6 +108,9 @@ std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
     for (const auto& note : diff["notes"]) {
         page += fmt::format("note: {}\n", note.asString());
     }
+    for (const auto& missing : diff["not_installed"]) {
+        page += fmt::format("not installed: {}\n", missing.asString());
+    }
     for (const auto& refused : diff["refused"]) {
         page += fmt::format("refused: {}\n", refused.asString());
     }
@@ -205,6 +208,23 @@ Result<std::string> upgrade_assignment(const UpgradeOptions& options, const Clus
     return fmt::format("kafka.config.{}={}", document::kProtocolKey, version);
 }
 
+// A rolling restart needs a broker that serves. Without one, a cluster on this machine changes its
+// version by `down` and `up`. Empty where that does not apply.
+std::string offline_version_change(const Error& error, const Json::Value& diff,
+                                   const ClusterChoice& choice) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    if (error.code != kNotKnown || !folder || !check_is_local(*folder, LocalCommand::up)) {
+        return {};
+    }
+    for (const auto& change : diff["changes"]) {
+        if (const auto what = change["what"].asString(); what.starts_with("kafka.version:")) {
+            return "if no broker can start, run `ballast down`, then `ballast up --kafka " +
+                   what.substr(what.rfind(' ') + 1) + "`";
+        }
+    }
+    return {};
+}
+
 int exit_code_of(const Json::Value& diff) {
     return !diff["refused"].empty() ? kExitRefused : diff["changes"].empty() ? kExitDone : kExitNo;
 }
@@ -237,6 +257,11 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     terminal.write(diff_page(question->diff, terminal));
     if (const int code = exit_code_of(question->diff); code != kExitNo) {
         return code;
+    }
+    if (!question->diff["not_installed"].empty()) {
+        return report_error(
+            terminal,
+            {ErrorKind::not_found, "nothing was changed: that Kafka version is not installed", {}});
     }
     if (options.dry_run) {
         return kExitDone;
@@ -272,7 +297,9 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     request["supersede"] = options.supersede;
     const auto operation = begin_operation(question->coordinator, request);
     if (!operation) {
-        return report_not_begun(operation.error(), terminal);
+        const auto advice = offline_version_change(operation.error(), question->diff, choice);
+        return advice.empty() ? report_not_begun(operation.error(), terminal)
+                              : report_error(terminal, operation.error(), advice);
     }
     if (options.wait) {
         return show_operation(question->coordinator, (*operation)["id"].asString(),

@@ -4,3 +4,5 @@ ballast_library(coordinator_plan
     server_rule.cpp migration.cpp upgrade_notes.cpp disk_level.cpp disk_plan.cpp
     move_checks.cpp
   DEPS ballast_coordinator_model ballast_document)
+ballast_library(coordinator_version_check SOURCES version_check.cpp
+  DEPS ballast_coordinator_plan ballast_kafka)

@@ -31,6 +31,8 @@ std::vector<std::string> upgrade_notes(const document::Document& from,
     std::vector<std::string> notes{
         "Kafka 4 refuses clients older than Kafka 2.1; `ballast jmx kafka-0 "
         "'kafka.network:name=DeprecatedRequestsPerSec,*'` shows who would be",
+        "Kafka 4 refuses SCRAM logins from librdkafka before 2.6.1, which kcat and the Python, Go "
+        "and .NET clients of Confluent use: upgrade those clients first",
         "Kafka 4 needs Java 17 and logs by log4j 2: appenders of your own for log4j 1 may not "
         "load"};
     const auto& config = to.kafka.config;

@@ -167,6 +167,7 @@ Result<void> ClusterStart::decide() {
         // Agents have seen what an `up` that was killed did not.
         record_.born = record_.born || is_birth_over(place_.folder, present);
         facts.nodes = collect_facts(place_.folder, present, processes_, agents_);
+        facts.upgrade = check_offline_upgrade(place_.folder, present_.value_or(wanted_), wanted_);
     }
     std::vector<std::string> names;
     names.reserve(nodes_.size());

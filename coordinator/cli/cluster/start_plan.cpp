@@ -47,9 +47,13 @@ void plan_document(const ClusterFacts& facts, const document::Document& wanted, 
         }
         return;
     }
-    for (const auto& problem : document::forbidden_changes(*facts.document, wanted)) {
+    for (const auto& problem :
+         document::forbidden_changes(*facts.document, wanted, facts.upgrade.is_finalized)) {
         plan.blockers.push_back(document::to_string(problem));
     }
+    plan.blockers.insert(plan.blockers.end(), facts.upgrade.refusals.begin(),
+                         facts.upgrade.refusals.end());
+    plan.notes = facts.upgrade.notes;
     plan.differences = differences;
 }
 

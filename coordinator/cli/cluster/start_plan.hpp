@@ -9,6 +9,7 @@
 #include "common/agent_api/node_report.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/cli/cluster/cluster_folder.hpp"
+#include "coordinator/cli/cluster/offline_upgrade.hpp"
 #include "coordinator/cli/cluster/processes.hpp"
 
 namespace ballast::cli {
@@ -24,6 +25,7 @@ struct ClusterFacts {
     std::optional<ClusterRecord> record;         // none: a new cluster
     std::optional<document::Document> document;  // the one it runs by; none: a new cluster
     std::vector<NodeFacts> nodes;                // wanted ones and those that exist
+    OfflineUpgrade upgrade = {};
 };
 
 enum class NodeAction : std::uint8_t {
@@ -43,6 +45,7 @@ struct StartPlan {
     std::vector<std::string> blockers;     // any: nothing is done
     std::vector<std::string> differences;  // accepted changes of the document
     std::vector<NodePlan> nodes;           // the wanted ones, in the order given
+    std::vector<std::string> notes = {};   // about another Kafka version
 };
 
 // `wanted_nodes`: the names that the wanted document asks for, in the order to start them.

@@ -131,6 +131,9 @@ int Up::decide() {
             terminal_.write("    " + difference + "\n");
         }
     }
+    for (const auto& note : start_.plan().notes) {
+        terminal_.write("  note: " + suggest_for(start_.name(), note) + "\n");
+    }
     for (const auto& change : start_.variable_changes()) {
         terminal_.write("  " + suggest_for(start_.name(), change) + "\n");
     }
@@ -382,6 +385,9 @@ int Up::finish(const WaitResult& result) {
     print_problem(terminal_,
                   fmt::format("{} of {} nodes are not ready after {}; what runs is left running",
                               missing, result.nodes.size(), took));
+    if (const auto advice = downgrade_advice(start_.folder(), start_.document()); !advice.empty()) {
+        terminal_.write_error(suggest_for(start_.name(), advice) + "\n");
+    }
     return result.verdict == Verdict::timed_out ? kExitTimedOut : kExitNo;
 }
 

@@ -1,0 +1,81 @@
+#include "agent/api/kafka_version_routes.hpp"
+
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include <functional>
+
+#include "agent/archive/class_path.hpp"
+#include "agent/node/accepted_document.hpp"
+#include "agent/node/preparation.hpp"
+#include "common/blocking.hpp"
+#include "common/http/envelope.hpp"
+#include "common/kafka/stored_metadata.hpp"
+#include "common/text.hpp"
+
+namespace ballast::agent {
+namespace {
+
+Result<Json::Value> find_version(const std::filesystem::path& home, const std::string& version) {
+    // The version becomes part of a path.
+    if (version.empty() || !is_digit(version.front()) || version.contains('/')) {
+        return fail(ErrorKind::invalid, "a version like 4.4.0 is expected");
+    }
+    TRY(const auto kafka, find_kafka(home, version));
+    if (const auto found = program_version(Role::kafka, kafka.jars); found != version) {
+        return fail(ErrorKind::not_found,
+                    fmt::format("Kafka {} is not on this machine: {} holds Kafka {}", version,
+                                kafka.home.string(), found),
+                    "KAFKA_MISSING");
+    }
+    Json::Value answer;
+    answer["version"] = version;
+    return answer;
+}
+
+Result<Json::Value> read_features(const NodeFolder& folders, const NodeIdentity& identity) {
+    TRY(const auto document, load_accepted(folders));
+    TRY(const auto stored, kafka::StoredMetadata::read(
+                               data_dirs(document, identity.role, paths_of(folders, identity))));
+    Json::Value answer;
+    for (const auto& feature : stored.features()) {
+        Json::Value entry;
+        entry["name"] = feature.name;
+        entry["level"] = feature.level;
+        answer["features"].append(entry);
+    }
+    return answer;
+}
+
+boost::asio::awaitable<http::Response> respond(ApiParts& parts,
+                                               std::function<Result<Json::Value>()> look) {
+    const auto answer = co_await run_blocking(parts.log_readers, std::move(look));
+    co_return answer ? http::json_response(*answer) : http::error_response(answer.error());
+}
+
+}  // namespace
+
+http::Route kafka_version_route(ApiParts& parts) {
+    return {.method = "GET",
+            .pattern = "/v1/kafka-versions/{version}",
+            .least = http::Role::viewer,
+            .handler = http::Handler([&parts](http::Request request) {
+                return respond(parts, [home = parts.node.identity().kafka_home,
+                                       version = std::move(request.parameters["version"])] {
+                    return find_version(home, version);
+                });
+            })};
+}
+
+http::Route stored_features_route(ApiParts& parts) {
+    return {.method = "GET",
+            .pattern = "/v1/stored-features",
+            .least = http::Role::viewer,
+            .handler = http::Handler([&parts](const http::Request& /*request*/) {
+                return respond(parts, [folders = parts.folders, identity = parts.node.identity()] {
+                    return read_features(folders, identity);
+                });
+            })};
+}
+
+}  // namespace ballast::agent

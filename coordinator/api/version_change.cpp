@@ -1,0 +1,137 @@
+#include "coordinator/api/version_change.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <map>
+
+#include "common/roles.hpp"
+#include "common/text.hpp"
+#include "coordinator/agents/version_facts.hpp"
+#include "coordinator/plan/evidence.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+
+constexpr std::chrono::seconds kVersionQuestion{8};
+// In combined mode the controllers are the first brokers, at most this many.
+constexpr int kMostCombinedControllers = 3;
+
+// A copy, because the view changes while an agent is asked.
+ClusterView copy_of_nodes(const ApiParts& parts) {
+    const auto view = parts.view();
+    ClusterView copy;
+    if (view && parts.agent) {
+        std::ranges::copy_if(view->nodes, std::back_inserter(copy.nodes),
+                             [](const NodeView& node) { return runs_kafka(node.role); });
+        for (auto& node : copy.nodes) {
+            node.heard = is_fresh(*view, node.heard) ? node.heard : std::nullopt;
+        }
+    }
+    return copy;
+}
+
+// A feature level that was raised is in the logs of a majority of the controllers.
+net::awaitable<bool> is_finalized_on_disks(ApiParts& parts, document::Document to) {
+    const auto cluster = copy_of_nodes(parts);
+    auto controllers = nodes_of(cluster, ballast::Role::controller);
+    if (controllers.empty()) {
+        controllers = nodes_of(cluster, ballast::Role::kafka);
+        std::erase_if(controllers,
+                      [](const NodeView* node) { return node->id >= kMostCombinedControllers; });
+    }
+    std::size_t not_raised = 0;
+    for (const auto* const node : controllers) {
+        if (!node->heard) {
+            continue;
+        }
+        const auto levels =
+            co_await read_stored_features(*parts.agent(node->name), kVersionQuestion);
+        if (levels && is_finalized_beyond(*levels, to)) {
+            co_return true;
+        }
+        not_raised += levels ? 1U : 0U;
+    }
+    co_return not_raised <= controllers.size() / 2;
+}
+
+net::awaitable<Result<std::vector<kafka::DynamicConfig>>> read_dynamic_configs(ApiParts& parts) {
+    auto brokers = copy_of_nodes(parts).nodes;
+    std::erase_if(brokers, [](const NodeView& node) {
+        return node.role != ballast::Role::kafka || !node.heard || node.state != "SERVING";
+    });
+    if (brokers.empty()) {
+        co_return fail(ErrorKind::unreachable, "no broker is serving");
+    }
+    CO_TRY(auto configs,
+           co_await read_cluster_configs(*parts.agent(brokers.front().name), kVersionQuestion));
+    for (const auto& broker : brokers) {
+        CO_TRY(auto own, co_await read_broker_configs(*parts.agent(broker.name), broker.id,
+                                                      kVersionQuestion));
+        std::ranges::move(own, std::back_inserter(configs));
+    }
+    co_return configs;
+}
+
+}  // namespace
+
+net::awaitable<bool> is_upgrade_finalized(ApiParts& parts, document::Document to) {
+    if (has_zookeeper(to) || !parts.features) {
+        co_return true;
+    }
+    if (const auto levels = co_await parts.features()) {
+        co_return is_finalized_beyond(*levels, to);
+    }
+    co_return co_await is_finalized_on_disks(parts, std::move(to));
+}
+
+net::awaitable<VersionCheck> check_running_cluster(ApiParts& parts, document::Document from,
+                                                   document::Document to) {
+    if (!parts.agent || !is_minor_upgrade(from, to)) {
+        co_return check_version_change(from, to, {});
+    }
+    const auto configs = co_await read_dynamic_configs(parts);
+    if (configs) {
+        co_return check_version_change(from, to, *configs);
+    }
+    auto check = check_version_change(from, to, {});
+    check.refusals.push_back(fmt::format(
+        "the topic and broker configurations cannot be checked against Kafka {}: {}. Try again "
+        "when `ballast health` shows that the brokers are serving",
+        to.kafka.version, configs.error().message));
+    co_return check;
+}
+
+net::awaitable<std::vector<std::string>> find_missing_installations(ApiParts& parts,
+                                                                    std::string version) {
+    std::vector<std::string> lines;
+    // In Kubernetes the new version arrives with the image of each replaced pod.
+    if (parts.revisions) {
+        const auto revisions = co_await parts.revisions();
+        if (!revisions && revisions.error().code == "KEPT_BY_CHART") {
+            co_return lines;
+        }
+    }
+    const auto cluster = copy_of_nodes(parts);
+    std::map<std::string, std::vector<std::string>> nodes_by_reason;
+    for (const auto& node : cluster.nodes) {
+        if (!node.heard) {
+            continue;
+        }
+        const auto found =
+            co_await check_installed(*parts.agent(node.name), version, kVersionQuestion);
+        if (!found && found.error().code == "KAFKA_MISSING") {
+            nodes_by_reason[found.error().message].push_back(node.name);
+        }
+    }
+    for (const auto& [reason, nodes] : nodes_by_reason) {
+        lines.push_back(fmt::format("{}: {}", join(nodes, ", "), reason));
+    }
+    co_return lines;
+}
+
+}  // namespace ballast::coordinator
