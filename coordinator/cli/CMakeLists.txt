@@ -33,6 +33,7 @@ ballast_library(cli_commands
           remaining_metadata.cpp
           user_directory.cpp
           broker_removal.cpp scale_defaults.cpp
+          principal_notes.cpp
   DEPS ballast_cli_canary ballast_cli_contexts ballast_cli_groups ballast_cli_jvm ballast_cli_loggers ballast_cli_machines ballast_cli_node
        ballast_cli_overview ballast_cli_support ballast_cli_topics ballast_cli_output ballast_cli_agents
        ballast_cli_cluster ballast_coordinator_inventory ballast_document ballast_kafka)
@@ -40,3 +41,4 @@ target_link_libraries(ballast_cli_commands PUBLIC ballast_cli_access ballast_cli
 ballast_executable(ballast
   SOURCES main.cpp
   DEPS ballast_cli_commands)
+target_link_libraries(ballast_cli_commands PUBLIC ballast_coordinator_plan)

@@ -20,6 +20,7 @@
 #include "coordinator/cli/operation_show.hpp"
 #include "coordinator/cli/operation_watch.hpp"
 #include "coordinator/cli/overview/operation_pages.hpp"
+#include "coordinator/cli/principal_notes.hpp"
 #include "coordinator/cli/revision_text.hpp"
 #include "coordinator/cli/scale_by_document.hpp"
 #include "coordinator/cli/scale_command.hpp"
@@ -42,8 +43,7 @@ bool hosts_say_racks(const ClusterChoice& choice) {
 
 // What is meant: the file's document, or the cluster's own, with what was set on top.
 Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const ClusterChoice& cluster,
-                                         const Coordinator& coordinator, Terminal& terminal) {
-    TRY(const auto present, present_document(coordinator));
+                                         const NumberedDocument& present, Terminal& terminal) {
     auto wanted = present;
     if (!choice.file.empty()) {
         TRY(const auto file, open_document(choice.file));
@@ -144,7 +144,8 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
                                   Terminal& terminal) {
     Question question;
     TRY(question.coordinator, coordinator_of(choice));
-    TRY(const auto wanted, wanted_document(document, choice, question.coordinator, terminal));
+    TRY(const auto present, present_document(question.coordinator));
+    TRY(const auto wanted, wanted_document(document, choice, present, terminal));
     question.document["document"] = document::to_yaml(wanted.document);
     if (wanted.of != 0) {
         question.document["against"] = wanted.of;
@@ -152,6 +153,7 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     TRY(question.diff, ask_coordinator(question.coordinator, {.method = "POST",
                                                               .target = "/v1/diff",
                                                               .body = to_json(question.document)}));
+    add_principal_notes(question.diff, present.document, wanted.document, choice);
     question.scale = scale_meant(question.diff, wanted.document);
     if (question.scale) {
         question.diff =

@@ -240,6 +240,18 @@ TEST_F(PrincipalsOnBrokers, AreDistinctAndNeverBallastsOwn) {
     connect_all();
 }
 
+TEST_F(PrincipalsOnBrokers, ChangeOnlyAfterDiffNamedTheAcls) {
+    ASSERT_EQ(cluster().ballast("acl", {"allow", "alice", "produce", "--topic", "t"}).exit_code, 0);
+    EXPECT_EQ(cluster().ballast("diff", {file("cluster.yaml")}).out, "nothing differs\n");
+    std::string diff;
+    EXPECT_TRUE(eventually([&] {
+        diff = cluster()
+                   .ballast("diff", {"--set", "kafka.config.ssl.principal.mapping.rules=DEFAULT"})
+                   .out;
+        return diff.contains("whose principal changes: User:alice");
+    })) << diff;
+}
+
 TEST_F(PrincipalsOnBrokers, KeepCipherSuitesThatFitTheKey) {
     const auto jvm = cluster().node("kafka-0")["pid"];
     const auto applied = cluster().ballast(
