@@ -8,6 +8,7 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/post.hpp>
 #include <cstdio>
+#include <iterator>
 #include <utility>
 
 #include "common/address.hpp"
@@ -23,10 +24,10 @@
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
-#include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/store/kept_inventories.hpp"
+#include "coordinator/upkeep/registration_keeper.hpp"
 
 namespace ballast::coordinator {
 
@@ -50,6 +51,12 @@ AccessOptions access_options(const Coordinator::Inputs& inputs, net::thread_pool
         options.hosts = {inputs.identity.address, "localhost"};
     }
     return options;
+}
+
+void rethrow_failure(const std::exception_ptr& thrown) {
+    if (thrown) {
+        std::rethrow_exception(thrown);
+    }
 }
 
 // Those that main() read.
@@ -81,6 +88,7 @@ Coordinator::Coordinator(Inputs inputs)
       event_log_(in_.tokens.parent_path() / "log"),
       keeper_(loop_.get_executor(), clock_, in_.identity.cluster, watched_nodes()),
       operations_(runner_parts(), std::move(in_.journal.kept)),
+      settings_(upkeep_parts(NoticesOf::settings), operations_.book()),
       tokens_(in_.tokens),
       access_(&tokens_, clock_, access_options(in_, disk_)),
       events_([this] { return view(); },
@@ -161,11 +169,27 @@ RunnerParts Coordinator::runner_parts() {
                  .by = done.by,
                  .reason = done.reason.empty() ? done.id : done.id + ": " + done.reason});
         },
-        .keep_inventory = [this](std::string id) { return keep_inventory(std::move(id)); },
-        .document_revision = [this]() -> Result<std::string> {
-            TRY(const auto document, in_.platform->document());
-            return document::revision(document);
-        }};
+        .keep_inventory = [this](std::string id) { return keep_inventory(std::move(id)); }};
+}
+
+UpkeepParts Coordinator::upkeep_parts(NoticesOf task) {
+    return {
+        .clock = clock_,
+        .views = keeper_,
+        .platform = *in_.platform,
+        .disk = disk_,
+        .tell = [this](const std::string& event) { tell(event); },
+        .set_notices =
+            [this, task](std::vector<Notice> notices) { set_notices(task, std::move(notices)); }};
+}
+
+void Coordinator::set_notices(NoticesOf task, std::vector<Notice> notices) {
+    notices_[task] = std::move(notices);
+    std::vector<Notice> all;
+    for (const auto& [source, some] : notices_) {
+        std::ranges::copy(some, std::back_inserter(all));
+    }
+    keeper_.set_notices(std::move(all));
 }
 
 // An operation may be what mends the cluster, so it begins without one, too.
@@ -221,6 +245,7 @@ const NodeView* Coordinator::serving_broker() {
 
 net::awaitable<Result<std::vector<SettingDrift>>> Coordinator::find_drift_now(
     BrokerSettings documented) {
+    co_await settings_.catch_up();
     const auto nodes = keeper_.view().nodes;
     std::vector<SettingDrift> all;
     for (const auto& node : nodes) {
@@ -230,7 +255,7 @@ net::awaitable<Result<std::vector<SettingDrift>>> Coordinator::find_drift_now(
         CO_TRY(const auto found,
                co_await look_for_drift(
                    {.agent = *keeper_.agent(node.name), .broker = node.id, .limit = kSettings},
-                   node.name, documented, settings_given(operations_.book())));
+                   node.name, documented, settings_.own()));
         for (const auto& drift : found) {  // what all were given each of them tells
             if (std::ranges::find(all, drift) == all.end() && !is_our_limit(drift.name, node.id)) {
                 all.push_back(drift);
@@ -264,6 +289,7 @@ net::awaitable<std::map<std::int32_t, DiskUse>> Coordinator::read_disks() {
 
 net::awaitable<Result<SettingInForce>> Coordinator::read_setting_now(std::string node,
                                                                      std::string name) {
+    co_await settings_.catch_up();
     const auto& nodes = keeper_.view().nodes;
     const auto broker = std::ranges::find(nodes, node, &NodeView::name);
     if (broker == nodes.end() || broker->role != Role::kafka) {
@@ -275,7 +301,7 @@ net::awaitable<Result<SettingInForce>> Coordinator::read_setting_now(std::string
     const auto id = broker->id;
     co_return co_await read_setting(
         {.agent = *keeper_.agent(node), .broker = id, .limit = kSettings}, std::move(name),
-        settings_given(operations_.book()));
+        settings_.replaceable());
 }
 
 net::awaitable<Result<Operation>> Coordinator::begin_for_chart(OperationRequest wanted) {
@@ -307,6 +333,7 @@ net::awaitable<void> Coordinator::offer_to_all(std::string document) {
 // Any broker that serves can tell.
 net::awaitable<Result<std::vector<SettingVerdict>>> Coordinator::judge_settings_now(
     BrokerSettings wanted) {
+    co_await settings_.catch_up();
     const auto* const broker = serving_broker();
     if (broker == nullptr) {
         co_return fail(ErrorKind::unreachable, "no broker serves", "BROKER_DOWN");
@@ -314,7 +341,7 @@ net::awaitable<Result<std::vector<SettingVerdict>>> Coordinator::judge_settings_
     const auto id = broker->id;
     co_return co_await judge_settings(
         {.agent = *keeper_.agent(broker->name), .broker = id, .limit = kSettings},
-        std::move(wanted), settings_given(operations_.book()));
+        std::move(wanted), settings_.replaceable());
 }
 
 // No copy: handlers await nothing while they use it.
@@ -374,6 +401,9 @@ int Coordinator::run() {
         log("nobody gets in by a token: " + problem);
     }
     attend_to_platform();
+    net::co_spawn(loop_, settings_.run(), rethrow_failure);
+    net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),
+                  rethrow_failure);
     if (in_.init_fd) {
         talk_to_init(*in_.init_fd);
     }
@@ -391,7 +421,9 @@ void Coordinator::attend_to_platform() {
              .view = [this]() -> const ClusterView& { return keeper_.view(); },
              .tell = [this](const std::string& event) { tell(event); },
              .set_notices =
-                 [this](std::vector<Notice> notices) { keeper_.set_notices(std::move(notices)); },
+                 [this](std::vector<Notice> notices) {
+                     set_notices(NoticesOf::platform, std::move(notices));
+                 },
              .start_anew = [this](const std::string& why) { end(0, why); },
              .begin =
                  [this](OperationRequest wanted) { return begin_for_chart(std::move(wanted)); },
@@ -401,11 +433,7 @@ void Coordinator::attend_to_platform() {
                      return plan_rebalance_now(api_, std::move(options));
                  },
              .offer = [this](std::string document) { return offer_to_all(std::move(document)); }}),
-        [](const std::exception_ptr& thrown) {
-            if (thrown) {
-                std::rethrow_exception(thrown);
-            }
-        });
+        rethrow_failure);
 }
 
 // Its init has no JVM to keep: it starts the coordinator anew when it dies, and is told to stop.

@@ -5,6 +5,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/thread_pool.hpp>
+#include <cstdint>
 #include <filesystem>
 #include <map>
 #include <memory>
@@ -22,6 +23,7 @@
 #include "coordinator/event_log.hpp"
 #include "coordinator/operations/operation_runner.hpp"
 #include "coordinator/platform/platform.hpp"
+#include "coordinator/upkeep/settings_keeper.hpp"
 
 namespace ballast::coordinator {
 
@@ -44,6 +46,8 @@ class Coordinator {
     int run();
 
   private:
+    enum class NoticesOf : std::uint8_t { platform, settings, registrations };
+
     Inputs in_;
     SystemClock clock_;
     boost::asio::io_context loop_{1};
@@ -52,6 +56,8 @@ class Coordinator {
     boost::asio::thread_pool disk_{1};
     ViewKeeper keeper_;
     OperationRunner operations_;
+    SettingsKeeper settings_;
+    std::map<NoticesOf, std::vector<Notice>> notices_;
     TokenFile tokens_;
     Access access_;
     Events events_;
@@ -64,6 +70,8 @@ class Coordinator {
 
     std::vector<WatchedNode> watched_nodes() const;
     RunnerParts runner_parts();
+    UpkeepParts upkeep_parts(NoticesOf task);
+    void set_notices(NoticesOf task, std::vector<Notice> notices);
     std::shared_ptr<const ClusterView> view();
     const NodeView* serving_broker();
     boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>

@@ -213,18 +213,4 @@ net::awaitable<Result<void>> set_cluster_value(AskedAgent asked, BrokerSetting s
     co_return fail(ErrorKind::timed_out, "the broker does not report the change yet");
 }
 
-net::awaitable<Result<std::size_t>> take_back_settings(AskedAgent asked, BrokerSettings own) {
-    Conversation kafka(asked);
-    CO_TRY_VOID(co_await kafka.begin());
-    CO_TRY(const auto entries, co_await kafka.settings(own));
-    const auto left = still_set(own, entries);
-    if (!left.empty()) {
-        CO_TRY(const auto refusal, co_await kafka.alter(left, false));
-        if (!refusal.empty()) {
-            co_return fail(ErrorKind::refused, refusal, "SETTING_REFUSED");
-        }
-    }
-    co_return left.size();
-}
-
 }  // namespace ballast::coordinator

@@ -51,8 +51,4 @@ boost::asio::awaitable<Result<DescribedSettings>> describe_settings(AskedAgent a
 // refused (SETTING_REFUSED), timed_out.
 boost::asio::awaitable<Result<void>> set_cluster_value(AskedAgent asked, BrokerSetting setting);
 
-// Takes back those of `own` that Kafka still keeps as they were set. How many those were.
-boost::asio::awaitable<Result<std::size_t>> take_back_settings(AskedAgent asked,
-                                                               BrokerSettings own);
-
 }  // namespace ballast::coordinator

@@ -118,10 +118,19 @@ std::optional<Response> refuse_stranger(const ClusterView* view, const http::Pee
     return std::nullopt;
 }
 
+// A broker leaves the list of nodes before its pod ends, and can get replicas in between.
+bool is_removed_broker(const ClusterView* view, const http::Peer& peer) {
+    return view != nullptr && peer.role == http::Role::node &&
+           std::ranges::any_of(view->kafka.partitions.brokers(), [&](std::int32_t id) {
+               return peer.name == "kafka-" + std::to_string(id);
+           });
+}
+
 net::awaitable<Response> post_departure(ApiParts& parts, Request request) {
     co_await parts.catch_up();
     const auto view = parts.view();
-    if (auto refused = refuse_stranger(view.get(), request.peer)) {
+    if (auto refused = refuse_stranger(view.get(), request.peer);
+        refused && !is_removed_broker(view.get(), request.peer)) {
         co_return *std::move(refused);
     }
     const auto moment = now_of(parts);

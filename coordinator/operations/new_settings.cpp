@@ -116,24 +116,4 @@ BrokerSettings settings_given(const OperationBook& book, std::string_view after)
     return given;
 }
 
-std::string brokers_serving(const ClusterView& view) {
-    std::string jvms;
-    for (const auto& node : view.nodes) {
-        if (node.role != Role::kafka) {
-            continue;
-        }
-        if (!is_fresh(view, node.heard) || node.state != "SERVING") {
-            return {};
-        }
-        jvms += fmt::format("{} {} {}\n", node.name, node.incarnation, node.config_revision);
-    }
-    return jvms;
-}
-
-bool brokers_run_by(const ClusterView& view, std::string_view revision) {
-    return std::ranges::all_of(view.nodes, [&](const NodeView& node) {
-        return node.role != Role::kafka || node.config_revision == revision;
-    });
-}
-
 }  // namespace ballast::coordinator

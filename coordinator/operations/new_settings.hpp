@@ -23,8 +23,4 @@ bool follow_new_settings(Operation& operation, Attention& attention, const Situa
 // operation with the id `after`, only later ones count.
 BrokerSettings settings_given(const OperationBook& book, std::string_view after = {});
 
-// All of them with their JVMs and documents; empty where one does not serve or is not heard.
-std::string brokers_serving(const ClusterView& view);
-bool brokers_run_by(const ClusterView& view, std::string_view revision);
-
 }  // namespace ballast::coordinator

@@ -15,11 +15,9 @@
 #include <utility>
 
 #include "common/blocking.hpp"
-#include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/move_questions.hpp"
-#include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/operations/preferred_leaders.hpp"
 #include "coordinator/operations/quorum_orders.hpp"
@@ -60,9 +58,7 @@ struct OperationRunner::State {
     Step step;
     LeaderWatch leaders;
     std::string inventory_of;       // the operation before which one was kept last
-    std::string given_seen;         // the brokers at the last look at what Kafka was given
-    SteadyTime given_again{};       // not before
-    SteadyTime measured_again{};    // likewise
+    SteadyTime measured_again{};    // not before
     SteadyTime searched_again{};    // likewise
     SteadyTime lifted_again{};      // likewise
     SteadyTime introduced_again{};  // likewise
@@ -280,41 +276,6 @@ struct OperationRunner::State {
         }
     }
 
-    // What Kafka was given for running brokers counts more than their files, also when these
-    // change: it goes once all brokers have started by the cluster's document.
-    net::awaitable<void> take_back_given() {
-        constexpr std::chrono::seconds kAgain{5};
-        const auto given = settings_given(book);
-        if (given.empty() || !parts.document_revision || parts.clock.steady() < given_again) {
-            co_return;
-        }
-        const auto brokers = brokers_serving(parts.view());
-        const auto known = brokers + book.all().back().id;
-        if (brokers.empty() || known == given_seen) {
-            co_return;
-        }
-        given_again = parts.clock.steady() + kAgain;
-        const auto revision = co_await run_blocking(parts.disk, parts.document_revision);
-        const auto& view = parts.view();
-        if (revision && brokers_run_by(view, *revision)) {
-            const auto& broker = *std::ranges::find(view.nodes, Role::kafka, &NodeView::role);
-            const auto id = broker.id;
-            auto* const agent = parts.agent(broker.name);
-            const auto taken = co_await take_back_settings(
-                {.agent = *agent, .broker = id, .limit = times.answer}, given);
-            if (!taken) {
-                co_return;
-            }
-            if (*taken > 0) {
-                parts.log(
-                    fmt::format("{} settings that running brokers had taken are in their "
-                                "files now: Kafka keeps them no longer",
-                                *taken));
-            }
-        }
-        given_seen = revision ? known : given_seen;
-    }
-
     // Of brokers that were away when their operation ended.
     net::awaitable<void> lift_limits_left() {
         constexpr std::chrono::seconds kAgain{5};
@@ -355,7 +316,6 @@ struct OperationRunner::State {
             co_await keep_the_rest();
             if (std::as_const(book).active() == nullptr) {
                 co_await tend_leaders();
-                co_await take_back_given();
                 co_await lift_limits_left();
             }
             co_return;

@@ -42,8 +42,6 @@ struct RunnerParts {
     std::function<Result<void>(const Operation& by, const std::string& text)> accept_document = {};
     // Before an operation touches its first node. Null: nothing is kept.
     std::function<boost::asio::awaitable<void>(std::string operation)> keep_inventory = {};
-    // Of the cluster's document. Blocks. Null: there is none.
-    std::function<Result<std::string>()> document_revision = {};
 };
 
 struct RunnerTimes {

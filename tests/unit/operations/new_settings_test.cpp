@@ -77,16 +77,5 @@ TEST_F(NewSettings, AreKnownUntilAnotherValueIsGiven) {
     EXPECT_THAT(settings_given(book), ElementsAre(BrokerSetting{"a", "2"}));
 }
 
-TEST_F(NewSettings, StayWithKafkaUntilAllBrokersHaveStartedByTheDocument) {
-    EXPECT_FALSE(brokers_run_by(cluster.view(), "new"));
-    for (auto& [name, one] : cluster.nodes) {
-        one.revision = "new";
-    }
-    EXPECT_TRUE(brokers_run_by(cluster.view(), "new"));
-    EXPECT_THAT(brokers_serving(cluster.view()), HasSubstr("kafka-0"));
-    cluster.nodes.at("kafka-0").starts_in = 5;
-    EXPECT_EQ(brokers_serving(cluster.view()), "");
-}
-
 }  // namespace
 }  // namespace ballast::coordinator::test

@@ -1,0 +1,1 @@
+ballast_integration_test(sizing_clusters_test SOURCES sizing_clusters_test.cpp TIMEOUT 1200 SLOW)
