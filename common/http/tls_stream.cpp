@@ -1,6 +1,7 @@
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/write.hpp>
 
+#include "common/address.hpp"
 #include "common/await.hpp"
 #include "common/deadline.hpp"
 #include "common/http/stream.hpp"
@@ -26,6 +27,7 @@ class TlsStream final : public Stream {
         : context_(std::move(context)), stream_(std::move(socket), *context_), side_(side) {
         if (side == Side::client) {
             stream_.set_verify_callback(ssl::host_name_verification(host));
+            send_server_name(host);
         }
     }
 
@@ -67,6 +69,14 @@ class TlsStream final : public Stream {
     tls::Context context_;  // outlives the stream that was made from it
     ssl::stream<tcp::socket> stream_;
     Side side_;
+
+    // Proxies route by this name (SNI). RFC 6066 forbids IP addresses and a trailing dot.
+    void send_server_name(const std::string& host) {
+        if (auto name = certificate_name(host); !name.empty() && !is_ip(name)) {
+            SSL_ctrl(stream_.native_handle(), SSL_CTRL_SET_TLSEXT_HOSTNAME,
+                     TLSEXT_NAMETYPE_host_name, name.data());
+        }
+    }
 
     net::awaitable<Result<void>> shake() {
         const auto [code] = co_await stream_.async_handshake(

@@ -79,6 +79,29 @@ TEST_F(TlsServer, KnowsItsPeersByTheirCertificates) {
     EXPECT_EQ(http::to_error(*nobody).kind, ErrorKind::refused);
 }
 
+TEST_F(TlsServer, ReceivesTheHostNameButNoAddressAsServerName) {
+    const auto files =
+        pki_.issue({.name = "named", .role = Role::node, .addresses = {"localhost", "127.0.0.1"}});
+    const auto context = tls::server_context(files).value();
+    static std::string received;
+    SSL_CTX_set_cert_cb(
+        context->native_handle(),
+        [](SSL* connection, void*) {
+            const char* name = SSL_get_servername(connection, TLSEXT_NAMETYPE_host_name);
+            received = name == nullptr ? "none" : name;
+            return 1;
+        },
+        nullptr);
+    server_ = std::make_unique<http::Server>(
+        context_.get_executor(), std::make_shared<http::Router>(std::vector<http::Route>{}),
+        context);
+    ASSERT_TRUE(server_->listen("127.0.0.1", 0));
+    EXPECT_TRUE(ask(files, {.target = "/"}, "localhost"));
+    EXPECT_EQ(received, "localhost");
+    EXPECT_TRUE(ask(files, {.target = "/"}, "127.0.0.1"));
+    EXPECT_EQ(received, "none");
+}
+
 TEST_F(TlsServer, OnlyOperatorsChangeAnything) {
     const http::ClientRequest command{"POST", "/commands", "{\"verb\":\"stop\"}"};
     const auto taken = ask(pki_.issue({.name = "operator", .role = Role::operator_}), command);
