@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <optional>
 
 #include "common/base64.hpp"
@@ -105,10 +106,21 @@ std::string merge_keytabs(const std::vector<KeytabEntry>& newer,
     for (const auto& entry : newer) {
         append(out, entry.record);
     }
+    // Versions may be skipped, so the previous one is the highest below the newest.
+    std::map<std::string, std::uint32_t> newest;
+    for (const auto& entry : newer) {
+        newest[entry.principal] = std::max(newest[entry.principal], entry.version);
+    }
+    std::map<std::string, std::uint32_t> previous;
     for (const auto& entry : older) {
-        if (std::ranges::any_of(newer, [&](const KeytabEntry& other) {
-                return other.principal == entry.principal && other.version == entry.version + 1;
-            })) {
+        if (entry.version < newest[entry.principal]) {
+            previous[entry.principal] = std::max(previous[entry.principal], entry.version);
+        }
+    }
+    for (const auto& entry : older) {
+        const auto kept = previous.find(entry.principal);
+        if (kept != previous.end() && kept->second == entry.version &&
+            !std::ranges::count(newer, entry.record, &KeytabEntry::record)) {
             append(out, entry.record);
         }
     }

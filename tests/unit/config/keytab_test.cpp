@@ -51,6 +51,17 @@ TEST(Keytab, KeepsTheKeysOfTheVersionBefore) {
     EXPECT_EQ(merge_keytabs(newer, {}), from_base64(kNew).value());
 }
 
+TEST(Keytab, KeepsThePreviousKeysWhenAVersionWasSkipped) {
+    const auto key = [](std::uint32_t version) {
+        return KeytabEntry{
+            .principal = "kafka", .version = version, .record = "v" + std::to_string(version)};
+    };
+    const auto file = [](const std::vector<KeytabEntry>& all) { return merge_keytabs(all, {}); };
+    EXPECT_EQ(merge_keytabs({key(5)}, {key(2), key(1)}), file({key(5), key(2)}));
+    EXPECT_EQ(merge_keytabs({key(5)}, {key(5), key(2)}), file({key(5), key(2)}));
+    EXPECT_EQ(merge_keytabs({key(5), key(2)}, {key(2)}), file({key(5), key(2)}));
+}
+
 TEST(Keytab, ThatIsCutOrNoneIsRefused) {
     const auto whole = from_base64(kNew).value();
     for (std::size_t size = 8; size + 1 < whole.size(); ++size) {
