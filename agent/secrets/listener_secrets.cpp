@@ -48,8 +48,13 @@ Result<bool> update_store(const fs::path& secrets, const ListenerStore& store, W
     return is_other_authority || is_other_pair;
 }
 
-tls::Files files_in(const fs::path& folder) {
-    return {.ca = folder / "ca.crt", .certificate = folder / "tls.crt", .key = folder / "tls.key"};
+// A listener with mTLS never trusts the issuers in tls.crt: a public CA signs for anyone.
+tls::Files given_files(const fs::path& folder, bool may_lack_ca) {
+    auto files = tls::files_in(folder);
+    if (!may_lack_ca) {
+        files.ca = folder / "ca.crt";
+    }
+    return files;
 }
 
 Result<std::vector<KeytabEntry>> read_keytab(const fs::path& source,
@@ -123,15 +128,16 @@ std::vector<ListenerStore> listener_stores(const document::Document& document,
         stores.push_back({.files = kOwnStore, .source = tls::files_of(folders)});
     }
     if (has_tls && is_given) {
-        stores.push_back(
-            {.files = kGivenStore, .source = files_in(certificates_folder(document, identity))});
+        stores.push_back({.files = kGivenStore,
+                          .source = given_files(certificates_folder(document, identity),
+                                                !verifies_clients(document))});
     }
     return stores;
 }
 
 Result<void> check_fetched(const WantedSecret& wanted, const fs::path& folder, WallTime now) {
     if (wanted.field.empty()) {
-        TRY_VOID(tls::read_server_pair(files_in(folder), now));
+        TRY_VOID(tls::read_server_pair(given_files(folder, wanted.may_lack_ca), now));
     } else {
         TRY_VOID(read_keytab(folder / kKeytabFile, wanted.names));
     }

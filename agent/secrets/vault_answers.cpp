@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "common/json.hpp"
 #include "common/text.hpp"
@@ -147,6 +148,9 @@ Result<SecretFiles> read_vault_secret(const Json::Value& answer, VaultEngine eng
     SecretFiles files;
     for (const auto& [file, field] : fields) {
         auto text = data.string(field.c_str());
+        if (!text && file == "ca.crt" && wanted.may_lack_ca) {
+            continue;
+        }
         if (!text) {
             return fail(ErrorKind::not_found, fmt::format("the secret has no text {}", field));
         }
@@ -173,6 +177,56 @@ Result<SecretFiles> read_vault_certificate(const Json::Value& answer, std::strin
     }
     files.content[kIssued] = "";
     return files;
+}
+
+Result<std::vector<std::string>> read_vault_issuers(const Json::Value& answer) {
+    constexpr std::size_t kMostIssuers = 64;
+    TRY(const auto data, checked(JsonView(answer).object("data")));
+    TRY(auto ids, checked(data.strings("keys")));
+    TRY(const auto details, checked(data.object("key_info")));
+    std::erase_if(ids, [&](const std::string& id) {
+        const auto issuer = details.object(id.c_str());
+        return !issuer || issuer->string_or("key_id", "").value_or("").empty();
+    });
+    // An id becomes part of a request's path.
+    if (std::ranges::any_of(ids, [](const std::string& id) {
+            return id.empty() || id.find_first_not_of("0123456789abcdef-") != std::string::npos;
+        })) {
+        return not_vault();
+    }
+    if (ids.size() > kMostIssuers) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("the PKI mount has {} issuers, and the limit is {}: delete those "
+                                "that have expired",
+                                ids.size(), kMostIssuers));
+    }
+    return ids;
+}
+
+Result<std::string> read_vault_issuer(const Json::Value& answer) {
+    TRY(const auto data, checked(JsonView(answer).object("data")));
+    return checked(data.string("certificate"));
+}
+
+std::optional<RoleKey> next_role_key(const RoleKey& tried, const Error& refusal) {
+    constexpr std::string_view kMinimum = "minimum of a ";  // "... of a 4096-bit key, but ..."
+    if (refusal.kind != ErrorKind::refused) {
+        return std::nullopt;
+    }
+    const auto words = to_lower(refusal.message);
+    if (tried.kind == tls::KeyKind::ec && words.contains("type rsa")) {
+        return RoleKey{.kind = tls::KeyKind::rsa};
+    }
+    const auto found = words.find(kMinimum);
+    if (found == std::string::npos || tried.least_bits != 0) {
+        return std::nullopt;
+    }
+    const auto number = std::string_view(words).substr(found + kMinimum.size());
+    const auto bits = parse_integer(number.substr(0, number.find('-'))).value_or(0);
+    if (bits <= 0 || !std::in_range<int>(bits)) {
+        return std::nullopt;
+    }
+    return RoleKey{.kind = tried.kind, .least_bits = static_cast<int>(bits)};
 }
 
 }  // namespace ballast::agent

@@ -5,11 +5,14 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "agent/secrets/secret_store.hpp"
 #include "common/result.hpp"
+#include "common/tls/signing_request.hpp"
 
 namespace ballast::agent {
 
@@ -45,5 +48,20 @@ Result<SecretFiles> read_vault_secret(const Json::Value& answer, VaultEngine eng
                                       const WantedSecret& wanted);
 // `own_key`: of the request that was signed; empty: Vault made it. Errors: invalid.
 Result<SecretFiles> read_vault_certificate(const Json::Value& answer, std::string_view own_key);
+
+// The ids of the issuers that can sign in a PKI mount. An issuer without a key is left out: it only
+// completes a chain, and it may also sign for other mounts. Errors: invalid.
+Result<std::vector<std::string>> read_vault_issuers(const Json::Value& answer);
+// The certificate of one issuer, in PEM. Errors: invalid.
+Result<std::string> read_vault_issuer(const Json::Value& answer);
+
+struct RoleKey {
+    tls::KeyKind kind = tls::KeyKind::ec;
+    int least_bits = 0;
+
+    bool operator==(const RoleKey&) const = default;
+};
+// The key to try next after a role refused `tried`; nothing if the refusal has another cause.
+std::optional<RoleKey> next_role_key(const RoleKey& tried, const Error& refusal);
 
 }  // namespace ballast::agent

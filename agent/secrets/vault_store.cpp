@@ -54,11 +54,6 @@ Result<Json::Value> read_credentials(const document::Vault& vault, const std::st
     return shown;
 }
 
-// Roles ask for keys of one kind, RSA where nobody said otherwise.
-bool wants_rsa(const Error& error) {
-    return error.kind == ErrorKind::refused && to_lower(error.message).contains("type rsa");
-}
-
 }  // namespace
 
 std::unique_ptr<SecretStore> make_secret_store(const document::Document& document,
@@ -191,13 +186,43 @@ VaultStore::Awaitable<SecretFiles> VaultStore::read(http::KeptClient& client,
     CO_TRY(const auto mount, read_vault_mount(found));
     auto path = wanted.place;
     if (mount.engine == VaultEngine::pki) {
-        co_return co_await certificate(client, wanted);
+        CO_TRY(const auto trusted, co_await issuers(client, mount.path));
+        CO_TRY(auto files, co_await certificate(client, wanted));
+        auto& truststore = files.content["ca.crt"];
+        for (const auto& issuer : trusted) {
+            if (!truststore.contains(trim(issuer))) {
+                truststore += (truststore.ends_with('\n') ? "" : "\n") + issuer;
+            }
+        }
+        co_return files;
     }
     if (mount.engine == VaultEngine::kv2 && path.starts_with(mount.path)) {
         path.insert(mount.path.size(), "data/");
     }
     CO_TRY(const auto secret, co_await ask(client, "GET", path));
     co_return read_vault_secret(secret, mount.engine, wanted);
+}
+
+// During a CA rotation, clients hold certificates of the old issuer and of the new one.
+VaultStore::Awaitable<std::vector<std::string>> VaultStore::issuers(http::KeptClient& client,
+                                                                    const std::string& mount) {
+    std::vector<std::string> certificates;
+    const auto listed = co_await ask(client, "GET", mount + "issuers?list=true");
+    if (!listed) {
+        // Vault before 1.11 has one issuer in a mount, and no such path.
+        const auto kind = listed.error().kind;
+        if (kind == ErrorKind::not_found || kind == ErrorKind::refused) {
+            co_return certificates;
+        }
+        co_return std::unexpected(listed.error());
+    }
+    CO_TRY(const auto ids, read_vault_issuers(*listed));
+    for (const auto& id : ids) {
+        CO_TRY(const auto issuer,
+               co_await ask(client, "GET", fmt::format("{}issuer/{}/json", mount, id)));
+        CO_TRY(certificates.emplace_back(), read_vault_issuer(issuer));
+    }
+    co_return certificates;
 }
 
 VaultStore::Awaitable<SecretFiles> VaultStore::certificate(http::KeptClient& client,
@@ -226,18 +251,17 @@ VaultStore::Awaitable<SecretFiles> VaultStore::certificate(http::KeptClient& cli
         co_return read_vault_certificate(answer, {});
     }
     Result<SecretFiles> files;
-    for (const auto kind : {tls::KeyKind::ec, tls::KeyKind::rsa}) {
+    // A role tells only by its refusals which key it wants: at most the type, then the size.
+    for (std::optional key = RoleKey{}; key;) {
         CO_TRY(auto request, co_await run_blocking(disk_, [&] {
-                   return tls::make_signing_request(wanted.names, kind);
+                   return tls::make_signing_request(wanted.names, key->kind, key->least_bits);
                }));
         body["csr"] = request.text;
         const auto answer = co_await ask(client, "POST", wanted.place, body);
         files =
             answer ? read_vault_certificate(*answer, request.key) : std::unexpected(answer.error());
         wipe(request.key);
-        if (files || !wants_rsa(files.error())) {
-            break;
-        }
+        key = files ? std::nullopt : next_role_key(*key, files.error());
     }
     co_return files;
 }

@@ -37,6 +37,7 @@ class VaultStore final : public SecretStore {
     // Renewed or new, where it is time for that.
     Awaitable<void> ready_login(http::KeptClient& client);
     Awaitable<SecretFiles> read(http::KeptClient& client, const WantedSecret& wanted);
+    Awaitable<std::vector<std::string>> issuers(http::KeptClient& client, const std::string& mount);
     Awaitable<SecretFiles> certificate(http::KeptClient& client, const WantedSecret& wanted);
     void take(VaultToken token);
 };

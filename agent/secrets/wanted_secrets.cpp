@@ -80,7 +80,8 @@ std::vector<WantedSecret> wanted_secrets(const Document& document, const NodeIde
     const auto& security = document.security;
     want(document, identity, security.certificates,
          {.key = "tls.certificates",
-          .names = hosts_of(document, identity, [](const Listener& one) { return one.tls; })},
+          .names = hosts_of(document, identity, [](const Listener& one) { return one.tls; }),
+          .may_lack_ca = !verifies_clients(document)},
          out);
     want(document, identity, security.keytab,
          {.key = "kerberos.keytab",
@@ -88,6 +89,11 @@ std::vector<WantedSecret> wanted_secrets(const Document& document, const NodeIde
           .names = kerberos_principals(document, identity)},
          out);
     return out;
+}
+
+bool verifies_clients(const Document& document) {
+    return std::ranges::any_of(document.kafka.listeners,
+                               [](const Listener& one) { return one.authentication == "mtls"; });
 }
 
 fs::path certificates_folder(const Document& document, const NodeIdentity& identity) {

@@ -25,11 +25,15 @@ struct WantedSecret {
     std::string field;               // of a keytab; empty: certificates
     std::vector<std::string> names;  // hosts that a certificate names, or principals of a keytab
     std::filesystem::path folder;    // whole versions of it, in memory
+    bool may_lack_ca = false;        // no listener verifies client certificates
 };
 std::vector<WantedSecret> wanted_secrets(const document::Document& document,
                                          const NodeIdentity& identity);
 // Below the node's folder for secrets: those of all stores and documents.
 constexpr const char* kFetched = "fetched";
+
+// Whether a listener verifies client certificates, for which it needs ca.crt.
+bool verifies_clients(const document::Document& document);
 
 // Whoever puts them there.
 std::filesystem::path certificates_folder(const document::Document& document,

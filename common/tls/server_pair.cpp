@@ -116,6 +116,15 @@ std::string to_pem(const Key& key) {
     return text_in(buffer);
 }
 
+Files files_in(const std::filesystem::path& folder) {
+    std::error_code error;
+    const auto size = std::filesystem::file_size(folder / "ca.crt", error);
+    const bool lacks_ca = error ? error == std::errc::no_such_file_or_directory : size == 0;
+    return {.ca = folder / (lacks_ca ? "tls.crt" : "ca.crt"),
+            .certificate = folder / "tls.crt",
+            .key = folder / "tls.key"};
+}
+
 Result<ServerPair> read_server_pair(const Files& files, WallTime now) {
     TRY(const auto trusted, read_certificates(files.ca));
     TRY(const auto shown, read_certificates(files.certificate));

@@ -14,6 +14,10 @@ struct ServerPair {
     std::string authority;  // whose certificates count, in PEM
 };
 
+// tls.crt, tls.key and ca.crt in a folder, as in a Kubernetes Secret. ACME issuers provide no
+// ca.crt, or an empty one: `ca` is tls.crt then, which verifies this server and no client.
+Files files_in(const std::filesystem::path& folder);
+
 // Errors: not_found, io; refused, with the file and what it lacks to convince a client at `now`.
 Result<ServerPair> read_server_pair(const Files& files, WallTime now);
 

@@ -7,6 +7,10 @@
 #include <openssl/rsa.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
+#include <array>
+#include <span>
+
 #include "common/address.hpp"
 #include "common/tls/handles.hpp"
 
@@ -15,7 +19,8 @@ namespace {
 
 using Request = std::unique_ptr<X509_REQ, Release<&X509_REQ_free>>;
 
-constexpr std::size_t kRsaBits = 2048;
+constexpr std::array kRsaBits{2048, 3072, 4096, 8192};
+constexpr std::array kCurveBits{256, 384, 521};
 constexpr std::size_t kLongestName = 64;  // ub-common-name of RFC 5280
 
 struct FreeExtensions {
@@ -39,6 +44,18 @@ bool fill(X509_REQ* request, EVP_PKEY* key, const std::string& name, const std::
            X509_REQ_sign(request, key, EVP_sha256()) > 0;
 }
 
+Result<Key> generate_key(KeyKind kind, int least_bits) {
+    const auto sizes = kind == KeyKind::ec ? std::span<const int>(kCurveBits) : kRsaBits;
+    const auto bits = std::ranges::lower_bound(sizes, least_bits);
+    if (bits == sizes.end()) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("cannot generate a key of {} bits: the limit is {}", least_bits,
+                                sizes.back()));
+    }
+    return Key(kind == KeyKind::ec ? EVP_EC_gen(fmt::format("P-{}", *bits).c_str())
+                                   : EVP_RSA_gen(*bits));
+}
+
 }  // namespace
 
 // Inputs are checked, because the syntax has separators.
@@ -52,9 +69,10 @@ Result<std::string> alternative_names(const std::vector<std::string>& addresses)
     return names;
 }
 
-Result<SigningRequest> make_signing_request(const std::vector<std::string>& hosts, KeyKind kind) {
+Result<SigningRequest> make_signing_request(const std::vector<std::string>& hosts, KeyKind kind,
+                                            int least_bits) {
     TRY(const auto names, alternative_names(hosts));
-    const Key key(kind == KeyKind::ec ? EVP_EC_gen("P-256") : EVP_RSA_gen(kRsaBits));
+    TRY(const Key key, generate_key(kind, least_bits));
     const Request request(X509_REQ_new());
     const Buffer text(BIO_new(BIO_s_mem()));
     if (hosts.empty() || !key || !request || !text ||

@@ -17,8 +17,10 @@ struct SigningRequest {
 };
 
 // `hosts`: IP addresses and names, the first one is the certificate's own. An RSA key takes some
-// tenths of a second. Errors: invalid (a host that is none), internal.
-Result<SigningRequest> make_signing_request(const std::vector<std::string>& hosts, KeyKind kind);
+// tenths of a second. The key has at least `least_bits`, and never less than RSA 2048 or P-256.
+// Errors: invalid (a host that is none, or a key larger than RSA 8192 or P-521), internal.
+Result<SigningRequest> make_signing_request(const std::vector<std::string>& hosts, KeyKind kind,
+                                            int least_bits = 0);
 
 // The value of subjectAltName in OpenSSL's syntax: "IP:127.0.0.1,DNS:a". Errors: invalid.
 Result<std::string> alternative_names(const std::vector<std::string>& addresses);

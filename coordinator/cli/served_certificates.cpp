@@ -14,6 +14,7 @@
 #include "common/text.hpp"
 #include "common/tls/node_files.hpp"
 #include "common/tls/served_certificate.hpp"
+#include "common/tls/server_pair.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -71,8 +72,8 @@ std::vector<KeptCertificate> kept_certificates(const ClusterFolder& folder,
             kept.push_back(
                 {.whose = node.name + ", for clients",
                  .file = is_fetched ? node.secrets_dir / tls::kClientsPair : given / "tls.crt",
-                 .authority =
-                     is_fetched ? node.secrets_dir / tls::kClientsAuthority : given / "ca.crt",
+                 .authority = is_fetched ? node.secrets_dir / tls::kClientsAuthority
+                                         : tls::files_in(given).ca,
                  .ports = std::move(listeners)});
         }
     }

@@ -7,6 +7,7 @@
 #include <future>
 
 #include "common/files.hpp"
+#include "common/json.hpp"
 #include "common/judge/judge.hpp"
 #include "common/node_identity.hpp"
 #include "common/text.hpp"
@@ -26,6 +27,7 @@ kafka:
   jvm: {{heap: 256Mi}}
   listeners:
     - {{name: secure, port: 9100, type: internal, tls: true}}
+    - {{name: verified, port: 9101, type: internal, tls: true, authentication: mtls}}
     - {{name: tickets, port: 9104, type: name, authentication: kerberos, advertised: "localhost:9104"}}
 zookeeper: {{replicas: 1, jvm: {{heap: 128Mi}}}}
 secrets:
@@ -55,7 +57,7 @@ class VaultTest : public ::testing::Test {
     void fill_store() const {
         bao_.run({"secrets", "enable", "pki"});
         bao_.run({"write", "pki/root/generate/internal", "common_name=company", "ttl=700h"});
-        bao_.run({"write", "pki/roles/kafka", "allow_any_name=true", "ttl=45s",
+        bao_.run({"write", "pki/roles/kafka", "allow_any_name=true", "ttl=45s", "key_bits=3072",
                   "not_before_duration=15s"});
         bao_.run({"policy", "write", "kafka", "-"}, kPolicy);
         bao_.run({"auth", "enable", "approle"});
@@ -90,6 +92,21 @@ class VaultTest : public ::testing::Test {
             EXPECT_GE(secret.size(), 32U);
             EXPECT_FALSE(said.contains(secret)) << secret;
         }
+    }
+    // The client's certificate is signed by the first issuer, and then another becomes the default.
+    void rotate_issuer() const {
+        bao_.run({"write", "pki/roles/client", "allow_any_name=true", "ttl=1h"});
+        const auto issued = parse_json(
+            bao_.run({"write", "-format=json", "pki/issue/client", "common_name=billing"}));
+        write("client.pem", issued.value()["data"]["certificate"].asString() + "\n" +
+                                issued.value()["data"]["private_key"].asString());
+        bao_.run({"write", "pki/root/rotate/internal", "common_name=next", "ttl=700h"});
+        bao_.run({"write", "pki/root/replace", "default=next"});
+    }
+    // With TLS 1.2 a refused client certificate fails the handshake itself.
+    Outcome handshake_with_old_certificate() const {
+        return run_command({"openssl", "s_client", "-tls1_2", "-cert", folder_ / "client.pem",
+                            "-connect", cluster_.node("kafka-0")["address"].asString() + ":9101"});
     }
     bool comes(const std::string& words, int times = 1) const {
         return eventually(
@@ -143,13 +160,22 @@ TEST_F(VaultTest, HasWhatABrokerNeeds) {
                                                   .client = client});
     ASSERT_TRUE(load) << load.error().message << printed.out << printed.err;
     (*load)->disturb();
-    EXPECT_TRUE(comes("clients get it on secure without a restart"));
+    EXPECT_TRUE(comes("clients get it on secure, verified without a restart"));
     bao_.seal();
     EXPECT_TRUE(comes("Vault is sealed"));
     bao_.unseal();
-    EXPECT_TRUE(comes("clients get it on secure without a restart", 2));
+    EXPECT_TRUE(comes("clients get it on secure, verified without a restart", 2));
     expect_kept();
     expect_unnoticed((*load)->finish());
+    rotate_issuer();
+    Outcome handshake;
+    EXPECT_TRUE(eventually(
+        [&] {
+            handshake = handshake_with_old_certificate();
+            return handshake.out.contains("issuer=CN = next");
+        },
+        Seconds{120}));
+    EXPECT_EQ(handshake.exit_code, 0) << handshake.err;
     EXPECT_EQ(cluster_.node("kafka-0")["pid"], before);
     EXPECT_TRUE(eventually([&] { return cluster_.node("kafka-0")["code"] == ""; }));
 }

@@ -32,11 +32,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto answer = read_vault_answer(kStatuses[data[0] % std::size(kStatuses)], body);
     check(answer);
     if (!answer) {
+        (void)next_role_key({}, answer.error());
         return 0;
     }
     check(read_vault_login(*answer));
     check(read_vault_token(*answer));
     check(read_vault_mount(*answer));
+    check(read_vault_issuers(*answer));
+    check(read_vault_issuer(*answer));
     check(read_vault_certificate(*answer, {}));
     for (const auto engine : {VaultEngine::kv1, VaultEngine::kv2}) {
         check(read_vault_secret(*answer, engine, {}));

@@ -56,6 +56,25 @@ TEST_F(ListenerSecrets, ThatNobodyNeedsAreNotThere) {
     EXPECT_FALSE(has_listener_secrets(identity_.secrets_dir));
 }
 
+TEST_F(ListenerSecrets, NeedNoCaUnlessAListenerVerifiesClients) {
+    document_.kafka.listeners = {
+        {.name = "x", .port = 9100, .type = "internal", .advertised = {}, .tls = true}};
+    const auto given = folder_.path() / "acme";
+    document_.security = {.certificates = given};
+    give_certificates(given, "tls.crt", "tls.key");
+    give(given / "ca.crt", "");
+    EXPECT_TRUE(update());
+    std::filesystem::remove(given / "ca.crt");
+    EXPECT_TRUE(update());
+    EXPECT_TRUE(has("clients.pem"));
+
+    document_.kafka.listeners.front().authentication = "mtls";
+    const auto refused = update();
+    ASSERT_FALSE(refused);
+    EXPECT_EQ(refused.error().code, "CERTIFICATES_UNUSABLE");
+    EXPECT_THAT(refused.error().message, HasSubstr("ca.crt"));
+}
+
 TEST_F(ListenerSecrets, FollowTheCertificatesOfTheDocument) {
     document_.kafka.listeners = {
         {.name = "x", .port = 9100, .type = "internal", .advertised = {}, .tls = true}};

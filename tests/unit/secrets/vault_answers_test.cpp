@@ -102,6 +102,36 @@ TEST(VaultAnswers, HaveSecrets) {
     const auto whole = read_vault_secret(
         good(R"({"data":{"tls.crt":"a","tls.key":"b","ca.crt":"c","x":1}})"), VaultEngine::kv1, {});
     EXPECT_EQ(whole->content.size(), 3U);
+    const auto without_ca = good(R"({"data":{"tls.crt":"a","tls.key":"b"}})");
+    EXPECT_FALSE(read_vault_secret(without_ca, VaultEngine::kv1, {}));
+    EXPECT_TRUE(read_vault_secret(without_ca, VaultEngine::kv1, {.may_lack_ca = true}));
+}
+
+TEST(VaultAnswers, ListOnlyIssuersThatCanSign) {
+    const auto ids = read_vault_issuers(good(
+        R"({"data":{"keys":["a-1","b-2","c-3"],
+            "key_info":{"a-1":{"key_id":"k"},"b-2":{"key_id":""},"c-3":{}}}})"));
+    EXPECT_EQ(ids.value(), std::vector<std::string>{"a-1"});
+    EXPECT_FALSE(read_vault_issuers(
+        good(R"({"data":{"keys":["../x"],"key_info":{"../x":{"key_id":"k"}}}})")));
+}
+
+TEST(VaultAnswers, SayWhichKeyARoleWants) {
+    using tls::KeyKind;
+    const auto next = [](const RoleKey& tried, const char* words) {
+        return next_role_key(tried, {.kind = ErrorKind::refused, .message = words});
+    };
+    constexpr const char* kRsa = "role requires keys of type rsa";
+    constexpr const char* kLarger =
+        "role requires a minimum of a 384-bit key, but CSR's key is 256 bits";
+    EXPECT_EQ(next({}, kRsa), RoleKey{.kind = KeyKind::rsa});
+    EXPECT_EQ(next({}, kLarger), RoleKey{.least_bits = 384});
+    EXPECT_EQ(next({.kind = KeyKind::rsa}, "role requires a minimum of a 4096-bit key, but"),
+              (RoleKey{.kind = KeyKind::rsa, .least_bits = 4096}));
+    EXPECT_FALSE(next({.kind = KeyKind::rsa}, kRsa)) << "the same refusal again ends the search";
+    EXPECT_FALSE(next({.least_bits = 384}, kLarger));
+    EXPECT_FALSE(next({}, "role requires keys of type ed25519"));
+    EXPECT_FALSE(tls::make_signing_request({"a"}, KeyKind::rsa, 100000));
 }
 
 TEST(VaultAnswers, HaveCertificates) {
