@@ -27,11 +27,17 @@ Result<UnitInput> unit_input(const NodeUnitOptions& options, const ClusterChoice
     TRY(const ChosenNodes chosen, find_nodes(choice, {options.node}));
     TRY(const auto init, sibling_program("ballast-init"));
     TRY(const auto agent, sibling_program("ballast-agent"));
+    std::vector<std::string> log_dirs;
+    if (chosen.nodes.front().role == Role::kafka) {
+        TRY(const auto document, read_cluster_document(chosen.folder));
+        log_dirs = document.kafka.storage_dirs;
+    }
     return UnitInput{.node = chosen.nodes.front(),
                      .node_dir = std::filesystem::absolute(chosen.folder.node(options.node).root),
                      .init = init,
                      .agent = agent,
-                     .user = options.user.empty() ? current_user() : options.user};
+                     .user = options.user.empty() ? current_user() : options.user,
+                     .log_dirs = std::move(log_dirs)};
 }
 
 Result<std::vector<std::string>> cluster_names() {

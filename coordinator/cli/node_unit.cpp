@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "common/node_folder.hpp"
+#include "common/text.hpp"
 #include "common/utf8.hpp"
 
 namespace ballast::cli {
@@ -14,6 +16,8 @@ constexpr const char* kUnit = R"([Unit]
 Description=Ballast: {name} of the cluster {cluster}
 Wants=network-online.target
 After=network-online.target
+# A boot does not wait for disks that are mounted with nofail.
+RequiresMountsFor={mounts}
 # Started again for ever, but not after `ballast down`: the agent inside holds back what must not
 # start.
 StartLimitIntervalSec=0
@@ -94,6 +98,17 @@ std::string prepare_lines(const UnitInput& input) {
     return input.before.empty() ? out : out + "\n";
 }
 
+// The node's volume, and each log directory, which is absolute or relative to that volume.
+std::string mounts_of(const UnitInput& input) {
+    const auto volume = NodeFolder{input.node_dir}.volume();
+    std::vector<std::string> paths{quote_for_systemd(volume.string(), SystemdWord::program)};
+    for (const auto& dir : input.log_dirs) {
+        paths.push_back(
+            quote_for_systemd((volume / dir).lexically_normal().string(), SystemdWord::program));
+    }
+    return join(paths, " ");
+}
+
 }  // namespace
 
 std::string quote_for_systemd(std::string_view word, SystemdWord kind) {
@@ -110,9 +125,11 @@ std::string quote_for_systemd(std::string_view word, SystemdWord kind) {
 }
 
 Result<std::string> render_unit(const UnitInput& input) {
-    for (const std::string& text :
-         {input.node.name, input.node.cluster, input.user, input.node_dir.string(),
-          input.init.string(), input.agent.string()}) {
+    std::vector<std::string> texts{input.node.name,     input.node.cluster,
+                                   input.user,          input.node_dir.string(),
+                                   input.init.string(), input.agent.string()};
+    texts.insert(texts.end(), input.log_dirs.begin(), input.log_dirs.end());
+    for (const auto& text : texts) {
         if (text.empty() || !fits_in_line(text)) {
             return fail(ErrorKind::invalid,
                         fmt::format("'{}' cannot stand in a systemd unit", text));
@@ -127,7 +144,7 @@ Result<std::string> render_unit(const UnitInput& input) {
     return fmt::format(
         kUnit, fmt::arg("name", plain(input.node.name)),
         fmt::arg("cluster", plain(input.node.cluster)), fmt::arg("user", plain(input.user)),
-        fmt::arg("prepare", prepare_lines(input)),
+        fmt::arg("mounts", mounts_of(input)), fmt::arg("prepare", prepare_lines(input)),
         fmt::arg("init", quote_for_systemd(input.init.string(), SystemdWord::program)),
         fmt::arg("node_dir", quote_for_systemd(input.node_dir.string())),
         fmt::arg("agent", quote_for_systemd(input.agent.string())));

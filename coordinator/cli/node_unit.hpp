@@ -19,8 +19,9 @@ struct UnitInput {
     std::filesystem::path init;   // the program ballast-init
     std::filesystem::path agent;  // the program ballast-agent
     std::string user;
-    std::vector<std::string> before = {};  // a command, run before each start; empty: none
-    std::string runtime_folder = {};       // below /run, made for it; empty: none
+    std::vector<std::string> before = {};    // a command, run before each start; empty: none
+    std::string runtime_folder = {};         // below /run, made for it; empty: none
+    std::vector<std::string> log_dirs = {};  // of a broker, as kafka.storage.dirs has them
 };
 
 // The unit's text. Errors: invalid where a path or name cannot stand in a unit (a line feed).

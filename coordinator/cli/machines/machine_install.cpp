@@ -105,20 +105,23 @@ void make_machine_archives(const MachineRecord& record, const MachinePrograms& p
 Result<std::vector<MachineUnit>> units_of(const MachineRecord& record,
                                           const std::vector<MachineService>& services,
                                           const std::filesystem::path& programs,
-                                          const std::string& user) {
+                                          const std::string& user,
+                                          const std::vector<std::string>& log_dirs) {
     std::vector<MachineUnit> units;
     for (const auto& service : services) {
+        const bool is_broker = service.name.starts_with(to_string(Role::kafka));
         TRY(auto text,
-            render_unit({.node = {.cluster = record.cluster, .name = service.name},
-                         .node_dir = service.folder,
-                         .init = programs / "ballast-init",
-                         .agent = service.program,
-                         .user = user,
-                         .before = service.prepare,
-                         .runtime_folder =
-                             service.prepare.empty()
-                                 ? ""
-                                 : fmt::format("ballast/{}/{}", record.cluster, service.name)}));
+            render_unit(
+                {.node = {.cluster = record.cluster, .name = service.name},
+                 .node_dir = service.folder,
+                 .init = programs / "ballast-init",
+                 .agent = service.program,
+                 .user = user,
+                 .before = service.prepare,
+                 .runtime_folder = service.prepare.empty()
+                                       ? ""
+                                       : fmt::format("ballast/{}/{}", record.cluster, service.name),
+                 .log_dirs = is_broker ? log_dirs : std::vector<std::string>()}));
         units.push_back({.name = unit_name(record.cluster, service.name), .text = std::move(text)});
     }
     return units;
@@ -210,7 +213,8 @@ Result<Installation> put_in_place(const InstallInputs& inputs) {
 
 Result<std::vector<std::string>> give_to_systemd(const Installation& made,
                                                  const std::string& user) {
-    TRY(const auto units, units_of(made.record, made.services, made.programs, user));
+    TRY(const auto units, units_of(made.record, made.services, made.programs, user,
+                                   made.document.kafka.storage_dirs));
     std::vector<std::string> names;
     for (const auto& unit : units) {
         TRY_VOID(write_file_durably(std::filesystem::path(kUnits) / unit.name, unit.text));

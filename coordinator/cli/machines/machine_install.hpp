@@ -29,7 +29,8 @@ struct MachineUnit {
 Result<std::vector<MachineUnit>> units_of(const MachineRecord& record,
                                           const std::vector<MachineService>& services,
                                           const std::filesystem::path& programs,
-                                          const std::string& user);
+                                          const std::string& user,
+                                          const std::vector<std::string>& log_dirs);
 
 // Starts what does not run, where nothing else does that at each boot. The names of those that were
 // started. Errors: refused (a node cannot join), io.

@@ -26,9 +26,14 @@ std::vector<MachineService> services() {
 }
 
 TEST(MachineInstall, GivesEachNodeAUnitThatJoinsBeforeItStarts) {
-    const auto units = units_of(kRecord, services(), "/usr/lib/ballast/bin", "kafka");
+    const auto units =
+        units_of(kRecord, services(), "/usr/lib/ballast/bin", "kafka", {"data", "/mnt/disk 2"});
     ASSERT_TRUE(units) << units.error().message;
     ASSERT_EQ(units->size(), 3U);
+    EXPECT_THAT(units->at(1).text,
+                HasSubstr("\nRequiresMountsFor=\"/var/lib/ballast/demo/nodes/kafka-0/volume\" "
+                          "\"/var/lib/ballast/demo/nodes/kafka-0/volume/data\" \"/mnt/disk 2\"\n"));
+    EXPECT_THAT(units->at(0).text, Not(HasSubstr("/mnt/disk")));
     EXPECT_EQ(units->at(1).name, "ballast-demo-kafka-0.service");
     EXPECT_THAT(
         units->at(1).text,
