@@ -71,7 +71,7 @@ TEST_F(Upgrade, HasAWayBackUntilItIsFinalAndClientsGoOn) {
     EXPECT_EQ(back.exit_code, 4) << back.out;
     EXPECT_THAT(back.out, HasSubstr("no way back"));
 
-    expect_unnoticed((*load)->finish());
+    expect_unnoticed((*load)->finish(), cluster());
     EXPECT_TRUE(faults().lost().empty());
 }
 

@@ -123,7 +123,7 @@ TEST_F(Security, LeavesAllOfBallastsOwnWorkAsItWas) {
     const auto rolled = run("roll", {"--role", "kafka", "--wait"});
     EXPECT_EQ(rolled.exit_code, 0);
     EXPECT_THAT(rolled.out, HasSubstr("clients waited"));
-    expect_unnoticed((*clients)->finish());
+    expect_unnoticed((*clients)->finish(), cluster());
 }
 
 TEST_F(Security, GivesUsersWhatAclsSay) {

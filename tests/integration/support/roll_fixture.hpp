@@ -91,7 +91,7 @@ class RollFixture : public FaultFixture<Suite> {
         EXPECT_EQ(roll.exit_code, 0) << roll.out << roll.err;
         const auto report = judge->finish();
         ASSERT_TRUE(report) << report.error().message;
-        EXPECT_TRUE(without_forgotten_topics(*report).clean())
+        EXPECT_TRUE(without_failures_at_starts(*report, cluster()).clean())
             << ::testing::PrintToString(report->errors) << ", failed " << report->failed
             << ", with a limit of 5 s " << report->strict_failed << '\n'
             << roll.out;
