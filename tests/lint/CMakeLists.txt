@@ -1,7 +1,7 @@
-# Lints as tests, so that one ctest run tells all.
+# Lints as tests. tests/run gives them the lowest priority, hence the long timeouts.
 function(ballast_lint name)
   add_test(NAME lint.${name} COMMAND ${ARGN})
-  set_tests_properties(lint.${name} PROPERTIES LABELS lint TIMEOUT 300)
+  set_tests_properties(lint.${name} PROPERTIES LABELS lint TIMEOUT 3000 SKIP_RETURN_CODE 77)
 endfunction()
 
 set(root ${PROJECT_SOURCE_DIR})
@@ -16,9 +16,8 @@ ballast_lint(monitoring_planted ${here}/check_monitoring.py ${root} --planted)
 set(product agent common coordinator)
 ballast_lint(dropped_results
   ${here}/each_source.py dropped_results ${root} ${CMAKE_BINARY_DIR} ${product})
-ballast_lint(tidy ${here}/each_source.py tidy ${root} ${CMAKE_BINARY_DIR} ${product})
-ballast_lint(tidy_tests ${here}/each_source.py tidy ${root} ${CMAKE_BINARY_DIR} tests)
-# They take all cores; from nothing clang-tidy takes minutes.
-set_tests_properties(lint.dropped_results lint.tidy lint.tidy_tests PROPERTIES
-  RUN_SERIAL TRUE TIMEOUT 2400)
-set_tests_properties(lint.tidy lint.tidy_tests PROPERTIES LABELS "lint;slow")
+ballast_lint(tidy ${here}/each_source.py tidy ${root} ${CMAKE_BINARY_DIR} ${product} tests)
+ballast_lint(python ${here}/check_python.sh ${root})
+ballast_lint(suite ${root}/tests/suite/suite_test.py)
+# They take all cores.
+set_tests_properties(lint.dropped_results lint.tidy PROPERTIES RUN_SERIAL TRUE)

@@ -2,7 +2,8 @@
 """Runs a clang tool over the sources of a build, as many at once as there are cores.
 
 each_source.py tidy|dropped_results ROOT BUILD FOLDER...
-prints the findings in these folders of ROOT, exits 1 if there is one
+prints the findings in these folders of ROOT, exits 1 if there is one; tidy looks only at the
+sources and headers that new_files.sh lists
 
 Most of the time goes into the headers, so sources with the same flags are looked at together, as one
 that includes them all. Where that does not compile (equal names), or has a finding, the group is
@@ -17,6 +18,7 @@ import hashlib
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -36,14 +38,26 @@ class Tidy:
     """clang-tidy with the tree's .clang-tidy."""
 
     def __init__(self, root):
-        self.settings = (root / ".clang-tidy").read_text() + run("clang-tidy-19", "--version").stdout
+        self.config = root / ".clang-tidy"
+        self.settings = self.config.read_text() + run("clang-tidy-19", "--version").stdout
+        listed = run(HERE / "new_files.sh", root, "*.cpp", "*.hpp")
+        if listed.returncode:
+            print(listed.stderr)
+            sys.exit(listed.returncode)
+        self.names = listed.stdout.splitlines()
+        self.files = [str(root / name) for name in self.names]
 
-    def concerns(self, _text):
-        return True
+    def select(self, entries):
+        """A header is compiled like the source that is nearest to it."""
+        for file in self.files:
+            nearest = max(entries, key=lambda source, file=file: len(os.path.commonprefix([source, file])))
+            if file in entries or file.endswith(".hpp"):
+                yield entries[nearest] | {"file": file}
 
     def finding(self, build, source):
-        result = run("clang-tidy-19", "-p", build, "--quiet", source)
-        return result.stdout if result.returncode != 0 else ""
+        result = run("clang-tidy-19", "-p", build, "--quiet", f"--config-file={self.config}",
+                     f"--header-filter=({'|'.join(map(re.escape, self.names))})$", source)
+        return result.stdout + result.stderr if result.returncode != 0 else ""
 
 
 class DroppedResults:
@@ -55,8 +69,8 @@ class DroppedResults:
     def __init__(self, _root):
         self.settings = self.QUERY.read_text() + run("clang-query-19", "--version").stdout
 
-    def concerns(self, text):
-        return "co_await" in text
+    def select(self, entries):
+        return [entry for file, entry in sorted(entries.items()) if "co_await" in pathlib.Path(file).read_text()]
 
     def finding(self, build, source):
         result = run("clang-query-19", "-p", build, "-f", self.QUERY, source)
@@ -135,7 +149,7 @@ def groups(entries):
 def finding_of(tool, group):
     with tempfile.TemporaryDirectory() as folder:
         source = group[0]["file"]
-        if len(group) > 1:
+        if len(group) > 1 or source.endswith(".hpp"):
             source = f"{folder}/together.cpp"
             pathlib.Path(source).write_text("".join(f'#include "{entry["file"]}"\n' for entry in group))
         command = f"{flags(group[0])} -o together.o -c {source}"
@@ -160,8 +174,7 @@ def main():
     MEMORY.mkdir(parents=True, exist_ok=True)
     forget_old()
     entries = {entry["file"]: entry for entry in compiled(build) if entry["file"].startswith(folders)}
-    entries = [entry for file, entry in sorted(entries.items())
-               if tool.concerns(pathlib.Path(file).read_text())]
+    entries = list(tool.select(entries))
     headers = included(build, root)
     marks = {entry["file"]: fingerprint(entry, headers, tool.settings, root, build) for entry in entries}
 

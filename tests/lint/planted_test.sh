@@ -5,7 +5,8 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
-export XDG_CACHE_HOME=$root/cache
+export BALLAST_LINTERS=${XDG_CACHE_HOME:-$HOME/.cache}/ballast/python-linters/bin
+export XDG_CACHE_HOME=$root/cache BALLAST_LINT_BASE=HEAD
 failed=0
 
 # plant FILE: its text from standard input, and how it is compiled.
@@ -40,7 +41,23 @@ passes() {
 
 git -C "$root" init -q
 cp "$here/../../.clang-format" "$here/../../.clang-tidy" "$root"
+plant agent/old.py <<<'import os'
+plant agent/old.hpp <<<'struct old_name {};'
+git -C "$root" -c user.name=test -c user.email=test@example.org commit -qm 'Older files get no lint pass'
 
+plant agent/a.py <<<'import sys'
+finds F401 "$here/check_python.sh" "$root"
+plant agent/a.py <<<$'def untyped(value):\n    return value'
+finds no-untyped-def "$here/check_python.sh" "$root"
+git -C "$root" mv agent/a.py agent/a.txt
+plant tests/a.py <"$root/agent/a.txt"
+passes "$here/check_python.sh" "$root"
+
+plant agent/a.hpp <<<'struct bad_header_name {};'
+plant agent/a.cpp <<<'#include "old.hpp"'
+finds bad_header_name "$here/each_source.py" tidy "$root" "$root/build" agent
+git -C "$root" rm -qf agent/a.hpp
+passes "$here/each_source.py" tidy "$root" "$root/build" agent
 plant agent/a.cpp <<<'int   main() { return 0; }'
 finds a.cpp "$here/check_format.sh" "$root"
 plant agent/a.sh <<<$'#!/usr/bin/env bash\necho $1'
