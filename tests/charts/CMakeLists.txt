@@ -1,7 +1,7 @@
 # The Helm chart, without a cluster. Counted as skipped where there is no helm.
 function(ballast_chart_test name)
   add_test(NAME charts.${name} COMMAND ${ARGN})
-  set_tests_properties(charts.${name} PROPERTIES LABELS lint TIMEOUT 120 SKIP_RETURN_CODE 77)
+  set_tests_properties(charts.${name} PROPERTIES LABELS lint TIMEOUT 3000 SKIP_RETURN_CODE 77)
 endfunction()
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})

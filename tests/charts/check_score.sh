@@ -2,8 +2,11 @@
 # What kube-score says of the chart. Exit code 77, "skipped", where there is no kube-score or helm.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-PATH=$PATH:${XDG_CACHE_HOME:-$HOME/.cache}/ballast-k8s/bin
-command -v helm >/dev/null && command -v kube-score >/dev/null || exit 77
+PATH=$PATH:${BALLAST_K8S:-$HOME/.cache/ballast-k8s}/bin
+if ! command -v helm >/dev/null || ! command -v kube-score >/dev/null; then
+  echo "skipped: there is no helm or no kube-score; tests/k8s/build makes them with Go"
+  exit 77
+fi
 
 # What it wants and is not good for a broker, or for this chart:
 options=(

@@ -4,3 +4,6 @@ foreach(name images cluster controllers)
   set_tests_properties(kubernetes.${name} PROPERTIES LABELS "kubernetes;slow" RUN_SERIAL TRUE
     TIMEOUT 2700 SKIP_RETURN_CODE 77)
 endforeach()
+add_test(NAME kubernetes.install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install_test.sh)
+set_tests_properties(kubernetes.install PROPERTIES LABELS kubernetes PROCESSORS 2 TIMEOUT 1200
+  SKIP_RETURN_CODE 77)

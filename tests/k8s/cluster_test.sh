@@ -17,17 +17,6 @@ older_kafka=3.8.1
 steps=(install upgrade broker_pods zookeeper_pods coordinator_in_roll drain outside zones new_document secured secured_by_others resized more_memory missing_image
   node_gone full_volume reinstall wiped_volume wiped_majority another_kafka refused_option)
 
-install() {
-  local begin=$SECONDS
-  empty_released_volumes
-  helm_demo install
-  check "3 + 3 and the coordinator are Ready" ready
-  say "        after $((SECONDS - begin)) s"
-  check "and say so themselves" settled
-  check "ballast status" ballast status
-  check "a record is written and read" in_node helm test demo
-}
-
 upgrade() {
   local before
   before=$(uids)

@@ -60,6 +60,17 @@ settled() { # nothing is out of sync, and any node may go next
   done
 }
 
+install() {
+  local begin=$SECONDS
+  empty_released_volumes
+  helm_demo install
+  check "3 + 3 and the coordinator are Ready" ready
+  say "        after $((SECONDS - begin)) s"
+  check "and say so themselves" settled
+  check "ballast status" ballast status
+  check "a record is written and read" in_node helm test demo
+}
+
 # The judge runs beside the pods, as a client that knows their names and the operator's certificate.
 start_clients() {
   rm -rf "$work/cluster"
@@ -135,7 +146,7 @@ on_exit() {
   rm -rf "$work"
 }
 
-# run_steps KAFKA [STEP...]: all $steps, with an image of that Kafka beside the default one; or only
+# run_steps KAFKA [STEP...]: all $steps, with an image of that Kafka beside the default one, unless KAFKA is empty; or only
 # those named, on the node and images that are there.
 run_steps() {
   local step
@@ -150,8 +161,10 @@ run_steps() {
   else
     node_pid >/dev/null || was_up=no
     start_with_images "$work"
-    "$here/../../images/build" --kafka "$1" --yes --output "$work/other" node
-    in_node ctr images import "$work/other/ballast-node.tar"
+    if [ -n "$1" ]; then
+      "$here/../../images/build" --kafka "$1" --yes --output "$work/other" node
+      in_node ctr images import "$work/other/ballast-node.tar"
+    fi
   fi
   for step in "${steps[@]}"; do
     say "== $step"

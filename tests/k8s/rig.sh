@@ -20,6 +20,15 @@ missing_programs() {
   done
 }
 
+# The Debian packages whose programs are not there; a containerd of another package will do.
+missing_rig_packages() {
+  local pair
+  for pair in etcd-server=etcd containerd=containerd runc=runc conntrack=conntrack iptables=iptables \
+    iproute2=ip containernetworking-plugins=/usr/lib/cni/bridge; do
+    command -v "${pair#*=}" >/dev/null || echo "${pair%=*}"
+  done
+}
+
 start_of() {
   awk '{ print $22 }' "/proc/$1/stat" 2>/dev/null
 }
