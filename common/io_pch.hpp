@@ -3,20 +3,21 @@
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/co_spawn.hpp>
+#include <boost/asio/experimental/awaitable_operators.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
 
-#include <chrono>
-#include <cstdint>
-#include <expected>
-#include <functional>
-#include <map>
-#include <memory>
-#include <optional>
-#include <span>
-#include <string>
-#include <string_view>
-#include <vector>
+#include "common/pure_pch.hpp"
+
+// Never called: Asio's services and executors are instantiated here once, not in every source.
+inline void ballast_precompile_asio(boost::asio::io_context& context) {
+    boost::asio::steady_timer timer(context);
+    boost::asio::ip::tcp::socket socket(timer.get_executor());
+    timer.expires_after(std::chrono::seconds{1});
+    boost::asio::co_spawn(context, timer.async_wait(boost::asio::use_awaitable),
+                          [](const std::exception_ptr&) {});
+}

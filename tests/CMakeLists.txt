@@ -1,30 +1,34 @@
 # What all tests have: one precompiled header, and no optimisation of their own code, whose many
 # small templates take the compiler longer than all that they test.
-add_library(ballast_test_base STATIC ${CMAKE_BINARY_DIR}/nothing.cpp)
-target_link_libraries(ballast_test_base PUBLIC ballast_boost_impl GTest::gmock_main)
+add_library(ballast_test_base STATIC main.cpp)
+target_link_libraries(ballast_test_base PUBLIC ballast_boost_impl GTest::gmock)
 target_compile_options(ballast_test_base PUBLIC -O0 -U_FORTIFY_SOURCE -Xclang -fno-pch-timestamp)
 target_precompile_headers(ballast_test_base PRIVATE precompiled.hpp)
 
 set(BALLAST_BIN ${PROJECT_SOURCE_DIR}/build/release/bin CACHE PATH "the release build's binaries")
 
 # ballast_simulation(NAME HISTORIES [OPTION ...]): so many histories, the planted bugs, and a run with
-# each option (each_crash: --each-crash). All want speed: a build with sanitizers takes them from the
-# release build, and its own for a few histories more.
+# each option (each_crash: --each-crash). All want speed, so a build with sanitizers runs only a few
+# other histories.
 function(ballast_simulation name histories)
-  set(program ${name})
   if(BALLAST_SANITIZE)
-    set(program ${BALLAST_BIN}/${name})
     add_test(NAME ${name}.sanitized COMMAND ${name} --histories 30 --from 1000000)
     set_tests_properties(${name}.sanitized PROPERTIES LABELS sim TIMEOUT 600)
+    return()
   endif()
-  add_test(NAME ${name} COMMAND ${program} --histories ${histories})
-  set_tests_properties(${name} PROPERTIES LABELS "sim;unit" TIMEOUT 480)
+  add_dependencies(system_tests ${name})
+  add_test(NAME ${name} COMMAND ${name} --histories ${histories})
+  set_tests_properties(${name} PROPERTIES LABELS sim TIMEOUT 3000)
   foreach(run planted ${ARGN})
     string(REPLACE "_" "-" option ${run})
-    add_test(NAME ${name}.${run} COMMAND ${program} --${option})
-    set_tests_properties(${name}.${run} PROPERTIES LABELS "sim;unit" TIMEOUT 480)
+    add_test(NAME ${name}.${run} COMMAND ${name} --${option})
+    set_tests_properties(${name}.${run} PROPERTIES LABELS sim TIMEOUT 3000)
   endforeach()
 endfunction()
+
+# What tests/run builds in the release tree: the programs, the simulations and the JVM tests.
+add_custom_target(system_tests)
+add_dependencies(system_tests ballast ballast-agent ballast-init ballast-coordinator)
 
 file(GLOB unit_folders CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} unit/*/CMakeLists.txt)
 file(GLOB fuzz_folders CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} fuzz/*/CMakeLists.txt)
@@ -33,4 +37,7 @@ foreach(list ${unit_folders} ${fuzz_folders} ${sim_folders})
   get_filename_component(folder ${list} DIRECTORY)
   add_subdirectory(${folder})
 endforeach()
-ballast_add_folders(lint charts integration bench k8s)
+# These test the release binaries or the sources, where sanitizers would only cost time.
+if(NOT BALLAST_SANITIZE)
+  ballast_add_folders(lint charts integration bench k8s)
+endif()

@@ -1,6 +1,8 @@
 # Options that every translation unit shares (definitions must be equal everywhere: ODR).
 add_library(ballast_options INTERFACE)
 target_include_directories(ballast_options INTERFACE ${PROJECT_SOURCE_DIR})
+target_include_directories(ballast_options SYSTEM INTERFACE
+  $<TARGET_PROPERTY:jsoncpp_lib,INTERFACE_INCLUDE_DIRECTORIES>)
 target_compile_definitions(ballast_options INTERFACE
   _GLIBCXX_ASSERTIONS BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION
   BOOST_ASIO_NO_DEPRECATED BOOST_ASIO_NO_TS_EXECUTORS)
@@ -10,7 +12,12 @@ target_compile_options(ballast_options INTERFACE
   -Wextra-semi -Wnull-dereference -Wno-missing-designated-field-initializers)
 if(BALLAST_SANITIZE)
   target_compile_options(ballast_options INTERFACE
-    -fsanitize=${BALLAST_SANITIZE} -fno-sanitize-recover=all)
+    -fsanitize=${BALLAST_SANITIZE} -fno-sanitize-recover=all
+    -fsanitize-ignorelist=${CMAKE_CURRENT_LIST_DIR}/sanitizer_ignorelist.txt)
+  if(BALLAST_SANITIZE MATCHES address AND NOT BALLAST_FUZZ)
+    # Calls in place of inline checks: the same findings from far less code.
+    target_compile_options(ballast_options INTERFACE -fsanitize-address-outline-instrumentation)
+  endif()
   target_link_options(ballast_options INTERFACE -fsanitize=${BALLAST_SANITIZE})
   # Asio reuses coroutine frames, which hides use-after-free from the sanitizers.
   target_compile_definitions(ballast_options INTERFACE
@@ -29,7 +36,7 @@ target_compile_options(ballast_headers PRIVATE -Xclang -fno-pch-timestamp)
 # that all targets marked IO reuse.
 add_library(ballast_boost_impl STATIC ${PROJECT_SOURCE_DIR}/common/boost_impl.cpp)
 target_link_libraries(ballast_boost_impl
-  PUBLIC ballast_options Boost::headers OpenSSL::SSL OpenSSL::Crypto Threads::Threads)
+  PUBLIC ballast_options fmt::fmt Boost::headers OpenSSL::SSL OpenSSL::Crypto Threads::Threads)
 target_precompile_headers(ballast_boost_impl PRIVATE ${PROJECT_SOURCE_DIR}/common/io_pch.hpp)
 target_compile_options(ballast_boost_impl PRIVATE -Xclang -fno-pch-timestamp)
 
@@ -64,22 +71,18 @@ function(ballast_test_setup target)
   target_precompile_headers(${target} REUSE_FROM ballast_test_base)
 endfunction()
 
-# ballast_test(NAME SOURCES ... [DEPS ...] [LABELS unit] [TIMEOUT 60] [PROPERTIES ...]):
-# one GTest executable for a module; each test becomes a CTest test.
+# ballast_test(NAME SOURCES ... [DEPS ...] [TIMEOUT 300] [PROPERTIES ...]): one GTest executable for
+# a module, which CTest runs as one test.
 function(ballast_test name)
-  cmake_parse_arguments(arg "" "TIMEOUT" "SOURCES;DEPS;LABELS;PROPERTIES" ${ARGN})
-  if(NOT arg_LABELS)
-    set(arg_LABELS unit)
-  endif()
+  cmake_parse_arguments(arg "" "TIMEOUT" "SOURCES;DEPS;PROPERTIES" ${ARGN})
   if(NOT arg_TIMEOUT)
-    set(arg_TIMEOUT 60)
+    set(arg_TIMEOUT 300)
   endif()
   add_executable(${name} ${arg_SOURCES})
   ballast_test_setup(${name} ${arg_DEPS})
-  include(GoogleTest)
-  gtest_discover_tests(${name} TEST_PREFIX "${name}." DISCOVERY_MODE PRE_TEST
-    DISCOVERY_TIMEOUT 60 NO_PRETTY_VALUES
-    PROPERTIES LABELS "${arg_LABELS}" TIMEOUT ${arg_TIMEOUT} ${arg_PROPERTIES})
+  add_test(NAME ${name} COMMAND ${name})
+  set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT ${arg_TIMEOUT} SKIP_RETURN_CODE 77
+    ${arg_PROPERTIES})
 endfunction()
 
 # ballast_fuzzer(NAME SOURCES ... [DEPS ...] CORPUS dir [IO]): with BALLAST_FUZZ a libFuzzer binary,

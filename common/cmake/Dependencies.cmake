@@ -17,7 +17,8 @@ find_package(rapidcheck CONFIG QUIET)
 find_program(BALLAST_CCACHE ccache)
 if(BALLAST_CCACHE)
   # Precompiled headers are cacheable only with these (ccache manual, "Precompiled headers").
+  # Depend mode spares a run of the preprocessor for every source that is not cached.
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-    CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${BALLAST_CCACHE})
+    CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1 ${BALLAST_CCACHE})
 endif()

@@ -8,6 +8,7 @@ BALLAST_CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/ballast
 # shellcheck disable=SC2034
 PROGRAMS=(ballast ballast-agent ballast-init ballast-coordinator)
 PHASE=
+PHASE_TIMES=() # "SECONDS NAME" of each phase that has ended
 TEMPORARY=()
 
 say() { printf '%s\n' "$*"; }
@@ -29,6 +30,7 @@ phase() {
   say "$PHASE ..."
   "$@"
   say "$PHASE ... done in $((SECONDS - started)) s"
+  PHASE_TIMES+=("$((SECONDS - started)) $PHASE")
   PHASE=
 }
 

@@ -6,7 +6,7 @@ BUILD_PACKAGES=(clang-19 lld-19 llvm-19 cmake ninja-build ccache pkg-config
   prometheus-cpp-dev librdkafka-dev libsqlite3-dev zlib1g-dev libarchive-dev libfmt-dev libcli11-dev libgtest-dev libgmock-dev
   librapidcheck-dev)
 TEST_PACKAGES=(clang-tidy-19 clang-format-19 libclang-rt-19-dev shellcheck python3 git curl
-  chromium chromium-driver python3-selenium python3-venv python3-yaml iproute2
+  chromium chromium-driver python3-selenium python3-venv python3-yaml iproute2 debootstrap faketime kcat
   krb5-kdc krb5-admin-server krb5-user libsasl2-modules-gssapi-mit)
 
 as_root() {

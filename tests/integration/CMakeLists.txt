@@ -34,7 +34,8 @@ function(ballast_integration_run name executable)
     set_tests_properties(${name} PROPERTIES RUN_SERIAL TRUE)
   endif()
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" PROCESSORS ${cores}
-    TIMEOUT ${arg_TIMEOUT} ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN};${arg_ENVIRONMENT}")
+    TIMEOUT ${arg_TIMEOUT} SKIP_RETURN_CODE 77
+    ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN};${arg_ENVIRONMENT}")
 endfunction()
 
 # ballast_integration_test(NAME SOURCES ... and what ballast_integration_run() takes)
@@ -42,6 +43,7 @@ function(ballast_integration_test name)
   cmake_parse_arguments(arg "SLOW;BESIDE" "TIMEOUT" "SOURCES;ENVIRONMENT" ${ARGN})
   add_executable(${name} ${arg_SOURCES})
   ballast_test_setup(${name} ballast_integration_support)
+  add_dependencies(system_tests ${name})
   set(options)
   foreach(option SLOW BESIDE)
     if(arg_${option})

@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <thread>
 #include <utility>
@@ -130,11 +131,14 @@ bool send_signal(pid_t pid, int signal) {
 
 bool eventually(const std::function<bool()>& condition, Seconds limit) {
     const auto deadline = Clock::now() + limit;
-    while (!condition()) {
-        if (Clock::now() > deadline) {
+    for (auto asked = Clock::now(); !condition(); asked = Clock::now()) {
+        const auto now = Clock::now();
+        if (now > deadline) {
             return false;
         }
-        std::this_thread::sleep_for(std::chrono::milliseconds{20});
+        // Most conditions start a process. Polling must leave the processors to the JVMs.
+        std::this_thread::sleep_for(std::clamp<Clock::duration>(
+            4 * (now - asked), std::chrono::milliseconds{20}, std::chrono::milliseconds{200}));
     }
     return true;
 }

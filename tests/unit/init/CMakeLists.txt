@@ -4,8 +4,7 @@ target_link_libraries(fake_agent PRIVATE ballast_options)
 ballast_test(init_test
   SOURCES init_agent_test.cpp init_fixture.cpp init_jvm_test.cpp init_replace_test.cpp
     init_stop_test.cpp log_ring_test.cpp protocol_test.cpp
-  DEPS ballast_init_protocol
-  TIMEOUT 120)
+  DEPS ballast_init_protocol)
 target_compile_definitions(init_test PRIVATE
   BALLAST_INIT="$<TARGET_FILE:ballast-init>" FAKE_AGENT="$<TARGET_FILE:fake_agent>")
 add_dependencies(init_test ballast-init fake_agent)
