@@ -61,7 +61,7 @@ Settings librdkafka_settings(const ClientLogin& login) {
     const auto& listener = login.listener;
     Settings settings{{"bootstrap.servers", login.bootstrap},
                       {"security.protocol", to_lower(security_protocol(listener))}};
-    if (listener.tls) {
+    if (listener.tls && !login.authority.empty()) {
         settings.emplace_back("ssl.ca.location", login.authority.string());
     }
     if (listener.authentication == "mtls") {
@@ -88,7 +88,7 @@ std::string java_config(const ClientLogin& login) {
     const auto& listener = login.listener;
     auto out = fmt::format("bootstrap.servers={}\nsecurity.protocol={}\n", login.bootstrap,
                            security_protocol(listener));
-    if (listener.tls) {
+    if (listener.tls && !login.authority.empty()) {
         out += fmt::format("ssl.truststore.type=PEM\nssl.truststore.location={}\n",
                            login.authority.string());
     }

@@ -18,7 +18,7 @@ constexpr const char* kUserPassword = "password";
 struct ClientLogin {
     std::string bootstrap;
     document::Listener listener;
-    std::filesystem::path authority;  // the cluster's
+    std::filesystem::path authority;  // the cluster's; empty: the client's default CAs
     std::string user;
     std::filesystem::path folder;  // of the user's files
     std::string password;          // as it shall be shown

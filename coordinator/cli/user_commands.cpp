@@ -13,6 +13,7 @@
 #include "common/kafka/scram_users.hpp"
 #include "common/text.hpp"
 #include "common/tls/node_files.hpp"
+#include "common/tls/server_pair.hpp"
 #include "coordinator/cli/client_config.hpp"
 #include "coordinator/cli/cluster/cluster_folder.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
@@ -193,8 +194,15 @@ std::filesystem::path authority_of(const Place& place, const NodeIdentity& broke
     if (document::vault_place(given, broker.name)) {
         return broker.secrets_dir / tls::kClientsAuthority;
     }
-    return given.empty() ? place.folder.ca_certificate()
-                         : std::filesystem::path(document::path_for(given, broker.name)) / "ca.crt";
+    if (given.empty()) {
+        return place.folder.ca_certificate();
+    }
+    // Without ca.crt, clients rely on their default CAs. The files may also be on another machine.
+    const std::filesystem::path folder = document::path_for(given, broker.name);
+    const auto files = tls::files_in(folder);
+    std::error_code ignored;
+    const bool is_public = files.ca == files.certificate && exists(files.certificate, ignored);
+    return is_public ? std::filesystem::path() : folder / "ca.crt";
 }
 
 Result<std::string> client_config(const Place& place, const ClientConfigOptions& options,

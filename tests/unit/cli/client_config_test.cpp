@@ -40,6 +40,14 @@ TEST(ClientConfig, HasWhatTheListenerAsksForAndNoMore) {
               "ssl.key.location=/c/users/alice/client.key\n");
 }
 
+TEST(ClientConfig, NamesNoTruststoreForAPublicCa) {
+    auto acme = login(true, "");
+    acme.authority.clear();
+    EXPECT_EQ(client_config(acme, "java"), "bootstrap.servers=b-0:9101\nsecurity.protocol=SSL\n");
+    EXPECT_EQ(client_config(acme, "librdkafka"),
+              "bootstrap.servers=b-0:9101\nsecurity.protocol=ssl\n");
+}
+
 TEST(ClientConfig, IsReadyToPasteForKcatAndPython) {
     EXPECT_EQ(client_config(login(true, ""), "kcat"),
               "# of FILE in `kcat -F FILE -L`\nbootstrap.servers=b-0:9101\n"
