@@ -41,6 +41,18 @@ Result<void> check_empty(const NodeIdentity& broker, const std::vector<std::stri
                             partitions.size() > kNamed ? " ..." : ""));
 }
 
+// The nodes that still have their keys on this machine, although `cluster` no longer lists them.
+Result<std::vector<NodeIdentity>> former_nodes(const std::filesystem::path& home,
+                                               const ClusterNodes& cluster) {
+    TRY(auto nodes, read_nodes(ClusterFolder{home}));
+    std::error_code error;
+    std::erase_if(nodes, [&](const NodeIdentity& node) {
+        return cluster.named(node.name) != nullptr ||
+               !std::filesystem::exists(home / "keys" / node.name, error);
+    });
+    return nodes;
+}
+
 }  // namespace
 
 std::vector<std::string> partitions_on(const NodeFolder& node, const document::Document& document) {
@@ -58,6 +70,18 @@ std::vector<std::string> partitions_on(const NodeFolder& node, const document::D
     return names;
 }
 
+Result<void> check_former_brokers(const std::filesystem::path& home, const ClusterNodes& cluster,
+                                  const document::Document& document) {
+    TRY(const auto nodes, former_nodes(home, cluster));
+    for (const auto& node : nodes) {
+        if (node.role == Role::kafka) {
+            TRY_VOID(
+                check_empty(node, partitions_on(ClusterFolder{home}.node(node.name), document)));
+        }
+    }
+    return {};
+}
+
 Result<std::vector<std::string>> end_former_nodes(const std::filesystem::path& home,
                                                   const ClusterNodes& cluster,
                                                   const document::Document& document,
@@ -65,17 +89,11 @@ Result<std::vector<std::string>> end_former_nodes(const std::filesystem::path& h
     const ClusterFolder folder{home};
     const SystemClock clock;
     std::vector<std::string> ended;
-    TRY(const auto nodes, read_nodes(folder));
+    TRY_VOID(check_former_brokers(home, cluster, document));
+    TRY(const auto nodes, former_nodes(home, cluster));
     for (const auto& node : nodes) {
         const auto keys = home / "keys" / node.name;
-        std::error_code error;
-        if (cluster.named(node.name) != nullptr || !std::filesystem::exists(keys, error)) {
-            continue;
-        }
         const auto place = folder.node(node.name);
-        if (node.role == Role::kafka) {
-            TRY_VOID(check_empty(node, partitions_on(place, document)));
-        }
         if (has_systemd()) {
             TRY_VOID(remove_unit(cluster.cluster, node.name));
         } else {

@@ -15,6 +15,10 @@ namespace ballast::cli {
 // Of a broker, as they are on its disks; without Ballast's own topic.
 std::vector<std::string> partitions_on(const NodeFolder& node, const document::Document& document);
 
+// Changes nothing. Errors: refused (a broker that is not in `cluster` still has partitions), io.
+Result<void> check_former_brokers(const std::filesystem::path& home, const ClusterNodes& cluster,
+                                  const document::Document& document);
+
 // Ends those nodes of the machine's folder that are not in `cluster`, removes their keys, and names
 // them; their records stay where they are. Errors: refused (a broker has partitions again), io,
 // timed_out.

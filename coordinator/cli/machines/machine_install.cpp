@@ -197,6 +197,9 @@ Result<Installation> put_in_place(const InstallInputs& inputs) {
                 {.flag = inputs.java_home, .document = document.kafka.jvm.home, .recorded = {}}));
         programs.java_home = java.home;
     }
+    TRY_VOID(check_same(made.record, made.home));
+    // Before the list of nodes is replaced: a broker that is not in it cannot start again.
+    TRY_VOID(check_former_brokers(made.home, made.cluster, document));
     TRY_VOID(open_way_to(made.home.parent_path()));
     TRY_VOID(unpack(files, made.record, made.home));
     programs.archives = made.home / "archives";

@@ -68,7 +68,9 @@ TEST_F(MachineDepartures, EndsWhatTheClusterHasNoMore) {
 }
 
 TEST_F(MachineDepartures, NeverABrokerThatHoldsPartitions) {
+    EXPECT_TRUE(check_former_brokers(home_.path() / "new", cluster_, {}));
     give_partition("orders-1");
+    EXPECT_FALSE(check_former_brokers(home_.path(), cluster_, {}));
     const auto refused = end();
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().kind, ErrorKind::refused);
