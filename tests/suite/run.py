@@ -107,7 +107,7 @@ def run_tests(tests, chosen, phases, work):
     checks = [name for name in chosen if name in tests and name not in with_jvms]
     commands = {}
     if SANITIZERS in chosen:
-        commands[SANITIZERS] = ["ninja", "-C", BUILD / "asan", "-j", str(os.cpu_count())]
+        commands[SANITIZERS] = ["ninja", "-C", BUILD / "asan", "-k", "0", "-j", str(os.cpu_count())]
     if checks:  # from another directory, since two runs of CTest would share their log files
         commands["checks"] = ctest(BUILD / "release/tests", work / "checks.xml", checks)
     background = Background(commands, work / "background.log")
