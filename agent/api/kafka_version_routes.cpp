@@ -22,7 +22,7 @@ Result<Json::Value> find_version(const std::filesystem::path& home, const std::s
         return fail(ErrorKind::invalid, "a version like 4.4.0 is expected");
     }
     TRY(const auto kafka, find_kafka(home, version));
-    if (const auto found = program_version(ballast::Role::kafka, kafka.jars); found != version) {
+    if (const auto found = program_version(Role::kafka, kafka.jars); found != version) {
         return fail(ErrorKind::not_found,
                     fmt::format("Kafka {} is not on this machine: {} holds Kafka {}", version,
                                 kafka.home.string(), found),

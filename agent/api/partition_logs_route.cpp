@@ -12,7 +12,7 @@ namespace ballast::agent {
 namespace {
 
 Result<Json::Value> list_partition_logs(const NodeFolder& folders, const NodeIdentity& identity) {
-    if (identity.role != ballast::Role::kafka) {
+    if (identity.role != Role::kafka) {
         return fail(ErrorKind::refused, "only brokers have partitions", "WRONG_ROLE");
     }
     TRY(const auto document, load_accepted(folders));
