@@ -24,22 +24,20 @@ CommandSpec user_list() {
 }
 
 CommandSpec user_create() {
-    return {
-        .path = "user create",
-        .summary = "let a client log in",
-        .text =
-            "With what the document's listeners ask for: a certificate of the cluster's "
-            "authority (mtls), a password (scram-...). They are in files of the cluster's "
-            "folder that only its owner reads; `ballast client-config` names them.\n"
-            "A user that Kafka already has keeps its password, whoever created it. If the "
-            "command is interrupted, run it again.",
-        .arguments = {one_user()},
-        .examples = {{"ballast user create billing", ""}},
-        .exit_codes = {
-            {0, "created"},
-            {3, "no broker answered"},
-            {4,
-             "refused: the user exists, the name is reserved, or no listener uses mtls or SCRAM"}}};
+    return {.path = "user create",
+            .summary = "let a client log in",
+            .text =
+                "With what the document's listeners ask for: a certificate of the cluster's "
+                "authority (mtls), a password (scram-...). They are in files of the cluster's "
+                "folder that only its owner reads; `ballast client-config` names them.\n"
+                "A user that Kafka already has keeps its password, whoever created it. If the "
+                "command is interrupted, run it again.",
+            .arguments = {one_user()},
+            .examples = {{"ballast user create billing", ""}},
+            .exit_codes = {
+                {0, "created"},
+                {3, "no broker answered"},
+                {4, "refused: the user exists or is reserved, or no listener has mtls or SCRAM"}}};
 }
 
 CommandSpec user_rotate() {
