@@ -271,13 +271,17 @@ class WrongSecrets : public ::testing::TestWithParam<Wrong> {
     }
     Given good() const {
         Given given;
-        given.document.kafka.listeners = {
-            {.name = "x", .port = 9100, .type = "internal", .advertised = {}, .tls = true},
-            {.name = "krb",
-             .port = 9104,
-             .type = "name",
-             .advertised = "localhost:9104",
-             .authentication = "kerberos"}};
+        given.document.kafka.listeners = {{.name = "x",
+                                           .port = 9100,
+                                           .type = "internal",
+                                           .advertised = {},
+                                           .tls = true,
+                                           .authentication = "mtls"},
+                                          {.name = "krb",
+                                           .port = 9104,
+                                           .type = "name",
+                                           .advertised = "localhost:9104",
+                                           .authentication = "kerberos"}};
         given.document.security = {.certificates = folder_.path() / "given",
                                    .realm = "EXAMPLE.ORG",
                                    .keytab = folder_.path() / "given" / "keytab"};
