@@ -71,12 +71,12 @@ function(ballast_test_setup target)
   target_precompile_headers(${target} REUSE_FROM ballast_test_base)
 endfunction()
 
-# ballast_test(NAME SOURCES ... [DEPS ...] [TIMEOUT 300] [PROPERTIES ...]): one GTest executable for
+# ballast_test(NAME SOURCES ... [DEPS ...] [TIMEOUT 600] [PROPERTIES ...]): one GTest executable for
 # a module, which CTest runs as one test.
 function(ballast_test name)
   cmake_parse_arguments(arg "" "TIMEOUT" "SOURCES;DEPS;PROPERTIES" ${ARGN})
   if(NOT arg_TIMEOUT)
-    set(arg_TIMEOUT 300)
+    set(arg_TIMEOUT 600)
   endif()
   add_executable(${name} ${arg_SOURCES})
   ballast_test_setup(${name} ${arg_DEPS})

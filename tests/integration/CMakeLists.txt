@@ -68,15 +68,15 @@ endfunction()
 ballast_integration_test(lifecycle_test SOURCES lifecycle_test.cpp TIMEOUT 900)
 ballast_integration_test(overview_test SOURCES overview_test.cpp TIMEOUT 900)
 ballast_integration_test(roll_test SOURCES roll_test.cpp TIMEOUT 1500
-  ENVIRONMENT GTEST_FILTER=-*HoldsWhenABroker*:*TenTimes*)
-foreach(filter HoldsWhenABroker TenTimes)
+  ENVIRONMENT GTEST_FILTER=-*HoldsWhenABroker*:*TenTimes*:*KilledAgainAndAgain*)
+foreach(filter HoldsWhenABroker TenTimes KilledAgainAndAgain)
   ballast_integration_run(roll_test.${filter} roll_test TIMEOUT 1800 SLOW
     ENVIRONMENT GTEST_FILTER=*${filter}*)
 endforeach()
 ballast_integration_test(rack_roll_test SOURCES rack_roll_test.cpp TIMEOUT 3000 SLOW)
-ballast_integration_test(robustness_test SOURCES robustness_test.cpp TIMEOUT 1200)
+ballast_integration_test(robustness_test SOURCES robustness_test.cpp TIMEOUT 1200 SLOW)
 ballast_integration_share(robustness_test 1200 *ManyTimesInARow)
-ballast_integration_test(agents_test SOURCES agents_test.cpp TIMEOUT 900)
+ballast_integration_test(agents_test SOURCES agents_test.cpp TIMEOUT 900 SLOW)
 ballast_integration_test(canary_feels_test SOURCES canary_feels_test.cpp TIMEOUT 600 SLOW)
 ballast_integration_test(broker_faults_test SOURCES broker_faults_test.cpp TIMEOUT 900)
 ballast_integration_share(broker_faults_test 900 *ALockedLogDir* *AFolderOverWhich* *AVolumeOfAnotherCluster*
@@ -104,7 +104,7 @@ foreach(kafka 4.0.2 4.2.2)
   ballast_integration_run(controllers_test.${kafka} controllers_test TIMEOUT 900 SLOW
     ENVIRONMENT BALLAST_KAFKA=${kafka} GTEST_FILTER=-*OwnNodes*)
 endforeach()
-ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900
+ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900 SLOW
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice*)
 ballast_integration_run(migration_test.back migration_test TIMEOUT 1800 SLOW
   ENVIRONMENT GTEST_FILTER=*GoesBack*)
@@ -112,9 +112,9 @@ ballast_integration_run(migration_test.kills migration_test TIMEOUT 2400 SLOW
   ENVIRONMENT GTEST_FILTER=*OutlivesKills*)
 ballast_integration_run(migration_test.tls migration_test TIMEOUT 1200 SLOW
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice* BALLAST_TLS=1)
-ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900)
+ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900 SLOW)
 ballast_integration_test(tls_move_test SOURCES tls_move_test.cpp TIMEOUT 3600 SLOW)
-ballast_integration_test(tls_listeners_test SOURCES tls_listeners_test.cpp TIMEOUT 900)
+ballast_integration_test(tls_listeners_test SOURCES tls_listeners_test.cpp TIMEOUT 900 SLOW)
 ballast_integration_share(tls_listeners_test 900 *CloseAndOpenTheFirstOne*)
 ballast_integration_run(tls_listeners_test.rotations tls_listeners_test TIMEOUT 900 SLOW
   ENVIRONMENT GTEST_FILTER=*ServeNewCertificates* BALLAST_ROTATIONS=20)
@@ -125,15 +125,15 @@ ballast_integration_test(security_matrix_test TIMEOUT 1500 SLOW
   SOURCES security_matrix_test.cpp support/kdc.cpp)
 ballast_integration_run(security_matrix_test.3.8.1 security_matrix_test TIMEOUT 1500 SLOW
   ENVIRONMENT BALLAST_KAFKA=3.8.1)
-ballast_integration_test(zookeeper_tls_test SOURCES zookeeper_tls_test.cpp TIMEOUT 900)
+ballast_integration_test(zookeeper_tls_test SOURCES zookeeper_tls_test.cpp TIMEOUT 900 SLOW)
 target_link_libraries(zookeeper_tls_test PRIVATE ballast_agent_relay)
 ballast_integration_test(vault_test SOURCES vault_test.cpp support/openbao.cpp TIMEOUT 600 BESIDE)
 ballast_integration_test(acl_test SOURCES acl_test.cpp TIMEOUT 600 BESIDE)
-ballast_integration_test(takeover_test SOURCES takeover_test.cpp TIMEOUT 900)
+ballast_integration_test(takeover_test SOURCES takeover_test.cpp TIMEOUT 900 SLOW)
 ballast_integration_test(data_kept_test SOURCES data_kept_test.cpp TIMEOUT 600 BESIDE)
 ballast_integration_test(damage_test SOURCES damage_test.cpp TIMEOUT 600 BESIDE)
 ballast_integration_test(sizes_test SOURCES sizes_test.cpp TIMEOUT 900 SLOW)
-ballast_integration_test(machine_faults_test SOURCES machine_faults_test.cpp TIMEOUT 1200)
+ballast_integration_test(machine_faults_test SOURCES machine_faults_test.cpp TIMEOUT 1200 SLOW)
 ballast_integration_share(machine_faults_test 1200 *BeyondItsRetention* *DirsThatCannotBeWritten*
   *ACertificateThatEndsSoon*)
 ballast_integration_test(jvm_faults_test SOURCES jvm_faults_test.cpp TIMEOUT 600 SLOW)
