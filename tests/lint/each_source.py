@@ -6,7 +6,7 @@ prints the findings in these folders of ROOT, exits 1 if there is one; tidy look
 sources and headers that new_files.sh lists
 
 Most of the time goes into the headers, so sources with the same flags are looked at together, as one
-that includes them all. Where that does not compile (equal names), or has a finding, the group is
+that includes them all. Where that does not compile (equal names), or may drop a Result, the group is
 halved, down to each source by itself: what counts is always that one.
 
 A source without a finding is remembered by its content, that of the headers which the build saw
@@ -47,6 +47,10 @@ class Tidy:
         self.names = listed.stdout.splitlines()
         self.files = [str(root / name) for name in self.names]
 
+    def is_certain(self, finding):
+        """Only a compile error can come from the grouping."""
+        return "clang-diagnostic-" not in finding
+
     def select(self, entries):
         """A header is compiled like the source that is nearest to it."""
         for file in self.files:
@@ -68,6 +72,9 @@ class DroppedResults:
 
     def __init__(self, _root):
         self.settings = self.QUERY.read_text() + run("clang-query-19", "--version").stdout
+
+    def is_certain(self, _finding):
+        return False
 
     def select(self, entries):
         return [entry for file, entry in sorted(entries.items()) if "co_await" in pathlib.Path(file).read_text()]
@@ -161,7 +168,7 @@ def finding_of(tool, group):
 def findings(tool, group):
     """{source: its finding}, empty where there is none."""
     finding = finding_of(tool, group)
-    if not finding or len(group) == 1:
+    if not finding or len(group) == 1 or tool.is_certain(finding):
         return {entry["file"]: finding for entry in group}
     half = len(group) // 2
     return findings(tool, group[:half]) | findings(tool, group[half:])
@@ -183,6 +190,7 @@ def main():
         for file, finding in found.items():
             if marks[file] and not finding:
                 (MEMORY / marks[file]).touch()
+        print(*{finding for finding in found.values() if finding}, sep="\n", end="", flush=True)
         return [finding for finding in found.values() if finding]
 
     known = [entry for entry in entries if marks[entry["file"]] and (MEMORY / marks[entry["file"]]).exists()]
@@ -191,7 +199,6 @@ def main():
     left = [entry for entry in entries if entry not in known]
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         found = [finding for some in pool.map(look_at, groups(left)) for finding in some]
-    print("\n".join(found))
     print(f"{len(entries)} sources, {len(left)} looked at, {len(found)} with findings")
     return 1 if found or not entries else 0
 
