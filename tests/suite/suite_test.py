@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
-"""Tests of the shard plan and of the summary, the latter against a real run of CTest."""
+"""Tests of the shard plan, and of the summary and the phases against real runs of CTest."""
 import pathlib
 import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
 
 sys.dont_write_bytecode = True
+import run  # noqa: E402
 import shards  # noqa: E402
 import summary  # noqa: E402
 
@@ -42,6 +44,29 @@ class Summary(unittest.TestCase):
         self.assertTrue(lines[-6].endswith(": 3"), lines[-6])
         self.assertEqual(lines[-5:], ["SKIPPED  absent", "SKIPPED  partly: A.b", "FAILED  missing",
                                       "FAILED  leaks", "3 passed, 2 failed, 2 skipped"])
+
+
+class Phases(unittest.TestCase):
+    def outcomes(self, build_command):
+        """Of a run with one test of each kind."""
+        with tempfile.TemporaryDirectory() as folder:
+            build = pathlib.Path(folder)
+            for tree, name in {"release": "jvm", "release/tests": "lint", "asan": "unit"}.items():
+                (build / tree).mkdir()
+                (build / tree / "CTestTestfile.cmake").write_text(f"add_test({name} true)")
+            (build / "asan/build.ninja").write_text(f"rule r\n  command = {build_command}\nbuild x: r\n")
+            tests = {"jvm": {"LABELS": ["integration"]}, "lint": {"LABELS": ["lint"]}}
+            with unittest.mock.patch.object(run, "BUILD", build):
+                results = run.run_tests(tests, [*tests, run.SANITIZERS], [], build)
+        return {test.name: test.outcome for test in results}
+
+    def test_every_kind_runs(self):
+        self.assertEqual(self.outcomes("true"),
+                         dict.fromkeys(["jvm", "lint", "unit", run.SANITIZERS], "passed"))
+
+    def test_a_failed_build_fails_the_run(self):
+        self.assertEqual(self.outcomes("false"),
+                         {"jvm": "passed", "lint": "passed", run.SANITIZERS: "failed"})
 
 
 if __name__ == "__main__":
