@@ -140,12 +140,14 @@ TEST_F(TlsListeners, ChangeTheAuthorityWhileClientsWrite) {
     const auto too_soon = cluster().ballast("certificates", {"rotate", "--ca"});
     EXPECT_EQ(too_soon.exit_code, 4);
     EXPECT_THAT(too_soon.err, HasSubstr("alice"));
-    EXPECT_EQ(cluster().ballast("user", {"rotate", "alice"}).exit_code, 0);
+    const auto rotated = cluster().ballast("user", {"rotate", "alice"});
+    EXPECT_EQ(rotated.exit_code, 0) << rotated.err;
     EXPECT_TRUE(eventually([&] { return load("certs", settings("certs")).has_value(); }));
     take_step("3 of 3");
     EXPECT_TRUE(eventually([&] { return load("certs", settings("certs")).has_value(); }));
     EXPECT_EQ(cluster().ballast("status").exit_code, 0);
-    EXPECT_EQ(cluster().ballast("health").exit_code, 0);
+    const auto health = cluster().ballast("health");
+    EXPECT_EQ(health.exit_code, 0) << health.out << health.err;
     expect_unnoticed((*clients)->finish());
     EXPECT_EQ(std::pair(faults().jvm("kafka-0"), faults().jvm("kafka-1")), jvms);
 }
