@@ -2,7 +2,7 @@
 #pragma once
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <json/value.h>
+#include <json/json.h>
 
 #include <algorithm>
 #include <array>
@@ -11,13 +11,17 @@
 #include <deque>
 #include <expected>
 #include <filesystem>
+#include <fstream>
 #include <functional>
 #include <map>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
+
+#include "common/precompiled_templates.hpp"

@@ -1,9 +1,11 @@
 # What all tests have: one precompiled header, and no optimisation of their own code, whose many
-# small templates take the compiler longer than all that they test.
+# small templates take the compiler longer than all that they test. GoogleTest reports lines
+# by itself, so they have no debug information.
 add_library(ballast_test_base STATIC main.cpp)
 target_link_libraries(ballast_test_base PUBLIC ballast_boost_impl GTest::gmock)
-target_compile_options(ballast_test_base PUBLIC -O0 -U_FORTIFY_SOURCE -Xclang -fno-pch-timestamp)
+target_compile_options(ballast_test_base PUBLIC -O0 -g0 -U_FORTIFY_SOURCE -Xclang -fno-pch-timestamp)
 target_precompile_headers(ballast_test_base PRIVATE precompiled.hpp)
+ballast_share_precompiled_code(ballast_test_base main.cpp)
 
 set(BALLAST_BIN ${PROJECT_SOURCE_DIR}/build/release/bin CACHE PATH "the release build's binaries")
 

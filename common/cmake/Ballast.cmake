@@ -40,6 +40,19 @@ target_link_libraries(ballast_boost_impl
 target_precompile_headers(ballast_boost_impl PRIVATE ${PROJECT_SOURCE_DIR}/common/io_pch.hpp)
 target_compile_options(ballast_boost_impl PRIVATE -Xclang -fno-pch-timestamp)
 
+# The inline functions and templates in the precompiled header of `target` are compiled once, with
+# `source`, and not with every source that uses them. This only pays without optimisation.
+function(ballast_share_precompiled_code target source)
+  target_compile_options(${target} PRIVATE -fpch-codegen)
+  set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+    COMPILE_OPTIONS "-Xclang;-building-pch-with-obj")
+  target_link_libraries(${target} PUBLIC jsoncpp_lib)
+endfunction()
+if(CMAKE_CXX_FLAGS MATCHES -O0)
+  ballast_share_precompiled_code(ballast_headers ${CMAKE_BINARY_DIR}/nothing.cpp)
+  ballast_share_precompiled_code(ballast_boost_impl ${PROJECT_SOURCE_DIR}/common/boost_impl.cpp)
+endif()
+
 function(ballast_target_setup target io)
   target_link_libraries(${target} PUBLIC ballast_options fmt::fmt ${ARGN})
   target_compile_options(${target} PRIVATE -Xclang -fno-pch-timestamp)
@@ -47,6 +60,7 @@ function(ballast_target_setup target io)
     target_link_libraries(${target} PUBLIC ballast_boost_impl)
     target_precompile_headers(${target} REUSE_FROM ballast_boost_impl)
   else()
+    target_link_libraries(${target} PUBLIC ballast_headers)
     target_precompile_headers(${target} REUSE_FROM ballast_headers)
   endif()
 endfunction()
