@@ -108,5 +108,6 @@ build() {
   shift
   configure "$preset"
   drop_outdated_headers "$preset"
-  ninja -C "$BALLAST_ROOT/build/$preset" "$@"
+  # Huge pages make the compiler faster.
+  GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ninja -C "$BALLAST_ROOT/build/$preset" "$@"
 }

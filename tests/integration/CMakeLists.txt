@@ -33,6 +33,8 @@ function(ballast_integration_run name executable)
   if(NOT own_network)
     set_tests_properties(${name} PROPERTIES RUN_SERIAL TRUE)
   endif()
+  # The JVMs of a test end before their optimising compiler has paid off.
+  list(APPEND arg_ENVIRONMENT JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1)
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" PROCESSORS ${cores}
     TIMEOUT ${arg_TIMEOUT} SKIP_RETURN_CODE 77
     ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN};${arg_ENVIRONMENT}")

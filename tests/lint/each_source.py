@@ -143,13 +143,23 @@ def forget_old():
 def flags(entry):
     """All that tells how a source is compiled, but for its name and its object's."""
     words = entry["command"].split()
-    return " ".join(words[:words.index("-o")])
+    return words[:words.index("-o")]
+
+
+def common_flags(entry):
+    """Without definitions, since most test programs have their own."""
+    return tuple(word for word in flags(entry) if not word.startswith("-D"))
+
+
+def group_flags(group):
+    definitions = {word.split("=")[0]: word for entry in group for word in flags(entry) if word.startswith("-D")}
+    return " ".join([*common_flags(group[0]), *definitions.values()])
 
 
 def groups(entries):
     by_flags = {}
     for entry in entries:
-        by_flags.setdefault(flags(entry), []).append(entry)
+        by_flags.setdefault(common_flags(entry), []).append(entry)
     return [alike[i:i + TOGETHER] for alike in by_flags.values() for i in range(0, len(alike), TOGETHER)]
 
 
@@ -159,7 +169,7 @@ def finding_of(tool, group):
         if len(group) > 1 or source.endswith(".hpp"):
             source = f"{folder}/together.cpp"
             pathlib.Path(source).write_text("".join(f'#include "{entry["file"]}"\n' for entry in group))
-        command = f"{flags(group[0])} -o together.o -c {source}"
+        command = f"{group_flags(group)} -o together.o -c {source}"
         (pathlib.Path(folder) / "compile_commands.json").write_text(json.dumps(
             [{"directory": group[0]["directory"], "command": command, "file": source}]))
         return tool.finding(folder, source)

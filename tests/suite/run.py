@@ -27,6 +27,8 @@ SANITIZERS = "sanitizers"
 WITH_JVMS = {"integration", "kubernetes"}
 # With autogroups, Linux shares processors among sessions, and nice counts only within one.
 LOWEST_PRIORITY = ["sh", "-c", '{ echo 19 >/proc/self/autogroup; } 2>/dev/null; exec nice -n 19 "$@"', "sh"]
+# Huge pages make the compiler and clang-tidy faster.
+HUGE_PAGES = ["env", "GLIBC_TUNABLES=glibc.malloc.hugetlb=1"]
 
 
 def release_tests(options):
@@ -79,8 +81,9 @@ class Background:
             for name, command in commands.items():
                 if self.stopped:
                     break
-                self.process = subprocess.Popen([*LOWEST_PRIORITY, *command], stdin=subprocess.DEVNULL,
-                                                stdout=log, stderr=log, start_new_session=True)
+                self.process = subprocess.Popen([*LOWEST_PRIORITY, *HUGE_PAGES, *command],
+                                                stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                                                start_new_session=True)
                 _, status, usage = os.wait4(self.process.pid, 0)
                 self.process.returncode = os.waitstatus_to_exitcode(status)
                 ended[name] = (self.process.returncode, usage.ru_utime + usage.ru_stime)
