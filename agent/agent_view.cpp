@@ -1,5 +1,6 @@
 // What the agent tells of its node, and of the agent before it.
 #include "agent/agent.hpp"
+#include "common/process_identity.hpp"
 #include "common/roles.hpp"
 
 namespace ballast::agent {
@@ -11,6 +12,7 @@ constexpr const char* kAgentDied = "AGENT_DIED";
 
 NodeReport Agent::report() const {
     auto report = node_.report();
+    report.rss_bytes = report.pid == 0 ? 0 : resident_bytes(report.pid);
     report.rack = in_.rack;
     report.born = !in_.identity.birth;
     for (const auto& dir : watch_.facts().dirs) {

@@ -42,7 +42,6 @@ NodeReport Node::report() const {
     }
     if (jvm_) {
         report.pid = jvm_->process.pid;
-        report.rss_bytes = resident_bytes(jvm_->process.pid);
     }
     const bool in_start = state_ == State::starting || state_ == State::recovering;
     if ((in_start || state_ == State::serving) && !health_.serving && !health_.reason.empty()) {
