@@ -60,7 +60,8 @@ void bind_command(CLI::App& app, const CommandSpec& command, Bindings& bindings)
     bindings.push_back(std::move(positionals));
 }
 
-std::unique_ptr<CLI::App> make_app(Bindings& bindings) {
+// Only the commands that `line` may name get their options, which takes most of the time.
+std::unique_ptr<CLI::App> make_app(std::span<const std::string> line, Bindings& bindings) {
     auto root = std::make_unique<CLI::App>("", "ballast");
     root->set_help_flag();
     root->require_subcommand(0, 1);
@@ -79,7 +80,10 @@ std::unique_ptr<CLI::App> make_app(Bindings& bindings) {
         const auto words = split(command.path, ' ');
         CLI::App* parent =
             words.size() == 1 ? root.get() : root->get_subcommand(std::string(words[0]));
-        bind_command(*parent->add_subcommand(std::string(words.back())), command, bindings);
+        CLI::App* const app = parent->add_subcommand(std::string(words.back()));
+        if (std::ranges::find(line, words.back()) != line.end()) {
+            bind_command(*app, command, bindings);
+        }
     }
     return root;
 }
@@ -325,7 +329,7 @@ std::vector<std::string> with_list(const CLI::App& root, std::span<const std::st
 std::variant<Arguments, HelpWanted, UsageError> parse_arguments(
     std::span<const std::string> words) {
     Bindings bindings;
-    const auto root = make_app(bindings);
+    const auto root = make_app(words, bindings);
     // What follows "--" is for us: CLI11 2.1 gives it to the parent command.
     const auto own = count_own(words);
     const auto first = with_negative_values(words.first(own));
