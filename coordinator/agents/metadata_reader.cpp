@@ -188,6 +188,7 @@ net::awaitable<Result<KafkaView>> MetadataReader::take_from(std::int32_t broker,
     if (first_asked) {
         const auto told = co_await list_reassignments(*first_asked, nodes, moves);
         known_before = told.has_value();
+        view.why_reassignments_unknown = told ? "" : told.error().message;
         if (!told && broker == *first_asked && !is_of_quorum &&
             told.error().kind != ErrorKind::refused) {
             co_return std::unexpected(told.error());  // it would not answer the rest, either
@@ -209,6 +210,9 @@ net::awaitable<Result<KafkaView>> MetadataReader::take_from(std::int32_t broker,
     if (const auto last_asked = teller(view.controller)) {
         const auto told = co_await list_reassignments(*last_asked, nodes, moves);
         view.reassignments_known = known_before && told;
+        if (!told) {
+            view.why_reassignments_unknown = told.error().message;
+        }
     }
     co_await read_min_isr_of_brokers(metadata.brokers, nodes);
     const auto went_on = clock_.steady();
@@ -301,7 +305,11 @@ net::awaitable<void> MetadataReader::confirm_controller(std::int32_t source,
             co_return;
         }
     }
-    view.reassignments_known = view.reassignments_known && alone;
+    if (view.reassignments_known && !alone) {
+        view.reassignments_known = false;
+        view.why_reassignments_unknown =
+            fmt::format("no other broker has confirmed that broker {} is the controller", source);
+    }
 }
 
 net::awaitable<Result<std::int32_t>> MetadataReader::controller_as_told_by(
@@ -327,7 +335,9 @@ net::awaitable<Result<void>> MetadataReader::list_reassignments(std::int32_t con
                                                                 std::span<const NodeView> nodes,
                                                                 Reassignments& into) {
     if (!is_of_use(controller, nodes)) {
-        co_return fail(ErrorKind::refused, fmt::format("broker {} is not there", controller));
+        co_return fail(
+            ErrorKind::refused,
+            fmt::format("broker {} is down or failed to answer a moment ago", controller));
     }
     CO_TRY(auto* const asked, co_await access(controller, nodes));
     const auto ongoing = co_await asked->exchange.ask(

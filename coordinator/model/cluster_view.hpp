@@ -102,6 +102,7 @@ struct KafkaView {
     PartitionTable partitions;
     // False: the adding and removing replicas are not known, so nothing may be taken for safe.
     bool reassignments_known = false;
+    std::string why_reassignments_unknown = {};
     QuorumView quorum = {};  // empty where there is ZooKeeper
 };
 

@@ -115,8 +115,10 @@ std::vector<Blocker> missing_facts(const ClusterView& view) {
     }
     if (!kafka.reassignments_known) {
         return {{.code = "REASSIGNMENTS_UNKNOWN",
-                 .message = "it is not known which partitions are being reassigned, and so which "
-                            "in-sync replicas are about to go",
+                 .message = fmt::format("it is not known which partitions are being reassigned, "
+                                        "and so which in-sync replicas are about to go{}{}",
+                                        kafka.why_reassignments_unknown.empty() ? "" : ": ",
+                                        kafka.why_reassignments_unknown),
                  .unknown = true}};
     }
     return {};

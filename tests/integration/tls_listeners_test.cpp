@@ -146,7 +146,13 @@ TEST_F(TlsListeners, ChangeTheAuthorityWhileClientsWrite) {
     take_step("3 of 3");
     EXPECT_TRUE(eventually([&] { return load("certs", settings("certs")).has_value(); }));
     EXPECT_EQ(cluster().ballast("status").exit_code, 0);
-    const auto health = cluster().ballast("health");
+    // If a broker answers late while it loads its new keystore, health is UNKNOWN for 3 s.
+    Outcome health;
+    const auto is_known = [&] {
+        health = cluster().ballast("health");
+        return !health.out.contains("REASSIGNMENTS_UNKNOWN");
+    };
+    EXPECT_TRUE(eventually(is_known, Seconds{20}));
     EXPECT_EQ(health.exit_code, 0) << health.out << health.err;
     expect_unnoticed((*clients)->finish());
     EXPECT_EQ(std::pair(faults().jvm("kafka-0"), faults().jvm("kafka-1")), jvms);

@@ -171,6 +171,8 @@ TEST_F(Reader, AControllerThatNobodyConfirmsIsNotBelieved) {
     EXPECT_FALSE(view_.reassignments_known);
     take();
     EXPECT_FALSE(view_.reassignments_known) << "also while they are not asked again";
+    EXPECT_EQ(view_.why_reassignments_unknown,
+              "no other broker has confirmed that broker 1 is the controller");
     nodes_[0].ready = nodes_[2].ready = false;
     take();
     EXPECT_TRUE(view_.reassignments_known) << "there is nobody else to ask";
@@ -192,6 +194,7 @@ TEST_F(Reader, WithoutTheControllersWordNothingIsKnownOfMoves) {
     agents_[1]->silent_keys.clear();
     take();
     EXPECT_FALSE(view_.reassignments_known) << "it is not asked again at once";
+    EXPECT_EQ(view_.why_reassignments_unknown, "broker 1 is down or failed to answer a moment ago");
     clock_.now += 1min;
     take();
     EXPECT_TRUE(view_.reassignments_known);
