@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "agent/api/jmx_json.hpp"
-#include "agent/api/kafka_version_routes.hpp"
 #include "agent/api/rule_check_json.hpp"
 #include "agent/metrics/collection/rule_source.hpp"
 #include "agent/metrics/collection/rule_trial.hpp"
@@ -149,9 +148,7 @@ std::vector<http::Route> make_jvm_routes(ApiParts& parts) {
              .handler = [desk](Request request) { return post_check(desk, std::move(request)); },
              .body_limit = yaml::kMaxBytes,
              .takes = "application/yaml",
-             .only_reads = true},
-            kafka_version_route(parts),
-            stored_features_route(parts)};
+             .only_reads = true}};
 }
 
 }  // namespace ballast::agent

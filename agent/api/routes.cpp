@@ -7,6 +7,7 @@
 #include "agent/api/controllers_route.hpp"
 #include "agent/api/document_route.hpp"
 #include "agent/api/jvm_routes.hpp"
+#include "agent/api/kafka_version_routes.hpp"
 #include "agent/api/log_route.hpp"
 #include "agent/api/members_route.hpp"
 #include "agent/api/metrics_routes.hpp"
@@ -85,6 +86,8 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         {"POST", "/v1/peers", Role::operator_, bind(parts, post_peers)},
         {"GET", "/v1/partition-logs", Role::viewer, bind(parts, get_partition_logs)},
         next_document_route(parts),
+        kafka_version_route(parts),
+        stored_features_route(parts),
         metrics_route(parts, Role::viewer),
     };
     for (auto& more : {make_relay_routes(parts.node.identity()), make_jvm_routes(parts)}) {
