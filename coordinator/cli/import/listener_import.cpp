@@ -81,6 +81,7 @@ class ListenerImport {
     ImportedCluster& out_;
     std::vector<Listener>& listeners_;
     std::map<std::string, std::string> new_names_;  // by the old ones, in lower case
+    std::string copied_to_clients_;                 // the listener of which port 9092 is a copy
 
     void warn(std::string text) { out_.warnings.push_back(std::move(text)); }
 
@@ -301,6 +302,7 @@ class ListenerImport {
         auto clients = std::ranges::max(listeners_, {}, strength);
         warn(fmt::format("brokers also listen on {}, with the same security as listener {} ({})",
                          ports::kBroker, clients.name, document::security_protocol(clients)));
+        copied_to_clients_ = clients.name;
         clients.name = document::kClients;
         clients.port = ports::kBroker;
         listeners_.insert(listeners_.begin(), std::move(clients));
@@ -348,6 +350,9 @@ class ListenerImport {
                     continue;
                 }
                 renamed = key_of(name->second, rest);
+                if (name->second == copied_to_clients_ && !is_derived(rest)) {
+                    kept[key_of(std::string(document::kClients), rest)] = value;
+                }
             }
             if (is_derived(rest)) {
                 out_.left_out.push_back(key + ": it follows from kafka.listeners");

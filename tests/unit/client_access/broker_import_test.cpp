@@ -141,5 +141,14 @@ TEST(AuthorizerOfTheOtherQuorum, IsRefusedOnlyWhereItIsNew) {
     }
 }
 
+TEST(BrokerImport, Port9092GetsTheKeysOfTheListenerThatItCopies) {
+    const auto outcome =
+        import_outcome({"listeners=SSL://:9093\nssl.client.auth=required\n"
+                        "listener.name.ssl.ssl.principal.mapping.rules=DEFAULT"});
+    EXPECT_THAT(outcome.document.kafka.config,
+                testing::Contains(
+                    testing::Pair("listener.name.clients.ssl.principal.mapping.rules", "DEFAULT")));
+}
+
 }  // namespace
 }  // namespace ballast::cli
