@@ -53,18 +53,6 @@ Result<std::set<std::string>> surviving_logs(const ChosenNodes& chosen) {
     return std::set<std::string>(logs.begin(), logs.end());
 }
 
-Result<std::set<std::int32_t>> broker_ids(const ClusterChoice& choice,
-                                          const std::vector<std::string>& names) {
-    std::set<std::int32_t> ids;
-    if (!names.empty()) {
-        TRY(const auto chosen, find_nodes_of(choice, names, "kafka"));
-        for (const auto& node : chosen.nodes) {
-            ids.insert(node.id);
-        }
-    }
-    return ids;
-}
-
 Result<void> check_elected(const kafka::ElectionResults& results) {
     if (results.error != 0) {
         const auto name = kafka::error_name(results.error);
@@ -137,7 +125,7 @@ bool lacks_only_its_vote(const ChosenNodes& chosen) {
 Result<LostReplicas> look(const NodeReplaceOptions& options, const ClusterChoice& choice,
                           const ChosenNodes& chosen, Terminal& terminal) {
     const auto& node = chosen.nodes.front();
-    TRY(auto also_lost, broker_ids(choice, options.also_lost));
+    TRY(auto also_lost, lost_broker_ids(options.also_lost));
     TRY(auto states, ask_any_broker<ReplicaStates>(choice, ask_all));
     const auto& metadata = states.metadata;
     if (std::ranges::find(metadata.brokers, node.id, &kafka::Broker::id) !=

@@ -5,6 +5,9 @@
 #include <algorithm>
 #include <set>
 #include <span>
+#include <utility>
+
+#include "common/text.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -30,6 +33,20 @@ void add_partition(const kafka::MissingReplica& missing, std::vector<kafka::Topi
 }
 
 }  // namespace
+
+Result<std::set<std::int32_t>> lost_broker_ids(const std::vector<std::string>& names) {
+    constexpr std::string_view kPrefix = "kafka-";
+    std::set<std::int32_t> ids;
+    for (const std::string_view name : names) {
+        const auto id = parse_integer(name.substr(name.starts_with(kPrefix) ? kPrefix.size() : 0));
+        if (!id || *id < 0 || !std::in_range<std::int32_t>(*id)) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("--also-lost {}: must be a broker, like kafka-2", name));
+        }
+        ids.insert(static_cast<std::int32_t>(*id));
+    }
+    return ids;
+}
 
 LostReplicas find_lost_replicas(const kafka::Metadata& metadata, std::int32_t broker,
                                 const Survivors& survivors) {

@@ -9,6 +9,7 @@
 #include "common/kafka/metadata.hpp"
 #include "common/kafka/missing_replicas.hpp"
 #include "common/kafka/topic_partitions.hpp"
+#include "common/result.hpp"
 
 namespace ballast::cli {
 
@@ -32,6 +33,10 @@ struct LostReplicas {
 
     bool empty() const { return behind.empty() && alone.empty() && away.empty(); }
 };
+
+// The IDs of `kafka-7` or `7`. A broker that is no longer a node can still have replicas in Kafka's
+// metadata. Errors: invalid.
+Result<std::set<std::int32_t>> lost_broker_ids(const std::vector<std::string>& names);
 
 LostReplicas find_lost_replicas(const kafka::Metadata& metadata, std::int32_t broker,
                                 const Survivors& survivors = {});

@@ -44,5 +44,15 @@ TEST(LostReplicas, OfManyTheFirstAreNamed) {
     EXPECT_TRUE(find_lost_replicas(metadata({}), 2).empty());
 }
 
+TEST(LostReplicas, ABrokerThatIsNoLongerANodeCanBeNamedAsLost) {
+    const auto ids = lost_broker_ids({"kafka-7"});
+    ASSERT_TRUE(ids);
+    const auto lost =
+        find_lost_replicas(metadata({partition(0, {2, 1, 7}, {2})}), 2, {.also_lost = *ids});
+    EXPECT_TRUE(lost.away.empty());
+    EXPECT_FALSE(lost_broker_ids({"zookeeper-1"}));
+    EXPECT_FALSE(lost_broker_ids({"kafka-4294967297"}));
+}
+
 }  // namespace
 }  // namespace ballast::cli
