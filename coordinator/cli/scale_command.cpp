@@ -88,24 +88,20 @@ int shrink(const ScaleOptions& options, const ClusterChoice& choice, const Clust
     }
 }
 
-// An interrupted `scale` leaves brokers without partitions beside others that run: stopped, or not
-// yet part of a rebalance.
+// An interrupted `scale` leaves stopped brokers without partitions beside others that run. An empty
+// broker that runs may have been emptied on purpose.
 bool has_unfinished_brokers(const ClusterFolder& folder, const document::Document& document) {
     SystemProcesses processes;
     bool any_runs = false;
-    bool any_has_partitions = false;
-    bool any_is_empty = false;
     bool any_empty_is_stopped = false;
     for (const int id : ids_of(document, Role::kafka)) {
         const auto node = folder.node(node_name(Role::kafka, id));
         const bool runs = processes.find_init(node).state != InitFact::State::none;
         const bool is_empty = partitions_on(node, document).empty();
         any_runs = any_runs || runs;
-        any_has_partitions = any_has_partitions || !is_empty;
-        any_is_empty = any_is_empty || is_empty;
         any_empty_is_stopped = any_empty_is_stopped || (is_empty && !runs);
     }
-    return any_runs && (any_empty_is_stopped || (any_is_empty && any_has_partitions));
+    return any_runs && any_empty_is_stopped;
 }
 
 int scale_brokers(const ScaleOptions& options, const ClusterChoice& choice,

@@ -194,5 +194,14 @@ TEST(SizingZooKeeper, FromTwoBrokersToThreeAnyOneMayStop) {
                 HasSubstr("server.properties"));
 }
 
+TEST(SizingZooKeeper, ScaleToTheSameNumberLeavesAnEmptyBrokerEmpty) {
+    const SizingCluster cluster("sizing-same", "3.9.2", "zookeeper: {replicas: 1}\n");
+    ASSERT_TRUE(cluster.start(1));
+    ASSERT_TRUE(cluster.create_topic("old", {"--partitions", "4"}));
+    cluster.run("scale", {"kafka", "2", "--no-rebalance"});
+    EXPECT_THAT(cluster.run("scale", {"kafka", "2"}), Not(HasSubstr("resuming")));
+    EXPECT_THAT(cluster.run("operations", {"list", "-o", "json"}), Not(HasSubstr("rebalance")));
+}
+
 }  // namespace
 }  // namespace ballast::test
