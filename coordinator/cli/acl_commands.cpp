@@ -11,6 +11,7 @@
 #include "coordinator/cli/any_broker.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
+#include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/table.hpp"
 #include "coordinator/cli/user_directory.hpp"
@@ -131,7 +132,7 @@ std::optional<std::set<std::string>> known_user_names(const ClusterChoice& choic
 
 Result<void> add_acls(std::vector<Acl> acls, const ClusterChoice& choice, Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    const auto document = read_cluster_document(folder);
+    const auto document = latest_known_document(choice, folder);
     for (auto& acl : acls) {
         acl.host = acl_host(acl.host);
         if (auto why = why_acl_never_matches(acl, document ? document->kafka.version : "");

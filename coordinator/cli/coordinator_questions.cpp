@@ -4,6 +4,7 @@
 
 #include "coordinator/cli/answer.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
+#include "coordinator/cli/cluster/helm_release.hpp"
 
 namespace ballast::cli {
 
@@ -49,6 +50,16 @@ Result<document::Document> document_in_force(const ClusterChoice& choice) {
     TRY(const auto coordinator, coordinator_of(choice));
     TRY(auto present, present_document(coordinator));
     return std::move(present.document);
+}
+
+Result<document::Document> latest_known_document(const ClusterChoice& choice,
+                                                 const ClusterFolder& folder) {
+    if (is_on_machines(folder)) {
+        if (auto current = document_in_force(choice)) {
+            return current;
+        }
+    }
+    return read_cluster_document(folder);
 }
 
 }  // namespace ballast::cli

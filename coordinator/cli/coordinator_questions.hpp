@@ -8,6 +8,7 @@
 #include "common/document/document.hpp"
 #include "common/http/client.hpp"
 #include "common/result.hpp"
+#include "coordinator/cli/cluster/cluster_folder.hpp"
 #include "coordinator/cli/commands.hpp"
 #include "coordinator/cli/overview/coordinator_client.hpp"
 
@@ -28,6 +29,11 @@ struct NumberedDocument {
 // By which the cluster runs. Errors: as ask(); invalid.
 Result<NumberedDocument> present_document(const Coordinator& coordinator);
 Result<document::Document> document_in_force(const ClusterChoice& choice);
+
+// On machines, `apply` does not update the operator's copy of the configuration, so that copy is
+// only used if the coordinator does not answer.
+Result<document::Document> latest_known_document(const ClusterChoice& choice,
+                                                 const ClusterFolder& folder);
 
 // As JSON, as YAML, or as the page makes it.
 void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal);

@@ -41,7 +41,7 @@ struct Place {
 
 Result<Place> find_place(const ClusterChoice& choice) {
     TRY(auto folder, find_cluster(choice.name, choice.dir));
-    TRY(auto document, read_cluster_document(folder));
+    TRY(auto document, latest_known_document(choice, folder));
     return Place{.folder = std::move(folder), .document = std::move(document)};
 }
 
