@@ -102,6 +102,11 @@ net::awaitable<Response> copy_journal(ApiParts& parts, Request /*request*/) {
             out["revisions"].append(to_json_value(revision));
         }
     }
+    if (parts.inventory) {
+        if (const auto record = co_await parts.inventory(std::string(kLiveSettings))) {
+            out["live_settings"] = *record;
+        }
+    }
     co_return http::json_response(out);
 }
 

@@ -105,7 +105,7 @@ class LocalPlatform final : public Platform {
     std::filesystem::path identity() const { return folder_ / "coordinator.json"; }
 
     // What the coordinator before this one left on another machine.
-    Result<void> take_moved(Journal& journal) const {
+    Result<void> take_moved(Journal& journal) {
         const auto file = folder_ / kMovedJournal;
         const auto text = read_file(file);
         if (!text) {
@@ -116,8 +116,13 @@ class LocalPlatform final : public Platform {
         if (!moved) {
             return std::unexpected(in_context(moved.error(), file.string()));
         }
-        TRY_VOID(take_over(*journal.store, journal.kept, *moved));
         TRY(const auto root, parse_json(*text, {.bytes = std::size_t{16} << 20U}));
+        // This precedes take_over(), which saves the epoch, so that it is repeated after a crash.
+        TRY(const auto settings, JsonView(root).string_or("live_settings", ""));
+        if (!settings.empty() && moved->epoch > journal.kept.epoch) {
+            TRY_VOID(inventories_.keep(kLiveSettings, settings));
+        }
+        TRY_VOID(take_over(*journal.store, journal.kept, *moved));
         TRY_VOID(cli::take_revisions(cluster(), root));
         TRY(journal.kept, journal.store->load());
         std::error_code ignored;  // it is as old as the journal from now on

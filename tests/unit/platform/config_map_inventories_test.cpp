@@ -2,6 +2,9 @@
 
 #include <gmock/gmock.h>
 
+#include "common/files.hpp"
+#include "coordinator/platform/local_platform.hpp"
+#include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 
 namespace ballast::coordinator {
@@ -35,6 +38,24 @@ TEST(ConfigMapInventories, GiveWayWhereAnObjectHasNoRoom) {
     EXPECT_EQ(kept_inventory(api, "demo", "roll-2"), "small");
     const auto refused = keep_inventory(api, "demo", "roll-4", large + large);
     EXPECT_THAT(refused.error().message, HasSubstr("`ballast export`"));
+}
+
+TEST(MovedCoordinator, TakesTheSettingsRecordOnce) {
+    const ::ballast::test::TemporaryFolder cluster;
+    const auto folder = cluster.path() / "coordinator";
+    ASSERT_TRUE(make_folders(folder));
+    const auto platform = make_local_platform(folder);
+    const auto install = [&] {
+        return write_file_durably(
+                   folder / "operations.json",
+                   R"({"epoch":7,"operations":[],"revisions":[],"live_settings":"moved"})") &&
+               platform->open_journal();
+    };
+    ASSERT_TRUE(install());
+    EXPECT_EQ(platform->inventory_before("live-settings"), "moved");
+    ASSERT_TRUE(platform->keep_inventory("live-settings", "newer"));
+    ASSERT_TRUE(install());
+    EXPECT_EQ(platform->inventory_before("live-settings"), "newer");
 }
 
 }  // namespace
