@@ -167,8 +167,11 @@ DocumentChange compare_documents(const document::Document& from, const document:
         }
         DocumentChange::Difference difference{.what = std::move(what),
                                               .restarts = std::string(rule.restarts)};
-        difference.may_lose = may_lose_records(difference.what) &&
-                              !(is_about(difference.what, kMinInsync) && keeps_min_isr(from, to));
+        // The default min ISR follows default.replication.factor.
+        const bool sets_min_isr = is_about(difference.what, kMinInsync) ||
+                                  is_about(difference.what, "default.replication.factor");
+        difference.may_lose =
+            sets_min_isr ? !keeps_min_isr(from, to) : may_lose_records(difference.what);
         difference.less_secure = coordinator::is_less_secure(difference.what, from, to);
         if (difference.what.starts_with("kafka.listeners:")) {
             difference.cuts_off = cut_off_listeners(from, to);

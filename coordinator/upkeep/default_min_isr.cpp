@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "common/document/config_values.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "common/text.hpp"
 #include "coordinator/agents/min_isr_cache.hpp"
 #include "coordinator/agents/setting_rules.hpp"
@@ -134,7 +135,9 @@ bool takes_over(const SettingsFacts& facts, const std::string& configured, int i
 bool has_all_leaders(const ClusterView& view) {
     const auto& table = view.kafka.partitions;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
-        if (table.at(place).leader < 0) {
+        // The canary's records are disposable, and its replicas may be on removed brokers.
+        const auto partition = table.at(place);
+        if (partition.leader < 0 && table.topics()[partition.topic].name != kafka::kCanaryTopic) {
             return false;
         }
     }

@@ -59,10 +59,15 @@ SettingsPlan plan_settings(const SettingsFacts& facts) {
     auto own = documented_settings(facts.document);
     std::ranges::copy(facts.record.settings, std::back_inserter(own));
     std::ranges::copy(facts.recent, std::back_inserter(own));
-    const bool are_in_files = facts.are_all_brokers && !facts.has_operation &&
-                              std::ranges::all_of(facts.brokers, [&](const auto& broker) {
-                                  return broker.revision == facts.revision;
-                              });
+    // Dedicated controllers also fall back to their files, for example for unclean elections.
+    const bool controllers_are_current =
+        std::ranges::all_of(facts.view.nodes, [&](const NodeView& node) {
+            return node.role != Role::controller || node.config_revision == facts.revision;
+        });
+    const bool are_in_files =
+        facts.are_all_brokers && !facts.has_operation && controllers_are_current &&
+        std::ranges::all_of(facts.brokers,
+                            [&](const auto& broker) { return broker.revision == facts.revision; });
     const auto& entries = facts.brokers.front().entries;
     for (auto& removal : still_set(own, entries)) {
         if (removal.name == kMinIsrKey) {

@@ -345,5 +345,34 @@ TEST(UpkeepDocumentChange, RemovingMinIsrSetsTheDefaultAndOnlyLoweringItAsks) {
     EXPECT_TRUE(compare_documents(unset, with("${dir:/a:b}"), {}).may_lose());
 }
 
+TEST(UpkeepDocumentChange, AReplicationFactorThatLowersTheDefaultMinIsrAsks) {
+    const document::Document unset;
+    document::Document two;
+    two.kafka.config["default.replication.factor"] = "2";
+    EXPECT_TRUE(compare_documents(unset, two, {}).may_lose());
+    EXPECT_FALSE(compare_documents(two, unset, {}).may_lose());
+}
+
+TEST(UpkeepSettings, StayUntilDedicatedControllersHaveRestarted) {
+    const std::string key = "unclean.leader.election.enable";
+    UpkeepCluster cluster(3, true);
+    cluster.controller_revision = document::revision(cluster.document);
+    cluster.document.kafka.config[key] = cluster.dynamic[key] = "false";
+    cluster.roll();
+    cluster.look();
+    EXPECT_TRUE(cluster.dynamic.contains(key));
+    cluster.controller_revision = document::revision(cluster.document);
+    cluster.look();
+    EXPECT_FALSE(cluster.dynamic.contains(key));
+}
+
+TEST(UpkeepMinIsr, DoesNotWaitForTheCanary) {
+    UpkeepCluster cluster(3, true);
+    cluster.look();
+    cluster.topics = {{"__ballast_canary", 1, {{{7, 8}, {}}}}};
+    cluster.document.kafka.config[kUpkeepMinIsr] = "1";
+    EXPECT_EQ(cluster.look(), "1");
+}
+
 }  // namespace
 }  // namespace ballast::coordinator
