@@ -47,6 +47,8 @@ function(ballast_share_precompiled_code target source)
   set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
     COMPILE_OPTIONS "-Xclang;-building-pch-with-obj")
   target_link_libraries(${target} PUBLIC jsoncpp_lib)
+  # Some inline functions that nothing calls refer to symbols that their library does not export.
+  target_link_options(${target} PUBLIC -Wl,--gc-sections)
 endfunction()
 if(CMAKE_CXX_FLAGS MATCHES -O0)
   ballast_share_precompiled_code(ballast_headers ${CMAKE_BINARY_DIR}/nothing.cpp)
