@@ -22,6 +22,7 @@
 #include "agent/logs/log_reader.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/kept_variables.hpp"
+#include "agent/node/log_dir_record.hpp"
 #include "agent/node/preparation.hpp"
 #include "agent/node/state_machine.hpp"
 #include "common/core_dumps.hpp"
@@ -209,8 +210,10 @@ int run(const RenderVerb& verb) {
         return report(document.error());
     }
     const auto paths = paths_of(folders, *identity);
-    auto files = render_node(*document, identity_by(*document, *identity), paths,
-                             present_files(folders, *identity));
+    auto present = present_files(folders, *identity);
+    // The next start records this; a node that has never started has no record.
+    present.metadata_dir = metadata_log_dir(folders, log_dirs(*document, paths));
+    auto files = render_node(*document, identity_by(*document, *identity), paths, present);
     auto command = shown_command(*document, *identity, paths);
     if (!command) {
         return report(command.error());
