@@ -6,6 +6,7 @@
 #include "common/address.hpp"
 #include "common/deadline.hpp"
 #include "common/kafka/connection.hpp"
+#include "common/kafka/describe_quorum.hpp"
 
 namespace ballast::agent {
 
@@ -14,8 +15,7 @@ using std::chrono::milliseconds;
 
 namespace {
 
-net::awaitable<Result<kafka::ClusterDescription>> ask_controller(ProbeTarget target,
-                                                                 milliseconds limit) {
+net::awaitable<Result<Readiness>> ask_controller(ProbeTarget target, milliseconds limit) {
     auto login = PeerLogin::for_controllers(target.node);
     if (!login) {
         co_return fail(ErrorKind::unreachable,
@@ -28,13 +28,31 @@ net::awaitable<Result<kafka::ClusterDescription>> ask_controller(ProbeTarget tar
                                 kafka::encode_describe_controllers(), {.time = limit}));
     CO_TRY(auto described, kafka::decode_describe_controllers(body));
     CO_TRY_VOID(kafka::check_error(described.error, described.message));
-    co_return described;
+    if (described.controller_id >= 0) {
+        co_return judge_controller(described, false, target);
+    }
+    // DescribeCluster names only a leader that has registered. Only the leader answers this.
+    const auto answer = co_await connection.exchange().exchange(
+        kafka::ApiKey::describe_quorum, 2, kafka::encode_describe_quorum(), {.time = limit});
+    const auto quorum = kafka::decode_describe_quorum(answer.value_or(""));
+    const bool leads = quorum && quorum->error == 0 && quorum->leader == target.id;
+    co_return judge_controller(described, leads, target);
 }
 
 }  // namespace
 
-Readiness judge_controller(const kafka::ClusterDescription& controllers,
+Readiness judge_controller(const kafka::ClusterDescription& controllers, bool leads_quorum,
                            const ProbeTarget& target) {
+    // Some Kafka versions never repeat a registration that timed out (KAFKA-20247).
+    if (controllers.controller_id < 0 && leads_quorum) {
+        return {
+            .serving = false,
+            .registered = false,
+            .code = "CONTROLLER_NOT_REGISTERED",
+            .reason = fmt::format("controller {0} leads the quorum but has not registered; if "
+                                  "this lasts a minute, run `ballast node restart controller-{0}`",
+                                  target.id)};
+    }
     if (controllers.controller_id < 0) {
         return {.serving = false,
                 .registered = false,
@@ -51,7 +69,7 @@ Readiness judge_controller(const kafka::ClusterDescription& controllers,
 
 net::awaitable<Readiness> probe_controller(ProbeTarget target, milliseconds limit) {
     const auto told = co_await with_deadline(ask_controller(target, limit), limit);
-    co_return told ? judge_controller(*told, target) : judge_failure(told.error(), target);
+    co_return told ? *told : judge_failure(told.error(), target);
 }
 
 }  // namespace ballast::agent

@@ -9,8 +9,9 @@
 
 namespace ballast::agent {
 
-// Pure.
-Readiness judge_controller(const kafka::ClusterDescription& controllers, const ProbeTarget& target);
+// Pure. `leads_quorum`: DescribeQuorum names this controller as the leader.
+Readiness judge_controller(const kafka::ClusterDescription& controllers, bool leads_quorum,
+                           const ProbeTarget& target);
 
 boost::asio::awaitable<Readiness> probe_controller(ProbeTarget target,
                                                    std::chrono::milliseconds limit);

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "agent/health/controller_probe.hpp"
+
 namespace ballast::agent {
 namespace {
 
@@ -119,6 +121,19 @@ TEST(ProbeTarget, IsTheNodesOwnClientPort) {
     EXPECT_EQ(target.ensemble_size, 3);
     node.role = Role::kafka;
     EXPECT_EQ(probe_target(node).port, 9092);
+}
+
+TEST(ControllerReadiness, TellsALeaderWithoutRegistrationFromNoLeader) {
+    const ProbeTarget target{.role = Role::controller, .id = 100, .address = "127.0.0.1"};
+    kafka::ClusterDescription controllers;
+    controllers.controller_id = -1;
+    EXPECT_EQ(judge_controller(controllers, false, target).code, "NO_QUORUM");
+    const auto unregistered = judge_controller(controllers, true, target);
+    EXPECT_FALSE(unregistered.serving);
+    EXPECT_EQ(unregistered.code, "CONTROLLER_NOT_REGISTERED");
+    EXPECT_TRUE(unregistered.reason.contains("ballast node restart controller-100"));
+    controllers.controller_id = 101;
+    EXPECT_TRUE(judge_controller(controllers, false, target).serving);
 }
 
 }  // namespace
