@@ -153,7 +153,8 @@ def common_flags(entry):
 
 def group_flags(group):
     definitions = {word.split("=")[0]: word for entry in group for word in flags(entry) if word.startswith("-D")}
-    return " ".join([*common_flags(group[0]), *definitions.values()])
+    compiler, *others = common_flags(group[0])
+    return " ".join([compiler, *definitions.values(), *others])  # -U must follow -D
 
 
 def groups(entries):
