@@ -2,7 +2,7 @@
 #pragma once
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <json/json.h>
+#include <json/value.h>
 
 #include <algorithm>
 #include <array>
