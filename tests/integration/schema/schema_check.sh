@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # schema_check.sh ORIGIN TOKEN_FILE: runs schemathesis against ORIGIN/openapi.json as who has the
 # file's operator token. Its packages, pinned in requirements.txt, are kept in Ballast's cache.
+# schema_check.sh --install only installs them, since the test's own network reaches no registry.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=common/scripts/lib.sh
@@ -32,12 +33,13 @@ write_config() {
   (umask 077 && printf 'headers = { Authorization = "Bearer %s" }\n' "$token" >"$1")
 }
 
-[ $# -eq 2 ] || die 2 "usage: schema_check.sh ORIGIN TOKEN_FILE"
-origin=$1
-token_file=$2
+[ $# -eq 2 ] || [ "$*" = --install ] || die 2 "usage: schema_check.sh ORIGIN TOKEN_FILE | --install"
 version=$(sha256sum "$here/requirements.txt" | cut -c1-12)
 tools=$BALLAST_CACHE/schemathesis-$version
 install_into "$tools"
+[ $# -eq 2 ] || exit 0
+origin=$1
+token_file=$2
 scratch=
 make_temporary scratch
 write_config "$scratch/schemathesis.toml"
