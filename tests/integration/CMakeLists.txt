@@ -144,7 +144,12 @@ add_library(kill_point MODULE support/kill_point.cpp)
 target_compile_features(kill_point PRIVATE cxx_std_23)
 ballast_integration_test(kill_points_test TIMEOUT 3600 SLOW
   SOURCES coordinator_kill_points_test.cpp kill_points_test.cpp
-  ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=-Coordinator*)
+  ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=-Coordinator*:*.OfAStart:*.OfARestart*)
+# These start a JVM for each write, and together they would not fit into a shard.
+foreach(scenario OfAStart OfARestart OfARestartByANewDocument)
+  ballast_integration_run(kill_points_test.${scenario} kill_points_test TIMEOUT 1900 SLOW
+    ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=KillPoints.${scenario})
+endforeach()
 ballast_integration_run(kill_points_test.coordinator kill_points_test TIMEOUT 2400 SLOW
   ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=Coordinator*)
 target_compile_definitions(kill_points_test
