@@ -170,6 +170,9 @@ net::awaitable<RebalancePlan> plan_rebalance_now(ApiParts& parts, RebalanceOptio
 }
 
 Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
+    if (!root.isObject()) {
+        return wrong("the request must be a JSON object");
+    }
     const JsonView view(root);
     RebalanceOptions options;
     TRY(options.leave, view.strings("leave"));

@@ -31,6 +31,12 @@ write_config() {
   token=$(sed -n 's/^operator://p' "$token_file" | head -n 1)
   [ -n "$token" ] || die 1 "$token_file has no operator's token"
   (umask 077 && printf 'headers = { Authorization = "Bearer %s" }\n' "$token" >"$1")
+  # A schema cannot say which YAML is a valid configuration, or which rebalance options go together.
+  cat >>"$1" <<'TOML'
+[[operations]]
+include-path = ["/v1/diff", "/v1/operations", "/v1/plan/rebalance"]
+checks.positive_data_acceptance.expected-statuses = ["2xx", "401", "403", "404", "409", "422", "429"]
+TOML
 }
 
 [ $# -eq 2 ] || [ "$*" = --install ] || die 2 "usage: schema_check.sh ORIGIN TOKEN_FILE | --install"

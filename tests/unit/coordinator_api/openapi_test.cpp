@@ -140,6 +140,22 @@ TEST_F(OpenApi, RefusalsAreAsItSays) {
     EXPECT_THAT(wrong_with(api.post("/v1/plan", "{}"), "post", "/v1/plan"), IsEmpty());
 }
 
+TEST_F(OpenApi, ABodyThatIsNoObjectIsRefused) {
+    for (const auto* path : {"/v1/plan", "/v1/plan/rebalance", "/v1/operations", "/v1/diff"}) {
+        for (const auto* body : {"[null]", "7", "\"text\"", "null"}) {
+            EXPECT_THAT(api.order(path, body).status, testing::AnyOf(400, 422)) << path << body;
+        }
+    }
+}
+
+TEST_F(OpenApi, HasEachKindOfOperation) {
+    const auto& kinds = document["components"]["schemas"]["OperationKind"]["enum"];
+    for (int kind = 0; kind <= static_cast<int>(OperationKind::disks); ++kind) {
+        const Json::Value name(std::string(to_string(static_cast<OperationKind>(kind))));
+        EXPECT_NE(std::find(kinds.begin(), kinds.end(), name), kinds.end()) << name;
+    }
+}
+
 TEST_F(OpenApi, OperationsAreAsItSays) {
     const std::string one = "/v1/operations/roll-1";
     EXPECT_THAT(wrong_with(api.get("/v1/operations"), "get", "/v1/operations"), IsEmpty());
