@@ -147,7 +147,7 @@ ballast_integration_test(kill_points_test TIMEOUT 3600 SLOW
   ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=-Coordinator*:*.OfAStart:*.OfARestart*)
 # These start a JVM for each write, and together they would not fit into a shard.
 foreach(scenario OfAStart OfARestart OfARestartByANewDocument)
-  ballast_integration_run(kill_points_test.${scenario} kill_points_test TIMEOUT 1900 SLOW
+  ballast_integration_run(kill_points_test.${scenario} kill_points_test TIMEOUT 1600 SLOW
     ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=KillPoints.${scenario})
 endforeach()
 ballast_integration_run(kill_points_test.coordinator kill_points_test TIMEOUT 2400 SLOW

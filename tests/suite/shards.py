@@ -3,8 +3,8 @@ import pathlib
 
 DURATIONS = pathlib.Path(__file__).with_name("durations.txt")
 HEADER = "# Seconds that each test took on 2 cores. `tests/run --record` writes this file.\n"
-# A shard may take 45 minutes. On a new machine, 13 of them go into packages, downloads and the build.
-TEST_SECONDS = (45 - 13) * 60
+# A shard may take 45 minutes. On a new machine, 16 of them go into packages, downloads and the build.
+TEST_SECONDS = (45 - 16) * 60
 
 
 def read_durations(file=DURATIONS):
