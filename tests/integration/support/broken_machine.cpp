@@ -85,16 +85,26 @@ Mounted::~Mounted() {
 
 bool Mounted::leave_free(std::int64_t mebibytes) const {
     make_room();
-    struct statvfs space{};
-    if (statvfs(folder_.c_str(), &space) != 0) {
-        return false;
-    }
-    const auto more =
-        static_cast<std::int64_t>(space.f_bavail * space.f_frsize) - mebibytes * kMebi;
     const int fd = open(filler().c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    const bool filled = fd >= 0 && more > 0 && fallocate(fd, 0, 0, more) == 0;
+    // A running node may write meanwhile, so the free space is measured before each step.
+    constexpr std::int64_t kStep = 16 * kMebi;
+    std::int64_t size = 0;
+    bool filled = false;
+    struct statvfs space{};
+    for (int failures = 0; !filled && failures < 10 && fstatvfs(fd, &space) == 0;) {
+        const auto more =
+            static_cast<std::int64_t>(space.f_bavail * space.f_frsize) - mebibytes * kMebi;
+        const auto step = std::min(more, kStep);
+        if (more <= 0) {
+            filled = true;
+        } else if (fallocate(fd, 0, size, step) == 0) {
+            size += step;
+        } else {
+            ++failures;
+        }
+    }
     close(fd);
-    return filled;
+    return filled && size > 0;
 }
 
 void Mounted::make_room() const {
