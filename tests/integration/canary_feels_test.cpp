@@ -2,6 +2,8 @@
 // nothing else.
 #include <signal.h>
 
+#include <algorithm>
+
 #include "common/json.hpp"
 #include "common/judge/judge.hpp"
 #include "common/judge/witnessed_client.hpp"
@@ -21,6 +23,16 @@ class CanaryFeels : public FaultFixture<CanaryFeels> {
 
     static Json::Value canary(const std::string& node) {
         return cluster().ask_agent(node, "/v1/node")["canary"];
+    }
+    static bool is_out_of_sync(int broker) {
+        const auto described =
+            parse_json(cluster().ballast("topic", {"describe", "kept", "-o", "json"}).out);
+        return described &&
+               std::ranges::any_of((*described)["partitions"], [&](const Json::Value& partition) {
+                   return std::ranges::none_of(partition["isr"], [&](const Json::Value& id) {
+                       return id.asInt() == broker;
+                   });
+               });
     }
     // For so long from now on.
     static void run_canaries(int seconds) {
@@ -78,8 +90,12 @@ TEST_F(CanaryFeels, ABrokerThatIsKilledAndThatNothingIsLost) {
         clock, {.bootstrap = cluster().bootstrap(), .topic = "kept", .records_per_second = 120});
     ASSERT_TRUE(judge) << judge.error().message;
     judge.value()->disturb();
-    ASSERT_TRUE(send_signal(faults().jvm("kafka-1"), SIGKILL));
-    ASSERT_TRUE(eventually([&] { return !cluster().node("kafka-1")["ready"].asBool(); }));
+    // A running agent would deregister its dead broker at once, and leave little to measure.
+    const auto node = cluster().node("kafka-1");
+    ASSERT_TRUE(send_signal(node["agent_pid"].asInt(), SIGSTOP));
+    EXPECT_TRUE(send_signal(node["pid"].asInt(), SIGKILL));
+    EXPECT_TRUE(eventually([&] { return is_out_of_sync(1); }));
+    ASSERT_TRUE(send_signal(node["agent_pid"].asInt(), SIGCONT));
     EXPECT_TRUE(faults().all_ready());
     EXPECT_TRUE(eventually([&] { return faults().all_in_sync(); }));
     const auto report = judge.value()->finish();
