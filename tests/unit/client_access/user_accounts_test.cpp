@@ -100,6 +100,16 @@ class UserAccountChanges : public testing::Test {
     }
 };
 
+// A killed `user create` left this file. It has the format of commit 3da4f2e.
+TEST_F(UserAccountChanges, CreateFinishesWithAStoredPendingPassword) {
+    std::filesystem::copy(BALLAST_STORED_USERS, folder_, std::filesystem::copy_options::recursive);
+    const auto pending = read_file(folder_ / "billing/password.pending").value();
+    ASSERT_TRUE(accounts_.files("billing").pending_password);
+    ASSERT_TRUE(accounts_.create("billing"));
+    EXPECT_EQ(kept_password("billing"), trim(pending));
+    expect_whole("billing");
+}
+
 TEST_F(UserAccountChanges, CreateKeepsAPasswordThatOnlyKafkaHas) {
     world_.passwords["billing"][ScramMechanism::sha_256] = "in-use";
     const auto made = accounts_.create("billing");

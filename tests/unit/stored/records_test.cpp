@@ -1,10 +1,11 @@
-// The files in records/ come from a cluster with Kafka 4.4.0. log_dirs.json has the format of
-// commit 06fe67b, and live-settings.json that of commit 71065ee.
+// The files in records/ come from clusters with Kafka 4.4.0. Their formats are those of these
+// commits: log_dirs.json 06fe67b, live-settings.json 71065ee, accepted.yaml 4a9fce7.
 #include <gmock/gmock.h>
 
 #include <filesystem>
 
 #include "agent/node/log_dir_record.hpp"
+#include "common/document/principals.hpp"
 #include "common/files.hpp"
 #include "coordinator/upkeep/settings_record.hpp"
 
@@ -25,6 +26,14 @@ TEST(StoredRecords, NameTheDynamicSettingsThatBallastOwns) {
                 testing::ElementsAre(coordinator::BrokerSetting{"min.insync.replicas", "2"}));
     EXPECT_EQ(record->min_isr,
               (coordinator::MinIsrRecord{.value = 2, .configured = "", .eligible_leaders = true}));
+}
+
+TEST(StoredRecords, KeepTheStrictPrincipalMappingAndTheUsersRules) {
+    const auto text = read_file(NodeFolder{BALLAST_RECORDS}.volume() / "state/accepted.yaml");
+    const auto accepted = document::read_accepted(text.value(), "accepted.yaml");
+    ASSERT_TRUE(accepted) << document::to_lines(accepted.error());
+    EXPECT_FALSE(document::has_legacy_mapping(*accepted));
+    EXPECT_EQ(document::mapping_rules(*accepted, "mutual"), "DEFAULT");
 }
 
 }  // namespace
