@@ -17,6 +17,7 @@
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
 #include "agent/recovery/conditions.hpp"
+#include "agent/shutdown_without_quorum.hpp"
 #include "agent/start_sequence.hpp"
 #include "common/bytes.hpp"
 #include "common/files.hpp"
@@ -300,6 +301,7 @@ void Agent::on_hello(const init::Hello& hello) {
 void Agent::stop_for_init() {
     const auto stop = [this] {
         node_.stop({.leave = true, .reason = "init was told to stop", .by = "init"});
+        net::co_spawn(loop_, watch_controlled_shutdown(), net::detached);
     };
     if (in_.coordinator.empty() || !node_.report().ready) {
         stop();
@@ -317,6 +319,21 @@ void Agent::stop_for_init() {
                              return controller && controller->active_brokers > 0;
                          }},
                     stop);
+}
+
+net::awaitable<void> Agent::watch_controlled_shutdown() {
+    const auto identity = running_identity();
+    const auto jvm = identify_process(node_.report().pid);
+    if (identity.role != Role::kafka || !identity.has_left_zookeeper() || !jvm ||
+        !co_await wait_for_lost_quorum(identity.quorum, *jvm, clock_)) {
+        co_return;
+    }
+    const auto ended = co_await end_wait_for_quorum(identity, *jvm, disk_);
+    tell_action({},
+                ended ? "the KRaft quorum is unreachable, so the broker stops without its approval"
+                      : "the KRaft quorum is unreachable, and the broker may wait five minutes "
+                        "for it: " +
+                            ended.error().message);
 }
 
 void Agent::ask_heap() {

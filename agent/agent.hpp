@@ -104,6 +104,7 @@ class Agent {
     void on_init_message(const init::Message& message);
     void on_hello(const init::Hello& hello);
     void stop_for_init();
+    boost::asio::awaitable<void> watch_controlled_shutdown();
     void look_back();
     void ask_heap();
     void on_started(const JvmRunning& jvm);

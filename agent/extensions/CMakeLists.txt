@@ -3,3 +3,5 @@ ballast_library(agent_extensions SOURCES extensions.cpp DEPS ballast_base)
 foreach(class ClientPrincipalBuilder ReloadingSslEngineFactory)
   ballast_embed(ballast_agent_extensions k${class} classes/ballast/${class}.class ballast::agent::embedded)
 endforeach()
+ballast_embed(ballast_agent_extensions kShutdownWithoutQuorum classes/shutdown-without-quorum.jar
+  ballast::agent::embedded)

@@ -9,6 +9,7 @@ namespace ballast::agent {
 namespace embedded {
 extern const std::string_view kClientPrincipalBuilder;
 extern const std::string_view kReloadingSslEngineFactory;
+extern const std::string_view kShutdownWithoutQuorum;
 }  // namespace embedded
 
 Result<void> write_extensions(const std::filesystem::path& folder) {
@@ -18,6 +19,10 @@ Result<void> write_extensions(const std::filesystem::path& folder) {
                                 embedded::kClientPrincipalBuilder, kPrivateFile));
     return write_file_durably(package / "ReloadingSslEngineFactory.class",
                               embedded::kReloadingSslEngineFactory, kPrivateFile);
+}
+
+std::string_view shutdown_without_quorum_jar() {
+    return embedded::kShutdownWithoutQuorum;
 }
 
 }  // namespace ballast::agent

@@ -1,13 +1,17 @@
-// Ballast's two Java classes for Kafka, which the agent carries inside its binary.
+// Ballast's Java classes for Kafka, which the agent carries inside its binary.
 #pragma once
 
 #include <filesystem>
+#include <string_view>
 
 #include "common/result.hpp"
 
 namespace ballast::agent {
 
-// Writes them below `folder`, which is then an entry of the class path. Errors: io.
+// Writes the classes that Kafka's settings name below `folder`, which is then an entry of the class
+// path. Errors: io.
 Result<void> write_extensions(const std::filesystem::path& folder);
+
+std::string_view shutdown_without_quorum_jar();
 
 }  // namespace ballast::agent

@@ -8,6 +8,7 @@
 #include <future>
 
 #include "common/files.hpp"
+#include "common/process_identity.hpp"
 #include "tests/integration/support/fault_cluster.hpp"
 #include "tests/integration/support/records.hpp"
 #include "tests/integration/support/test_cluster.hpp"
@@ -134,6 +135,21 @@ TEST(Disks, DownDoesNotLeaveASlowCombinedNodeWithoutAQuorum) {
         EXPECT_TRUE(fs::exists(cluster.dir(broker, "data") / ".kafka_cleanshutdown")) << broker;
     }
     EXPECT_EQ(cluster.up_with("data, more").exit_code, 0);
+}
+
+// The last pods or hosts to stop find no quorum. Kafka itself would wait for five minutes.
+TEST(Disks, BrokersThatAreToldToStopWithoutAQuorumCloseTheirLogs) {
+    const DisksCluster cluster("disks-last", 4);
+    ASSERT_EQ(cluster.up_with("data").exit_code, 0);
+    // Three of them are controllers, so the last two have no quorum. kafka-3 is a broker only.
+    for (const std::string broker : {"kafka-0", "kafka-1", "kafka-2", "kafka-3"}) {
+        const pid_t init = read_json(cluster.node_folder(broker) / "run/init.json")["pid"].asInt();
+        ASSERT_TRUE(send_signal(init, SIGTERM));
+        ASSERT_TRUE(eventually([&] { return !identify_process(init); })) << broker;
+        EXPECT_TRUE(fs::exists(cluster.dir(broker, "data") / ".kafka_cleanshutdown")) << broker;
+    }
+    EXPECT_THAT(cluster.expect(0, "events", {"kafka-3"}), HasSubstr("stops without its approval"));
+    EXPECT_EQ(cluster.up_with("data").exit_code, 0);
 }
 
 // As when all machines shut down, or after `helm uninstall`: no coordinator answers any more.
