@@ -69,8 +69,10 @@ class CoordinatorKillPoints : public FaultFixture<CoordinatorKillPoints> {
                 },
                 Seconds{180}))
                 << cluster().ballast("operations", {"explain"}).out;
-            const bool killed = !fs::exists(armed_);
-            fs::remove(armed_);
+            const bool killed = !fs::remove(armed_);
+            // The kill may have come just after the command saw the end of its operation.
+            ASSERT_TRUE(eventually(
+                [] { return cluster().ballast("operations", {"list"}).exit_code == 0; }));
             EXPECT_EQ(in_force("kafka-0", setting), value);
             EXPECT_EQ(in_force("kafka-1", setting), value);
             EXPECT_EQ(starts("kafka-0"), before[0] + restarts);
