@@ -68,8 +68,12 @@ forget() {
 }
 
 fill() {
-  ballast topic create many --partitions 300 --config retention.ms=3600000 &&
-    ballast user create billing && ballast acl allow billing consume --topic many --group billing &&
+  local topic
+  # On two cores, one request for all 300 can exceed the 10 s that `topic create` waits.
+  for topic in many many-{2..6}; do
+    ballast topic create "$topic" --partitions 50 --config retention.ms=3600000 || return
+  done
+  ballast user create billing && ballast acl allow billing consume --topic many --group billing &&
     ballast quota set producer_byte_rate=1000000 --client slow
 }
 
