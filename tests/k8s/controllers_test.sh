@@ -11,8 +11,8 @@ source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
 newest=4.4.0
-steps=(born_without installed_again forget with_zookeeper migrated newer fewer_and_more forget
-  with_zookeeper reverted forget)
+steps=(born_without installed_again without_quorum forget with_zookeeper migrated newer fewer_and_more
+  forget with_zookeeper reverted forget)
 logins=(--set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]'
   --set authorization.allowEveryoneIfNoAclFound=true)
 
@@ -58,6 +58,12 @@ installed_again() {
   helm_demo install --set kafka.version="$newest"
   check "installed again it is back" well_with 3
   check "with its topics" has_topic judged
+}
+
+# In the uninstall that follows, nobody can approve the controlled shutdown of kafka-2.
+without_quorum() {
+  check "one of three controllers is stopped" ballast node stop kafka-0
+  check "and a second one" ballast node stop kafka-1
 }
 
 forget() {
