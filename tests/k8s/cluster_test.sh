@@ -10,12 +10,8 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-# shellcheck source=tests/k8s/changes.sh
-source "$here/changes.sh"
-kafka=${XDG_CACHE_HOME:-$HOME/.cache}/ballast/kafka/3.9.2
-older_kafka=3.8.1
-steps=(install upgrade broker_pods zookeeper_pods coordinator_in_roll drain outside zones new_document secured secured_by_others resized more_memory missing_image
-  node_gone full_volume reinstall wiped_volume wiped_majority another_kafka refused_option)
+steps=(install upgrade broker_pods zookeeper_pods coordinator_in_roll drain outside zones missing_image
+  node_gone full_volume reinstall wiped_volume wiped_majority refused_option)
 
 upgrade() {
   local before
@@ -97,14 +93,6 @@ zones() {
   check "as its rack" test "$(ballast top | grep -c eu-1a)" = 3
   in_node kubectl label node node topology.kubernetes.io/zone=eu-1b --overwrite >/dev/null
   check "a machine that is in another zone now is told" health_tells RACK_OUTDATED
-}
-
-health_tells() {
-  local end=$((SECONDS + 180))
-  until [[ $(ballast health 2>&1 || true) == *$1* ]]; do
-    [ "$SECONDS" -lt "$end" ] || { ballast health; return 1; }
-    sleep 1
-  done
 }
 
 missing_image() {
@@ -243,4 +231,4 @@ held() {
   done
 }
 
-run_steps "$older_kafka" "$@"
+run_steps "" "$@"

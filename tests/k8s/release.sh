@@ -3,6 +3,7 @@
 
 chart=$here/../../charts/ballast
 program=${BALLAST_BIN:-$here/../../build/release/bin}/ballast
+kafka=${XDG_CACHE_HOME:-$HOME/.cache}/ballast/kafka/3.9.2
 cluster='app.kubernetes.io/instance=demo,app.kubernetes.io/component!=test'
 nodes=$cluster',app.kubernetes.io/component!=coordinator'
 failed=0
@@ -55,6 +56,14 @@ ready() { # all pods of the cluster
 settled() { # nothing is out of sync, and any node may go next
   local end=$((SECONDS + 180))
   until ballast health >/dev/null 2>&1; do
+    [ "$SECONDS" -lt "$end" ] || { ballast health; return 1; }
+    sleep 1
+  done
+}
+
+health_tells() {
+  local end=$((SECONDS + 180))
+  until [[ $(ballast health 2>&1 || true) == *$1* ]]; do
     [ "$SECONDS" -lt "$end" ] || { ballast health; return 1; }
     sleep 1
   done

@@ -1,6 +1,17 @@
-# Steps of cluster_test.sh in which the chart's values change: documents, images, memory; sourced there.
-# shellcheck shell=bash
-# shellcheck disable=SC2154  # its variables
+#!/usr/bin/env bash
+# The chart's values change on a real Kubernetes while clients write and read: settings, listeners,
+# replicas, memory and the Kafka version. The exit code is 77, "skipped", if tests/k8s/build was not run.
+#
+# changes_test.sh [STEP...] runs only these steps, on the existing node and images.
+# shellcheck disable=SC2317  # functions that are called by their names
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=tests/k8s/rig.sh
+source "$here/rig.sh"
+# shellcheck source=tests/k8s/release.sh
+source "$here/release.sh"
+older_kafka=3.8.1
+steps=(install new_document secured secured_by_others resized more_memory another_kafka)
 
 # The chart's document is applied by itself, with no more restarts than Kafka needs, and no other pods.
 new_document() {
@@ -202,3 +213,5 @@ made_once() {
     [ "$(kube logs "demo-$node" | grep -c 'starting the JVM')" = 1 ] || { kube logs "demo-$node" | tail -n 20; return 1; }
   done
 }
+
+run_steps "$older_kafka" "$@"
