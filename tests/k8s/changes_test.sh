@@ -45,11 +45,15 @@ node_uids() {
   uids | tr ' ' '\n' | grep -v coordinator
 }
 
-broker_has() { # the last one of them
-  local end=$((SECONDS + 180))
-  until [ "$(ballast config get kafka-2 "$1" 2>/dev/null)" = "$2" ]; do
-    [ "$SECONDS" -lt "$end" ] || { ballast operations explain; ballast health; return 1; }
-    sleep 1
+# broker_has KEY VALUE waits until every broker has the value and the operation has ended.
+# The controller restarts last, so no single broker shows that.
+broker_has() {
+  local node end=$((SECONDS + 180))
+  for node in kafka-0 kafka-1 kafka-2; do
+    until [ "$(ballast config get "$node" "$1" 2>/dev/null)" = "$2" ] && [[ $(ballast operations list) != *RUNNING* ]]; do
+      [ "$SECONDS" -lt "$end" ] || { ballast operations explain; ballast health; return 1; }
+      sleep 1
+    done
   done
 }
 
