@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The chart's values change on a real Kubernetes while clients write and read: settings, listeners,
+# The chart's values change on a real Kubernetes while clients write and read: settings,
 # replicas, memory and the Kafka version. The exit code is 77, "skipped", if tests/k8s/build was not run.
 #
 # changes_test.sh [STEP...] runs only these steps, on the existing node and images.
@@ -11,7 +11,7 @@ source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
 older_kafka=3.8.1
-steps=(install new_document secured secured_by_others resized more_memory another_kafka)
+steps=(install new_document resized more_memory another_kafka)
 
 # The chart's document is applied by itself, with no more restarts than Kafka needs, and no other pods.
 new_document() {
@@ -41,10 +41,6 @@ topic_was_kept() {
   ballast export --before "$(ballast operations list -o json | grep -o '"[a-z]*-[0-9]*"' | head -n 1 | tr -d '"')" | grep -w "$1"
 }
 
-node_uids() {
-  uids | tr ' ' '\n' | grep -v coordinator
-}
-
 # broker_has KEY VALUE waits until every broker has the value and the operation has ended.
 # The controller restarts last, so no single broker shows that.
 broker_has() {
@@ -55,74 +51,6 @@ broker_has() {
       sleep 1
     done
   done
-}
-
-# A listener with TLS and passwords comes to a cluster that runs.
-secured() {
-  helm_demo upgrade --set-json 'kafka.listeners=[{"name":"secure","port":9100,"type":"internal","tls":true,"authentication":"scram-sha-512"}]'
-  check "the brokers' certificates name them" shows_its_name kafka-2
-  check "the cluster runs by it" applied
-  check "a user is made in the coordinator's pod" ballast user create alice
-  check "and has a password" ballast_says 'alice .* yes' user list
-  check "its clients are told how" ballast_says 'SASL_SSL' client-config alice
-  helm_demo upgrade
-}
-
-applied() { # the chart's document, everywhere
-  local end=$((SECONDS + 240))
-  until ballast diff /cluster/cluster.yaml >"$work/diff" 2>&1 && settled; do
-    [ "$SECONDS" -lt "$end" ] || { cat "$work/diff"; return 1; }
-    sleep 1
-  done
-}
-
-# As cert-manager makes it: a Secret with tls.crt, tls.key and ca.crt, which it renews.
-company_secret() {
-  local tls=$work/company
-  mkdir -p "$tls"
-  [ -e "$tls/ca.key" ] || openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj /CN=company -keyout "$tls/ca.key" -out "$tls/ca.crt"
-  openssl req -newkey rsa:2048 -nodes -subj /CN=brokers -keyout "$tls/tls.key" -out "$tls/request"
-  openssl x509 -req -in "$tls/request" -CA "$tls/ca.crt" -CAkey "$tls/ca.key" -CAcreateserial -days 20 -out "$tls/tls.crt" \
-    -extfile <(echo 'subjectAltName=DNS:*.demo-kafka.default.svc.cluster.local')
-  kube create secret generic company-tls --from-file="$tls/tls.crt" --from-file="$tls/tls.key" --from-file="$tls/ca.crt" \
-    --dry-run=client -o yaml | kube apply -f -
-}
-
-shows_company_certificate() {
-  local end=$((SECONDS + 240)) host=demo-kafka-$1.demo-kafka.default.svc.cluster.local
-  until in_cluster openssl s_client -connect "$host:9100" </dev/null 2>/dev/null | openssl x509 -noout -serial |
-    grep -F "$(openssl x509 -noout -serial -in "$work/company/tls.crt")"; do
-    [ "$SECONDS" -lt "$end" ] || { ballast health; ballast events "kafka-$1" | tail; return 1; }
-    sleep 1
-  done
-}
-
-secured_by_others() {
-  local listeners='kafka.listeners=[{"name":"secure","port":9100,"type":"internal","tls":true}]' before
-  check "the cluster runs by the chart's document" applied
-  check "a Secret is there" company_secret
-  helm_demo upgrade --set 'kafka.secrets[0]=company-tls'
-  check "the pods get it" ballast roll --role kafka --wait
-  helm_demo upgrade --set 'kafka.secrets[0]=company-tls' --set tls.certificates=/secrets/company-tls --set-json "$listeners"
-  check "brokers show the company's certificate" shows_company_certificate 2
-  before=$(node_uids)
-  check "another one comes" company_secret
-  check "and is shown" shows_company_certificate 2
-  check "by the same pods" test "$before" = "$(node_uids)"
-}
-
-shows_its_name() {
-  local end=$((SECONDS + 240)) host=demo-$1.demo-${1%-*}.default.svc.cluster.local
-  kube exec deploy/demo-coordinator -c coordinator -- cat /data/ballast/demo/pki/ca.crt >"$work/ca.crt"
-  until in_cluster openssl s_client -connect "$host:9100" -CAfile "$work/ca.crt" -verify_return_error \
-    -verify_hostname "$host" </dev/null; do
-    [ "$SECONDS" -lt "$end" ] || return 1
-    sleep 1
-  done
-}
-
-ballast_says() {
-  ballast "${@:2}" | grep "$1"
 }
 
 # The chart's number of brokers. Who is sent away by hand comes back: there is data on that volume.

@@ -43,6 +43,10 @@ uids() {
   kube get pods --selector "$cluster" -o 'jsonpath={range .items[*]}{.metadata.name}={.metadata.uid} {end}'
 }
 
+node_uids() {
+  uids | tr ' ' '\n' | grep -v coordinator
+}
+
 ready() { # all pods of the cluster
   kube rollout status deploy/demo-coordinator --timeout=120s
   local end=$((SECONDS + 180))
