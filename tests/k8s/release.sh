@@ -29,7 +29,7 @@ check() {
     say "ok      $what"
   else
     say "FAILED  $what"
-    tail -n 20 "$work/said"
+    tail -n 80 "$work/said" # a whole report of the clients
     failed=1
   fi
 }
