@@ -1,3 +1,7 @@
+add_executable(check_clients check_clients.cpp)
+target_link_libraries(check_clients PRIVATE ballast_judge)
+add_dependencies(system_tests check_clients)
+
 # Counted as skipped where the programs of `tests/k8s/build` are not there.
 foreach(name images cluster changes security controllers)
   add_test(NAME kubernetes.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.sh)

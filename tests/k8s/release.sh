@@ -29,7 +29,7 @@ check() {
     say "ok      $what"
   else
     say "FAILED  $what"
-    tail -n 80 "$work/said" # a whole report of the clients
+    tail -n 20 "$work/said"
     failed=1
   fi
 }
@@ -89,7 +89,8 @@ start_clients() {
   rm -rf "$work/cluster"
   kube exec deploy/demo-coordinator -c coordinator -- tar -C /data/ballast -cf - demo | tar -C "$work" -xf -
   ballast topic create judged --partitions 12 --replication-factor 3 --config min.insync.replicas=2 >/dev/null 2>&1 || true
-  in_cluster "$program" canary run --dir "$work/demo" --topic judged >"$work/report" 2>"$work/clients.log" &
+  clients_since=$(date -u +%FT%TZ)
+  in_cluster "$program" canary run --dir "$work/demo" --topic judged -o json >"$work/report" 2>"$work/clients.log" &
   clients=$!
   sleep 3
 }
@@ -103,11 +104,20 @@ in_cluster() {
 # Nothing was refused, lost or doubled. The judge ends when it is told to, and reads all back.
 clients_noticed_nothing() {
   pkill -INT --parent "$clients" 2>/dev/null || kill -INT "$clients"
-  local code=0
-  wait "$clients" || code=$?
-  cat "$work/clients.log" "$work/report"
-  grep -i stall "$work/report" >&3 || true
+  wait "$clients" || true # check_clients decides, also if there is no report
+  cat "$work/clients.log"
+  local starts code=0
+  mapfile -t starts < <(zookeeper_mode_starts)
+  "$(dirname "$program")/check_clients" "$work/report" "${starts[@]}" >"$work/verdict" || code=$?
+  cat "$work/verdict"
+  grep ^EXCUSED "$work/verdict" >&3 || true
   return "$code"
+}
+
+# Prints when ZooKeeper-mode brokers started while the clients ran. KRaft brokers log another line.
+zookeeper_mode_starts() {
+  ballast logs --since "$clients_since" --grep 'KafkaServer id=[0-9]+. started' -o json |
+    python3 -c 'import json, sys; [print(json.loads(line)["ts"]) for line in sys.stdin]'
 }
 
 delete_each() {
