@@ -72,6 +72,7 @@ Command topic_create(const Reader& read) {
                               .partitions = read.integer("partitions"),
                               .replication_factor = read.integer("replication-factor"),
                               .config = read.key_values("config"),
+                              .if_not_exists = read.flag("if-not-exists"),
                               .output = read.output()};
 }
 
@@ -170,7 +171,13 @@ Command acl(const Reader& read) {
     using enum AclOptions::Verb;
     const auto path = read.path();
     if (path == "acl list") {
-        return AclOptions{.verb = list, .output = read.output()};
+        return AclOptions{.verb = list,
+                          .user = read.text("user").value_or(""),
+                          .topics = read.texts("topic"),
+                          .groups = read.texts("group"),
+                          .transactional_ids = read.texts("transactional-id"),
+                          .cluster = read.flag("cluster"),
+                          .output = read.output()};
     }
     if (path == "acl missing") {
         return AclOptions{.verb = missing,
@@ -213,11 +220,13 @@ Command client_config(const Reader& read) {
 
 Command certificates(const Reader& read) {
     const bool rotate = read.path() == "certificates rotate";
-    return CertificatesOptions{.rotate = rotate,
-                               .authority = rotate && read.flag("ca"),
-                               .nodes = rotate ? read.texts("node") : std::vector<std::string>(),
-                               .wait = rotate && read.flag("wait"),
-                               .output = rotate ? OutputFormat::text : read.output()};
+    return CertificatesOptions{
+        .rotate = rotate,
+        .authority = rotate && read.flag("ca"),
+        .nodes = rotate ? read.texts("node") : std::vector<std::string>(),
+        .wait = rotate && (read.flag("wait") || read.flag("timeout")),
+        .timeout = read.flag("timeout") ? std::optional(read.duration("timeout")) : std::nullopt,
+        .output = rotate ? OutputFormat::text : read.output()};
 }
 
 Command kafka_tool(const Reader& read) {
@@ -235,7 +244,9 @@ Command events(const Reader& read) {
 }
 
 Command support(const Reader& read) {
-    return SupportOptions{.node = read.argument(), .output = read.text("output").value_or("")};
+    const auto& nodes = read.all_arguments();
+    return SupportOptions{.node = nodes.empty() ? "" : nodes.front(),
+                          .output = read.text("output").value_or("")};
 }
 
 Command health(const Reader& read) {

@@ -53,6 +53,7 @@ struct TopicCreateOptions {
     std::optional<int> partitions;
     std::optional<int> replication_factor;
     std::map<std::string, std::string> config;
+    bool if_not_exists = false;
     OutputFormat output = OutputFormat::text;
 };
 
@@ -142,7 +143,7 @@ struct AgentUpgradeOptions {
 };
 
 struct SupportOptions {
-    std::string node;
+    std::string node;              // empty: the whole cluster
     std::filesystem::path output;  // empty: a name made from the node's and the time
 };
 
@@ -445,9 +446,10 @@ struct ClientConfigOptions {
 
 struct CertificatesOptions {
     bool rotate = false;
-    bool authority = false;          // a new one of these, step by step
-    std::vector<std::string> nodes;  // whose are made anew; none: all
-    bool wait = false;               // until every port shows the new ones
+    bool authority = false;                            // a new one of these, step by step
+    std::vector<std::string> nodes;                    // whose are made anew; none: all
+    bool wait = false;                                 // until every port shows the new ones
+    std::optional<std::chrono::milliseconds> timeout;  // of the wait
     OutputFormat output = OutputFormat::table;
 };
 
