@@ -71,7 +71,7 @@ Values flatten(const Document& document) {
     return out;
 }
 
-void compare_maps(std::vector<std::string>& out, const std::string& path,
+void compare_maps(std::vector<Change>& out, const std::string& path,
                   const std::map<std::string, std::string>& from,
                   const std::map<std::string, std::string>& to) {
     std::set<std::string> keys;
@@ -90,9 +90,7 @@ void compare_maps(std::vector<std::string>& out, const std::string& path,
         }
         const auto was = from.contains(key) ? shown_value(key, from.at(key)) : value(from, key);
         const auto is = to.contains(key) ? shown_value(key, to.at(key)) : value(to, key);
-        out.push_back(was == is || was == kSecretShown || is == kSecretShown
-                          ? fmt::format("{}.{}: (a secret) changed", path, key)
-                          : fmt::format("{}.{}: {} -> {}", path, key, was, is));
+        out.push_back({fmt::format("{}.{}", path, key), was, is});
     }
 }
 
@@ -107,8 +105,8 @@ std::vector<std::int64_t> numbers_of(const std::string& version) {
 
 }  // namespace
 
-std::vector<std::string> differences(const Document& from, const Document& to) {
-    std::vector<std::string> out;
+std::vector<Change> changes(const Document& from, const Document& to) {
+    std::vector<Change> out;
     const auto before = flatten(from);
     const auto after = flatten(to);
     const auto shown_before = flatten(without_secrets(from));
@@ -117,13 +115,27 @@ std::vector<std::string> differences(const Document& from, const Document& to) {
         const auto& [key, was] = shown_before[i];
         const auto& is = shown_after[i].second;
         if (before[i].second != after[i].second) {
-            out.push_back(was == is ? key + ": (a secret) changed"
-                                    : fmt::format("{}: {} -> {}", key, was, is));
+            out.push_back({key, was, is});
         }
     }
     compare_maps(out, "kafka.config", from.kafka.config, to.kafka.config);
     compare_maps(out, "zookeeper.config", from.zookeeper.config, to.zookeeper.config);
     return out;
+}
+
+std::string to_string(const Change& change) {
+    const auto& [key, before, after] = change;
+    return before == after || before == kSecretShown || after == kSecretShown
+               ? fmt::format("{}: {} changed", key, kSecretShown)
+               : fmt::format("{}: {} -> {}", key, before, after);
+}
+
+std::vector<std::string> differences(const Document& from, const Document& to) {
+    std::vector<std::string> lines;
+    for (const auto& change : changes(from, to)) {
+        lines.push_back(to_string(change));
+    }
+    return lines;
 }
 
 std::vector<Problem> forbidden_changes(const Document& from, const Document& to,

@@ -179,6 +179,17 @@ std::string to_yaml(const Document& document);
 // First 12 hexadecimal digits of the SHA-256 of to_yaml(): equal documents, equal revisions.
 std::string revision(const Document& document);
 
+// One key whose value differs. Values are for display: secrets are masked, so both can be equal,
+// and a key that is not set is "(default)".
+struct Change {
+    std::string key;  // "kafka.config.num.io.threads"
+    std::string before;
+    std::string after;
+};
+std::vector<Change> changes(const Document& from, const Document& to);
+// "kafka.replicas: 3 -> 5"
+std::string to_string(const Change& change);
+
 // What differs, one line each: "kafka.replicas: 3 -> 5".
 std::vector<std::string> differences(const Document& from, const Document& to);
 

@@ -210,6 +210,17 @@ TEST(Document, TellsDifferences) {
     EXPECT_THAT(differences(from, from), IsEmpty());
 }
 
+TEST(Document, ChangesHaveKeyAndMaskedValues) {
+    const auto from = parsed(kExample);
+    auto to = from;
+    to.kafka.replicas = 5;
+    to.kafka.config["ssl.key.password"] = "hunter2";
+    using ::testing::FieldsAre;
+    EXPECT_THAT(changes(from, to),
+                ElementsAre(FieldsAre("kafka.replicas", "3", "5"),
+                            FieldsAre("kafka.config.ssl.key.password", "(default)", "(a secret)")));
+}
+
 TEST(Document, DifferencesTellNoSecrets) {
     const auto from = parsed(kExample);
     auto to = from;
