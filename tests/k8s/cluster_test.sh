@@ -34,6 +34,7 @@ zookeeper_pods() {
 }
 
 coordinator_in_roll() {
+  settled # The coordinator can see a new pod some seconds after Kubernetes reports it Ready.
   start_clients
   local roll
   roll=$(ballast roll -o json | python3 -c 'import json, sys; print(json.load(sys.stdin)["id"])')
