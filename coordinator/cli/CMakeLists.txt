@@ -1,6 +1,6 @@
 ballast_library(cli_terminal
   SOURCES display_width.cpp live_area.cpp terminal.cpp
-  DEPS ballast_base)
+  DEPS ballast_base jsoncpp_lib)
 ballast_library(cli_args
   SOURCES args.cpp arguments.cpp command_specs.cpp command_table.cpp completion.cpp context_command_specs.cpp
           balance_args.cpp document_args.cpp document_command_specs.cpp
@@ -12,6 +12,7 @@ ballast_library(cli_output IO
   SOURCES answer.cpp cluster_status.cpp event_file_source.cpp event_line.cpp line_pattern.cpp
           line_splitter.cpp log_inbox.cpp log_line.cpp node_choice.cpp node_log_reader.cpp
           node_unit.cpp offline_log_source.cpp rotated_files.cpp status_output.cpp table.cpp
+          structured_output.cpp
   DEPS ballast_agent_client ballast_cli_args ballast_cli_bootstrap jsoncpp_lib)
 ballast_add_folders(cluster)
 ballast_library(cli_errors

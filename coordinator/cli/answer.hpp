@@ -11,9 +11,9 @@
 #include <variant>
 #include <vector>
 
-namespace ballast::cli {
+#include "coordinator/cli/output_format.hpp"
 
-enum class OutputFormat : std::uint8_t;
+namespace ballast::cli {
 
 class Answer {
   public:

@@ -18,8 +18,8 @@ Result<T> ask_any_broker(const ClusterChoice& choice, Ask ask,
                          std::chrono::milliseconds limit = std::chrono::seconds{5}) {
     TRY(auto agents, broker_agents(choice));
     AskedBrokers brokers(std::move(agents), limit);
-    Result<T> answer =
-        fail(ErrorKind::not_found, "the cluster has no brokers yet; `ballast up` makes them");
+    Result<T> answer = fail(ErrorKind::not_found,
+                            "the cluster has no brokers yet; run `ballast up` to create them");
     // ask_each() waits for it. NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
     const auto ask_one = [&](AskedBroker& one,
                              kafka::CallLimit each) -> boost::asio::awaitable<Result<T>> {

@@ -1,6 +1,7 @@
 // Typed access to arguments whose values were checked.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <map>
@@ -47,12 +48,24 @@ class Reader {
         return parse_duration(text(name).value_or("")).value_or(std::chrono::milliseconds(0));
     }
 
+    // The format in which the command itself prints.
     OutputFormat output() const {
+        return collects_result() ? OutputFormat::text : requested_format();
+    }
+
+    bool collects_result() const {
+        return std::ranges::any_of(arguments_.command->options, &OptionSpec::collects_result);
+    }
+
+    OutputFormat requested_format() const {
         constexpr std::array kFormats{
             std::pair{"table", OutputFormat::table}, std::pair{"wide", OutputFormat::wide},
             std::pair{"text", OutputFormat::text}, std::pair{"json", OutputFormat::json},
             std::pair{"yaml", OutputFormat::yaml}};
-        const auto given = text("output");
+        const auto& options = arguments_.command->options;
+        const auto option = std::ranges::find(options, 'o', &OptionSpec::letter);
+        const auto given =
+            option == options.end() ? std::nullopt : text(std::string(option->name).c_str());
         for (const auto& [name, format] : kFormats) {
             if (given == name) {
                 return format;

@@ -120,6 +120,10 @@ std::vector<std::string> next_words(std::string_view path) {
 
 std::string hint_for_option(const std::string& path, std::string_view word) {
     const std::string_view name = word.substr(0, word.find('='));
+    if (path == "topic alter" && name == "--replication-factor") {
+        return "to change the replication factor, run `ballast rebalance --topic NAME "
+               "--replication-factor N`";
+    }
     std::vector<std::string> known;
     const auto add = [&](const OptionSpec& option) {
         known.push_back("--" + std::string(option.name));
@@ -151,7 +155,7 @@ UsageError unexpected_word(const std::string& path, const std::string& word) {
     if (!known.empty()) {
         std::string hint = did_you_mean(word, known);
         if (hint.empty()) {
-            hint = "there are: " + join(known, ", ");
+            hint = "available commands: " + join(known, ", ");
         }
         return {path, fmt::format("unknown command '{}'", path.empty() ? word : path + " " + word),
                 std::move(hint)};
@@ -223,8 +227,8 @@ std::variant<Arguments, HelpWanted, UsageError> collect(const CLI::App& root,
     arguments.command = find_command(path);
     if (arguments.command == nullptr) {
         return UsageError{
-            path, path.empty() ? "a command is missing" : "a command of " + path + " is missing",
-            "there are: " + join(next_words(path), ", ")};
+            path, path.empty() ? "a command is missing" : "a subcommand of " + path + " is missing",
+            "available commands: " + join(next_words(path), ", ")};
     }
     for (const auto& binding : bindings) {
         const bool of_command = binding->path.empty() || binding->path == path;
@@ -301,7 +305,7 @@ std::vector<std::string> with_negative_values(std::span<const std::string> words
 std::variant<Arguments, HelpWanted, UsageError> help_about(const std::vector<std::string>& words) {
     const auto path = join(words, " ");
     const auto groups = command_groups();
-    if (path.empty() || find_command(path) != nullptr ||
+    if (path.empty() || path == kAllCommands || find_command(path) != nullptr ||
         std::ranges::find(groups, path, &GroupSpec::name) != groups.end()) {
         return HelpWanted{path};
     }

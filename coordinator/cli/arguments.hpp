@@ -18,6 +18,9 @@ struct Arguments {
     std::vector<std::string> positionals;
 };
 
+// The `path` of `ballast help all`.
+constexpr std::string_view kAllCommands = "all";
+
 // Somebody asked for help; `path` is a command, a group or empty.
 struct HelpWanted {
     std::string path;

@@ -48,7 +48,14 @@ OptionSpec output(std::vector<std::string_view> formats) {
             .name = "output",
             .value = choice("FORMAT", std::move(formats)),
             .fallback = first,
-            .help = "how to print the answer"};
+            .help = "Output format"};
+}
+
+OptionSpec result_output(std::string_view name) {
+    auto option = output({"text", "json", "yaml"});
+    option.name = name;
+    option.collects_result = true;
+    return option;
 }
 
 OptionSpec timeout(std::string_view fallback, std::string_view help) {
@@ -59,31 +66,34 @@ OptionSpec timeout(std::string_view fallback, std::string_view help) {
 }
 
 OptionSpec since() {
-    return {.name = "since",
-            .value = value(ValueKind::moment, "TIME"),
-            .help = "only from then on: 5m (ago), or 2026-01-31T09:00:00Z"};
+    return {
+        .name = "since",
+        .value = value(ValueKind::moment, "TIME"),
+        .help =
+            "Show only entries after this time: a duration such as 5m, or 2026-01-31T09:00:00Z"};
 }
 
 OptionSpec follow() {
     return {.letter = 'f',
             .name = "follow",
             .value = flag(),
-            .help = "go on with new entries until Ctrl-C"};
+            .help = "Keep printing new entries until Ctrl-C"};
 }
 
 OptionSpec level() {
     return {.name = "level",
             .value = choice("LEVEL", {"TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"}),
-            .help = "only this level and above"};
+            .help = "Show only this level and above"};
 }
 
 OptionSpec dry_run() {
-    return {.name = "dry-run", .value = flag(), .help = "only show what would change"};
+    return {
+        .name = "dry-run", .value = flag(), .help = "Show what would change, and change nothing"};
 }
 
 ArgumentSpec any_nodes() {
     return {.value = value(ValueKind::node, "NODE"),
-            .help = "kafka-0, zookeeper-1, ...",
+            .help = "A node name, such as kafka-0 or controller-1",
             .required = false,
             .many = true};
 }

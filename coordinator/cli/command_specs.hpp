@@ -7,7 +7,8 @@ namespace ballast::cli {
 
 constexpr std::int64_t kMaxBrokers = 99;  // as the document's
 constexpr std::int64_t kMaxRevision = 1'000'000;
-constexpr std::string_view kNoCoordinator = "the coordinator did not answer, or does not know";
+constexpr std::string_view kNoCoordinator =
+    "the coordinator is unreachable, or the cluster state is unknown";
 
 ValueSpec flag();
 ValueSpec value(ValueKind kind, std::string_view placeholder);
@@ -22,6 +23,10 @@ ValueSpec odd_integer(std::string_view placeholder, std::int64_t smallest, std::
 
 // Options that several commands have.
 OptionSpec output(std::vector<std::string_view> formats);
+// `-o` of a command that prints prose: with JSON or YAML, see Terminal::collect_result().
+OptionSpec result_output(std::string_view name = "output");
+// `--timeout` of a command that starts an operation; it implies `--wait`.
+OptionSpec wait_timeout();
 OptionSpec timeout(std::string_view fallback, std::string_view help);
 OptionSpec since();
 OptionSpec follow();

@@ -16,207 +16,224 @@ constexpr std::int64_t kMaxTail = 100'000;  // as the agent's
 CommandSpec up() {
     return {
         .path = "up",
-        .summary = "start a cluster on this machine and wait until it is ready",
+        .summary = "Create or start a cluster on this host",
         .text =
-            "Makes what is missing (folders, keys, addresses), starts every node under its own "
-            "ballast-init and ballast-agent and returns when all are ready. The nodes outlive "
-            "the command and its terminal. The name is --name, else the document's, else "
-            "$BALLAST_CLUSTER, else the only cluster there is, else demo.\n"
-            "Run again, it reports what already runs and starts what does not. Options win "
-            "over the file; a running cluster is never changed into another size or document. "
-            "Ctrl-C stops what was started; a second one forces.",
-        .options = {{.letter = 'f',
-                     .name = "file",
-                     .value = value(ValueKind::file, "FILE"),
-                     .help = "the cluster's document, - for standard input (default: the cluster's "
-                             "own, else 3 brokers and 3 ZooKeeper servers)"},
-                    {.name = "kafka",
-                     .value = value(ValueKind::text, "VERSION"),
-                     .help = "of a new cluster, like 4.4.0, or 4 for the newest of that on this "
-                             "machine; from 4 on without ZooKeeper (default: the document's, else "
-                             "3.9.2)"},
-                    {.name = "brokers",
-                     .value = integer("N", 1, kMaxBrokers),
-                     .help = "number of Kafka brokers (default: the document's, else 3)"},
-                    {.name = "zookeepers",
-                     .value = odd_integer("N", 1, kMaxServers),
-                     .help = "number of ZooKeeper servers, odd (default: the document's, else 3)"},
-                    {.name = "controllers",
-                     .value = odd_integer("N", 1, kMaxServers),
-                     .help = "without ZooKeeper: controllers on nodes of their own, odd (default: "
-                             "the document's, else the first brokers are controllers, too)"},
-                    {.name = "listen",
-                     .value = value(ValueKind::text, "ADDRESS"),
-                     .help = "this machine's address or name, as others know it: brokers listen "
-                             "for clients there, too, from port 9094 on"},
-                    {.name = "kafka-home",
-                     .value = value(ValueKind::folder, "DIR"),
-                     .help = "Kafka's folder, with libs/*.jar (default: the one that ./quickstart "
-                             "fetched)"},
-                    {.name = "java-home",
-                     .value = value(ValueKind::folder, "DIR"),
-                     .help = "Java's folder (default: jvm.home of the document, else JAVA_HOME, "
-                             "else Java 17 of the machine)"},
-                    {.name = "no-archive",
-                     .value = flag(),
-                     .help = "do not make class-data archives; starts take a second longer"},
-                    {.name = "allow-unavailable",
-                     .value = flag(),
-                     .help = "restart JVMs that lost their ballast-init also where partitions, or "
-                             "a lone ZooKeeper server's clients, have to wait meanwhile, or where "
-                             "nobody can tell"},
-                    timeout("10m", "how long to wait for all nodes to be ready")},
-        .examples = {{"ballast up", "3 brokers and 3 ZooKeeper servers, named demo"},
-                     {"ballast up --kafka 4 --name four", "3 brokers that need no ZooKeeper"},
-                     {"ballast up --name small --brokers 1 --zookeepers 1", "a second, small one"},
-                     {"ballast up --listen 192.168.1.20", "for clients on other machines, too"},
-                     {"ballast up --file cluster.yaml", "as the document says"}},
-        .exit_codes = {{0, "all nodes are ready"},
-                       {1, "a node is not ready"},
-                       {3, "nobody can tell whether a JVM without ballast-init can be spared"},
-                       {4, "refused: another document or size, or such a JVM cannot be spared"},
-                       {5, "not all nodes were ready in time"}}};
+            "Creates any missing directories, keys and addresses, starts each node under its own "
+            "ballast-init and ballast-agent, and returns when all nodes are ready. The nodes keep "
+            "running after the command exits.\nThe cluster name is the first of these that is set: "
+            "--name, the name in the file, $BALLAST_CLUSTER, the only existing cluster, or demo. "
+            "Options override the file.\nYou can run the command again at any time: it starts only "
+            "the nodes that are not running. It never changes the size or configuration of a "
+            "running cluster; use `ballast scale` or `ballast apply` for that. Ctrl-C stops the "
+            "nodes that it started, and a second Ctrl-C forces them to stop.",
+        .options =
+            {{.letter = 'f',
+              .name = "file",
+              .value = value(ValueKind::file, "FILE"),
+              .help = "The cluster configuration, or - for standard input (default: the stored "
+                      "configuration; for a new cluster, 3 brokers)"},
+             {.name = "kafka",
+              .value = value(ValueKind::text, "VERSION"),
+              .help = "Kafka version of a new cluster, such as 4.4.0, or 4 for the newest "
+                      "installed 4.x. Kafka 4 runs in KRaft mode (default: from the file, or 3.9.2 "
+                      "with ZooKeeper)"},
+             {.name = "brokers",
+              .value = integer("N", 1, kMaxBrokers),
+              .help = "Number of brokers (default: from the file, or 3)"},
+             {.name = "zookeepers",
+              .value = odd_integer("N", 1, kMaxServers),
+              .help =
+                  "Number of ZooKeeper servers, which must be odd (default: from the file, or 3)"},
+             {.name = "controllers",
+              .value = odd_integer("N", 1, kMaxServers),
+              .help = "Number of dedicated KRaft controllers, which must be odd (default: from the "
+                      "file, or combined mode)"},
+             {.name = "listen",
+              .value = value(ValueKind::text, "ADDRESS"),
+              .help = "Add a listener for remote clients on this address or host name, with one "
+                      "port for each broker starting at 9094"},
+             {.name = "kafka-home",
+              .value = value(ValueKind::folder, "DIR"),
+              .help = "The Kafka installation, which contains libs/*.jar (default: the one that "
+                      "./quickstart downloaded)"},
+             {.name = "java-home",
+              .value = value(ValueKind::folder, "DIR"),
+              .help = "The Java installation (default: jvm.home from the file, then JAVA_HOME, "
+                      "then the installed Java 17)"},
+             {.name = "no-archive",
+              .value = flag(),
+              .help =
+                  "Do not create CDS archives; each JVM then starts about a second more slowly"},
+             {.name = "allow-unavailable",
+              .value = flag(),
+              .help = "Restart JVMs whose ballast-init has exited, even if that makes partitions "
+                      "or a single ZooKeeper server unavailable, or if the impact is unknown"},
+             timeout("10m", "How long to wait for all nodes to be ready"),
+             result_output()},
+        .examples =
+            {{"ballast up --kafka 4", "Start 3 brokers in KRaft mode"},
+             {"ballast up",
+              "Start the existing cluster, or a new one with 3 brokers and 3 ZooKeeper servers"},
+             {"ballast up --name small --brokers 1 --zookeepers 1",
+              "Start a second, small cluster"},
+             {"ballast up --listen 192.168.1.20", "Accept clients from other hosts"},
+             {"ballast up --file cluster.yaml", "Start the cluster that the file describes"}},
+        .exit_codes = {
+            {0, "all nodes are ready"},
+            {1, "a node is not ready"},
+            {3, "a JVM lost its ballast-init, and the impact of restarting it is unknown"},
+            {4, "refused: the running cluster differs, or restarting such a JVM is unsafe"},
+            {5, "not all nodes were ready in time"}}};
 }
 
 CommandSpec status() {
     return {
         .path = "status",
-        .summary = "show every node: state, reason, address, since when",
+        .summary = "Show the state and address of each node",
         .text =
-            "Asks all agents at once, each for at most 2 seconds. A node whose agent does "
-            "not answer is shown as UNKNOWN and never counts as ready.",
+            "Queries all agents in parallel and waits up to 2 seconds for each. A node whose agent "
+            "does not respond is shown as UNKNOWN and never counts as ready.",
         .options = {output({"table", "wide", "json", "yaml"}),
                     {.letter = 'w',
                      .name = "watch",
                      .value = flag(),
-                     .help = "keep showing it until Ctrl-C: redrawn on a terminal, else printed "
-                             "when something changes"}},
-        .examples = {{"ballast status", "the nodes of the only cluster"},
-                     {"ballast status -o json | jq -r .bootstrap", "the bootstrap address"},
-                     {"ballast status --name demo --watch", "watch it start"}},
-        .exit_codes = {{0, "all nodes are ready (with --watch: ended by Ctrl-C)"},
-                       {1, "some node is not ready, or there is no such cluster"},
-                       {3, "nothing is known: no agent answered"}}};
+                     .help = "Keep the output up to date until Ctrl-C; without a terminal, print "
+                             "each change"}},
+        .examples = {{"ballast status", "Show all nodes"},
+                     {"ballast status -o json | jq -r .bootstrap", "Print the bootstrap servers"},
+                     {"ballast status --name demo --watch", "Watch the cluster start"}},
+        .exit_codes = {{0, "all nodes are ready, or --watch was stopped with Ctrl-C"},
+                       {1, "a node is not ready, or the cluster does not exist"},
+                       {3, "no agent responded"}}};
 }
 
 CommandSpec logs() {
-    return {
-        .path = "logs",
-        .summary = "print the nodes' logs, merged by time",
-        .text =
-            "Without names: all nodes. A stack trace belongs to its entry and counts with it. "
-            "Where an agent does not answer, the node's files are read instead; with -f the "
-            "agent is asked again until it is back.",
-        .arguments = {any_nodes()},
-        .options = {follow(),
-                    since(),
-                    {.name = "grep",
-                     .value = value(ValueKind::text, "REGEX"),
-                     .help = "only entries in which this Perl expression is found (logger, message "
-                             "or stack)"},
-                    level(),
-                    {.letter = 'n',
-                     .name = "tail",
-                     .value = integer("N", 0, kMaxTail),
-                     .help = "only the last N entries of each node"},
-                    output({"text", "json"})},
-        .examples = {{"ballast logs --since 5m --level WARN", "the last five minutes' warnings"},
-                     {"ballast logs -f kafka-0 kafka-1", "two brokers as they go"},
-                     {"ballast logs --grep 'Shrinking ISR' -o json", "for jq, one object a line"}},
-        .exit_codes = {{0, "printed (with -f: ended by Ctrl-C)"},
-                       {1, "there is no such cluster or node"},
-                       {3, "a node's log could not be read"}}};
+    return {.path = "logs",
+            .summary = "Print the logs of nodes, merged by time",
+            .text =
+                "Prints the logs of the named nodes, or of all nodes. A stack trace counts as part "
+                "of its log entry. If an agent does not respond, the command reads the node's log "
+                "files instead; with -f it reconnects when the agent is back.",
+            .arguments = {any_nodes()},
+            .options = {follow(),
+                        since(),
+                        {.name = "grep",
+                         .value = value(ValueKind::text, "REGEX"),
+                         .help = "Show only entries whose logger, message or stack trace matches "
+                                 "this Perl regular expression"},
+                        level(),
+                        {.letter = 'n',
+                         .name = "tail",
+                         .value = integer("N", 0, kMaxTail),
+                         .help = "Show only the last N entries of each node"},
+                        output({"text", "json"})},
+            .examples = {{"ballast logs --since 5m --level WARN",
+                          "Show the warnings and errors of the last five minutes"},
+                         {"ballast logs -f kafka-0 kafka-1", "Follow the logs of two brokers"},
+                         {"ballast logs --grep 'Shrinking ISR' -o json",
+                          "Print one JSON object per line"}},
+            .exit_codes = {{0, "the logs were printed, or -f was stopped with Ctrl-C"},
+                           {1, "the cluster or node does not exist"},
+                           {3, "a node's log could not be read"}}};
 }
 
 CommandSpec down() {
-    return {
-        .path = "down",
-        .summary = "stop a cluster: brokers first, then ZooKeeper",
-        .text =
-            "Each broker hands over its partitions and closes its logs before it ends. The "
-            "data stays and the next `ballast up` goes on with it, unless --purge deletes "
-            "everything that Ballast made for the cluster.",
-        .options =
-            {{.name = "purge",
-              .value = flag(),
-              .help = "delete the cluster's data and keys, after a typed confirmation"},
-             {.letter = 'y', .name = "yes", .value = flag(), .help = "do not ask before --purge"},
-             timeout("10m", "how long to wait for the nodes to stop")},
-        .examples = {{"ballast down", "stop the only cluster"},
-                     {"ballast down --name demo --purge --yes", "and delete it, without asking"}},
-        .exit_codes = {{0, "all nodes are down"},
-                       {1, "a node did not stop cleanly, or there is no such cluster"},
-                       {4, "refused: the deletion was not confirmed"},
-                       {5, "not all nodes stopped in time"}}};
+    return {.path = "down",
+            .summary = "Stop a cluster, and optionally delete it",
+            .text =
+                "Stops the brokers first, each with a controlled shutdown, and then the KRaft "
+                "controllers or ZooKeeper servers. The data is kept for the next `ballast up`. "
+                "With --purge, everything that Ballast created for the cluster is deleted.",
+            .options = {{.name = "purge",
+                         .value = flag(),
+                         .help = "Delete the cluster's data and keys, after you confirm"},
+                        {.letter = 'y',
+                         .name = "yes",
+                         .value = flag(),
+                         .help = "Do not ask for confirmation of --purge"},
+                        timeout("10m", "How long to wait for the nodes to stop"),
+                        result_output()},
+            .examples = {{"ballast down", "Stop the cluster and keep its data"},
+                         {"ballast down --name demo --purge --yes",
+                          "Stop and delete the cluster without a prompt"}},
+            .exit_codes = {{0, "all nodes are down"},
+                           {1, "a node did not stop cleanly, or the cluster does not exist"},
+                           {4, "refused: the deletion was not confirmed"},
+                           {5, "not all nodes stopped in time"}}};
 }
 
 OptionSpec document_file() {
     return {.letter = 'f',
             .name = "file",
             .value = value(ValueKind::file, "FILE"),
-            .help = "the same as FILE",
+            .help = "Another way to give FILE",
             .is_argument = true};
 }
 
 CommandSpec config_validate() {
     return {.path = "config validate",
-            .summary = "check a cluster's document and list its problems",
+            .summary = "Check a cluster configuration for errors",
             .text =
-                "Prints each problem as file:line:column: key: message, with what would be "
-                "right, also of the files that `metrics` names. Changes nothing and needs no "
-                "cluster; where there is one of the document's name, what stands in its own "
-                "document is at most a warning.",
+                "Prints each problem as file:line:column: key: message, with a suggested "
+                "correction. The files that `metrics` refers to are checked as well. The command "
+                "changes nothing and needs no cluster. If a cluster of the same name exists, a "
+                "setting that it already uses causes at most a warning.",
             .arguments = {{.value = value(ValueKind::file, "FILE"),
-                           .help = "cluster.yaml, or - for standard input"}},
+                           .help = "The cluster configuration, or - for standard input"}},
             .options = {document_file(), output({"text", "json", "yaml"})},
             .examples = {{"ballast config validate cluster.yaml", ""}},
-            .exit_codes = {{0, "the document is valid"}, {1, "it is not, or cannot be read"}}};
+            .exit_codes = {{0, "the configuration is valid"},
+                           {1, "the configuration is invalid or cannot be read"}}};
 }
 
 CommandSpec config_render() {
     return {.path = "config render",
-            .summary = "show the files that a document makes for each node",
+            .summary = "Show the files that each node would get",
             .text =
-                "Prints server.properties, zoo.cfg and the like as the nodes would get them, and "
-                "the command line of their JVMs. Changes nothing; needs no running cluster. "
-                "Secrets are left out.",
+                "Prints the files that Ballast generates from a cluster configuration, such as "
+                "server.properties and zoo.cfg, and the command line of each JVM. Secrets are "
+                "omitted. The command changes nothing and needs no running cluster.",
             .arguments = {{.value = value(ValueKind::file, "FILE"),
-                           .help = "cluster.yaml, or - for standard input"}},
+                           .help = "The cluster configuration, or - for standard input"}},
             .options = {document_file(),
                         {.name = "node",
                          .value = value(ValueKind::node, "NODE"),
-                         .help = "only this node (default: all)"},
+                         .help = "Show only this node (default: all nodes)"},
                         output({"text", "json", "yaml"})},
             .examples = {{"ballast config render cluster.yaml --node kafka-0", ""}},
-            .exit_codes = {{0, "printed"}, {1, "the document is not valid or cannot be read"}}};
+            .exit_codes = {{0, "the output was printed"},
+                           {1, "the configuration is invalid or cannot be read"}}};
 }
 
 CommandSpec config_import() {
     return {.path = "config import",
-            .summary = "make a document of server.properties",
+            .summary = "Convert server.properties to cluster.yaml",
             .text =
                 "Prints a cluster configuration with the same KRaft or ZooKeeper mode, listeners, "
                 "TLS, SASL, authorization and log directories. Standard error lists what was left "
                 "out and what differs. A controller's file or zookeeper.properties (zoo.cfg) can "
                 "be given as well.",
             .arguments = {{.value = value(ValueKind::file, "FILE"),
-                           .help = "server.properties, or - for standard input",
+                           .help = "A server.properties file, or - for standard input",
                            .many = true}},
+            .options = {result_output()},
             .examples = {{"ballast config import server.properties > cluster.yaml", ""}},
-            .exit_codes = {{0, "printed"},
-                           {1, "printed, and some values are wrong; or a file cannot be read"}}};
+            .exit_codes = {{0, "the output was printed"},
+                           {1, "it was printed with invalid values, or a file cannot be read"}}};
 }
 
 CommandSpec help() {
     return {.path = "help",
-            .summary = "print the help of a command",
-            .text = "As `ballast COMMAND --help`; without a command, all there are.",
+            .summary = "Show help for a command",
+            .text =
+                "This is the same as `ballast COMMAND --help`. `ballast help all` describes every "
+                "command in one line.",
             .arguments = {{.value = value(ValueKind::text, "COMMAND"),
-                           .help = "topic create, roll, ...",
+                           .help = "A command such as `topic create`, or `all`",
                            .required = false,
                            .many = true}},
             .examples = {{"ballast help topic create", ""}},
-            .exit_codes = {{0, "printed"}}};
+            .exit_codes = {{0, "the output was printed"}}};
 }
 
 CommandSpec kafka() {
@@ -224,63 +241,66 @@ CommandSpec kafka() {
     std::ranges::transform(kafka_tools(), std::back_inserter(tool.choices), &KafkaTool::name);
     return {
         .path = "kafka",
-        .summary = "run one of Kafka's own tools on the cluster",
+        .summary = "Run one of Kafka's command-line tools",
         .text =
-            "Runs kafka-TOOL.sh as it is, with the cluster's Kafka and Java and with the brokers' "
-            "port for clients as --bootstrap-server, unless you name another. All that follows "
-            "TOOL "
-            "is the tool's; its exit code is the command's. KAFKA_OPTS, KAFKA_HEAP_OPTS and "
-            "KAFKA_LOG4J_OPTS count.\n"
-            "With your own --command-config (or --producer.config, --consumer.config), the tool "
-            "authenticates as that file says and connects to its bootstrap.servers.\n"
-            "Tools that start, stop or prepare servers do not run beside Ballast.",
-        .arguments = {{.value = std::move(tool), .help = "topics, console-consumer, acls, ..."},
+            "Runs kafka-TOOL.sh with the cluster's Kafka and Java installations. Ballast adds "
+            "--bootstrap-server unless you give it, and authenticates if the cluster requires "
+            "that. Everything after TOOL is passed to the tool, and the command exits with the "
+            "tool's exit code. KAFKA_OPTS, KAFKA_HEAP_OPTS and KAFKA_LOG4J_OPTS are honored.\nWith "
+            "your own --command-config (or --producer.config, --consumer.config), the tool "
+            "authenticates as that file says and connects to its bootstrap.servers.\nTools that "
+            "start, stop or format servers are refused, because Ballast does that itself.",
+        .arguments = {{.value = std::move(tool),
+                       .help = "A tool such as topics, console-consumer or acls"},
                       {.value = value(ValueKind::anything, "ARGUMENT"),
-                       .help = "the tool's own options (ballast kafka topics --help)",
+                       .help = "The tool's own options; see `ballast kafka topics --help`",
                        .required = false,
                        .many = true}},
         .examples = {{"ballast kafka topics --list", ""},
                      {"ballast kafka console-consumer --topic orders --from-beginning", ""},
                      {"ballast --name demo kafka configs --describe --entity-type brokers",
-                      "options of ours come before the tool"}},
-        .exit_codes = {{0, "the tool's"},
-                       {1, "the tool's; or there is no Java, no such tool in this Kafka"},
-                       {4, "refused: Ballast has a command for it"}},
+                      "Ballast's options go before the tool's name"}},
+        .exit_codes = {{0, "the tool succeeded"},
+                       {1,
+                        "the tool failed, Java is missing, or this Kafka version lacks the tool"},
+                       {4, "refused: use the Ballast command that the error names"}},
         .passes_on = true};
 }
 
 CommandSpec completion() {
     return {.path = "completion",
-            .summary = "print a completion script for a shell",
+            .summary = "Print a shell completion script",
             .text =
-                "Completes commands, options and their values, and the names of clusters, "
-                "nodes, topics and consumer groups.",
+                "The script completes commands, options and their values, and the names of "
+                "clusters, nodes, topics and consumer groups.",
             .arguments = {{.value = choice("SHELL", {"bash", "zsh", "fish"}),
                            .help = "bash, zsh or fish"}},
-            .examples = {{"source <(ballast completion bash)", "for this shell"},
+            .examples = {{"source <(ballast completion bash)", "Enable completion in this shell"},
                          {"ballast completion fish > ~/.config/fish/completions/ballast.fish",
-                          "for all later ones"}},
-            .exit_codes = {{0, "printed"}}};
+                          "Enable completion in every new fish shell"}},
+            .exit_codes = {{0, "the output was printed"}}};
 }
 
 CommandSpec names() {
     return {.path = "names",
-            .summary = "print names, one a line, for completion scripts",
-            .text = "Prints nothing where nothing is known; asks a cluster for 2 seconds at most.",
+            .summary = "Print names for completion scripts",
+            .text =
+                "Prints one name per line, or nothing if the cluster does not respond within 2 "
+                "seconds.",
             .arguments = {{.value = choice("KIND", {"clusters", "nodes", "topics", "groups"}),
                            .help = "clusters, nodes, topics or groups"}},
             .examples = {{"ballast names nodes --name demo", ""}},
-            .exit_codes = {{0, "printed"}},
+            .exit_codes = {{0, "the output was printed"}},
             .hidden = true};
 }
 
 CommandSpec version() {
     return {.path = "version",
-            .summary = "print the version",
-            .text = "The version of this program; agents may have another.",
+            .summary = "Print the version",
+            .text = "Prints the version of this program. The agents can run a different version.",
             .options = {output({"text", "json", "yaml"})},
             .examples = {{"ballast version", ""}},
-            .exit_codes = {{0, "printed"}}};
+            .exit_codes = {{0, "the output was printed"}}};
 }
 
 }  // namespace
@@ -310,22 +330,47 @@ std::span<const CommandSpec> command_table() {
 
 std::span<const GroupSpec> command_groups() {
     static constexpr std::array kGroups{
-        GroupSpec{"config", "check, render, import a document; look settings up"},
-        GroupSpec{"topic", "create, list, describe, alter and delete topics"},
-        GroupSpec{"group", "list, describe, reset and delete consumer groups"},
-        GroupSpec{"user", "say who may log in, and with what"},
-        GroupSpec{"acl", "say who may do what"},
-        GroupSpec{"migrate", "lead a running cluster from ZooKeeper to controllers, and back"},
-        GroupSpec{"quota", "list and set how much clients may write and read"},
-        GroupSpec{"canary", "what clients feel while something is done to the cluster"},
-        GroupSpec{"plan", "what would be done to the cluster, and why"},
-        GroupSpec{"operations", "list, watch, explain and steer operations", true},
-        GroupSpec{"node", "show, stop, start, restart and hold single nodes"},
-        GroupSpec{"nodes", "spread a cluster over several machines"},
-        GroupSpec{"coordinator", "put it on another machine"},
-        GroupSpec{"context", "names for clusters in Kubernetes", true},
-        GroupSpec{"agent", "what concerns the nodes' agents"}};
+        GroupSpec{"config", "Check configurations and look up settings"},
+        GroupSpec{"topic", "Manage topics"},
+        GroupSpec{"group", "Manage consumer groups and show their lag"},
+        GroupSpec{"user", "Manage users and their credentials"},
+        GroupSpec{"acl", "Manage access control lists (ACLs)"},
+        GroupSpec{"migrate", "Migrate from ZooKeeper to KRaft"},
+        GroupSpec{"quota", "Manage client quotas"},
+        GroupSpec{"canary", "Measure the impact on clients"},
+        GroupSpec{"plan", "Preview a rolling restart or a rebalance"},
+        GroupSpec{"operations", "Watch and control long-running operations", true},
+        GroupSpec{"node", "Inspect, stop, start and replace nodes"},
+        GroupSpec{"nodes", "Prepare a cluster on several hosts"},
+        GroupSpec{"coordinator", "Move the coordinator to another host"},
+        GroupSpec{"context", "Manage connections to remote clusters", true},
+        GroupSpec{"agent", "Upgrade the agents"}};
     return kGroups;
+}
+
+std::span<const SubjectSpec> command_subjects() {
+    static const std::vector<SubjectSpec> kSubjects{
+        {"Start and stop", {"up", "down"}},
+        {"Observe", {"status", "health", "top", "logs", "events", "dashboard", "metrics"}},
+        {"Topics and consumers", {"topic", "group", "quota", "export", "import", "kafka"}},
+        {"Configuration", {"diff", "apply", "edit", "revisions", "drift", "config"}},
+        {"Restart and scale", {"may-stop", "roll", "scale", "rebalance", "plan", "operations"}},
+        {"Upgrade and migrate", {"upgrade", "migrate", "agent"}},
+        {"Security", {"user", "acl", "client-config", "certificates"}},
+        {"Nodes and hosts", {"node", "nodes", "coordinator", "context"}},
+        {"Troubleshoot", {"canary", "jmx", "log-level", "support"}},
+        {"Other", {"help", "completion", "version"}}};
+    return kSubjects;
+}
+
+std::vector<const CommandSpec*> commands_under(std::string_view word) {
+    std::vector<const CommandSpec*> commands;
+    for (const CommandSpec& command : command_table()) {
+        if (command.path.substr(0, command.path.find(' ')) == word) {
+            commands.push_back(&command);
+        }
+    }
+    return commands;
 }
 
 std::span<const OptionSpec> global_options() {
@@ -333,14 +378,13 @@ std::span<const OptionSpec> global_options() {
         {.letter = 'n',
          .name = "name",
          .value = value(ValueKind::cluster, "NAME"),
-         .help = "the cluster (default: $BALLAST_CLUSTER, else the only one there is)"},
+         .help = "The cluster's name (default: $BALLAST_CLUSTER, or the only cluster)"},
         {.name = "dir",
          .value = value(ValueKind::folder, "DIR"),
-         .help = "the cluster's folder (default: ${XDG_DATA_HOME:-~/.local/share}/ballast/NAME)"},
-        {.name = "no-color",
-         .value = flag(),
-         .help = "no colours (as with NO_COLOR set, or when the output is no terminal)"},
-        {.letter = 'h', .name = "help", .value = flag(), .help = "print this help"}};
+         .help =
+             "The cluster's directory (default: ${XDG_DATA_HOME:-~/.local/share}/ballast/NAME)"},
+        {.name = "no-color", .value = flag(), .help = "Disable colors, as NO_COLOR does"},
+        {.letter = 'h', .name = "help", .value = flag(), .help = "Show this help"}};
     return kOptions;
 }
 

@@ -46,8 +46,9 @@ struct OptionSpec {
     std::string_view help;
     bool repeatable = false;
     bool required = false;
-    bool is_argument = false;  // another way to give the first argument
-    std::string_view one_of;   // of the options with the same words here exactly one is given
+    bool is_argument = false;      // another way to give the first argument
+    std::string_view one_of;       // of the options with the same words here exactly one is given
+    bool collects_result = false;  // see result_output()
 };
 
 struct ArgumentSpec {
@@ -85,6 +86,16 @@ struct GroupSpec {
     std::string_view summary;
     bool lists_alone = false;  // `ballast operations` is `ballast operations list`
 };
+
+// A heading of `ballast --help` and of the CLI reference.
+struct SubjectSpec {
+    std::string_view title;
+    std::vector<std::string_view> words;  // the first words of its commands
+};
+
+std::span<const SubjectSpec> command_subjects();
+// The commands whose first word is `word`.
+std::vector<const CommandSpec*> commands_under(std::string_view word);
 
 std::span<const CommandSpec> command_table();
 std::span<const GroupSpec> command_groups();

@@ -159,8 +159,8 @@ struct Phrase {
 };
 
 constexpr std::string_view kNothingInside =
-    "nodes are processes of this machine: `ballast node show NODE` names their folder, `ballast "
-    "kafka TOOL` runs Kafka's tools, `ballast jmx` reads the JVMs";
+    "nodes are processes on this host: `ballast node show NODE` shows a node's directory, `ballast "
+    "kafka TOOL` runs Kafka's tools, and `ballast jmx` reads MBeans";
 constexpr std::string_view kSize =
     "`ballast scale kafka N` and `ballast scale zookeeper N` change the number of nodes";
 

@@ -3,10 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <span>
 #include <vector>
 
 #include "common/text.hpp"
+#include "coordinator/cli/arguments.hpp"
 #include "coordinator/cli/display_width.hpp"
 
 namespace ballast::cli {
@@ -115,8 +118,11 @@ std::string command_help(const CommandSpec& command) {
             out += two_columns(argument.value.placeholder, argument.help);
         }
     }
+    if (const auto others = commands_under(command.path); others.size() > 1) {
+        out += "\nCommands:\n" + command_list(command.path);
+    }
     out += options_block("Options", command.options);
-    out += options_block("Options of every command", global_options());
+    out += options_block("Global options", global_options());
     out += "\nExamples:\n";
     for (const ExampleSpec& example : command.examples) {
         out += fmt::format("  {}\n", example.command);
@@ -134,43 +140,85 @@ std::string command_help(const CommandSpec& command) {
     return out;
 }
 
-std::string command_list(std::string_view group) {
-    std::string out = "\nCommands:\n";
-    for (const CommandSpec& command : command_table()) {
-        if (command.hidden) {
-            continue;
-        }
-        if (group.empty() || command.path.starts_with(std::string(group) + " ")) {
-            out += two_columns(command.path, command.summary);
-        }
+std::string command_list(std::string_view word) {
+    std::string out;
+    for (const CommandSpec* command : commands_under(word)) {
+        out += two_columns(command->path, command->summary);
     }
     return out;
 }
 
+// "topic create|list", or "upgrade [finalize|revert]" if the word is a command by itself.
+std::string command_summary(std::string_view word) {
+    std::vector<std::string_view> verbs;
+    for (const CommandSpec* command : commands_under(word)) {
+        if (command->path != word) {
+            verbs.push_back(command->path.substr(word.size() + 1));
+        }
+    }
+    if (verbs.empty()) {
+        return std::string(word);
+    }
+    return find_command(word) != nullptr
+               ? fmt::format("{}{}[{}]", word, kNoBreak, fmt::join(verbs, "|"))
+               : fmt::format("{}{}{}", word, kNoBreak, fmt::join(verbs, "|"));
+}
+
+std::string subject_lines(const SubjectSpec& subject) {
+    constexpr std::size_t kIndent = 4;
+    std::vector<std::string> summaries;
+    std::ranges::transform(subject.words, std::back_inserter(summaries), command_summary);
+    const auto title = fmt::format("  {}: ", subject.title);
+    auto lines = title + wrapped(join(summaries, ", "), kIndent, title.size()) + '\n';
+    std::ranges::replace(lines, kNoBreak, ' ');
+    return lines;
+}
+
+constexpr std::string_view kIntroduction =
+    "Ballast operates Apache Kafka safely.\n\nUsage: ballast COMMAND [OPTIONS]\n";
+
 std::string program_help() {
-    std::string out =
-        "ballast keeps Apache Kafka and its ZooKeeper steady.\n\n"
-        "Usage: ballast COMMAND [OPTIONS]\n";
-    out += command_list({});
-    out += options_block("Options of every command", global_options());
+    constexpr std::array kCommon{"up",         "status",          "health", "logs",
+                                 "topic list", "apply",           "roll",   "scale",
+                                 "upgrade",    "operations show", "down"};
+    std::string out = fmt::format("{}\nCommon commands:\n", kIntroduction);
+    for (const auto* path : kCommon) {
+        out += two_columns(path, find_command(path)->summary);
+    }
     out +=
-        "\nExit codes of all commands:\n"
-        "  0  yes, done\n"
-        "  1  no, not ready\n"
-        "  2  the command line is wrong\n"
-        "  3  unreachable or unknown, which never counts as yes\n"
-        "  4  refused, with what stands against it\n"
-        "  5  timed out\n"
-        "\n`ballast COMMAND --help` says all about a command; start with `ballast up`.\n";
+        "\nRun `ballast COMMAND --help` for details, or `ballast help all` for a summary of\n"
+        "each command, the global options and the exit codes.\n"
+        "\nAll commands by subject:\n";
+    for (const SubjectSpec& subject : command_subjects()) {
+        out += subject_lines(subject);
+    }
     return out;
+}
+
+std::string all_commands_help() {
+    std::string out(kIntroduction);
+    for (const SubjectSpec& subject : command_subjects()) {
+        out += fmt::format("\n{}:\n", subject.title);
+        for (const auto word : subject.words) {
+            out += command_list(word);
+        }
+    }
+    return out + options_block("Global options", global_options()) +
+           "\nExit codes:\n"
+           "  0  the command succeeded, or the answer is yes\n"
+           "  1  the command failed, or something is not ready or does not exist\n"
+           "  2  the command line is wrong\n"
+           "  3  something is unreachable or its state is unknown\n"
+           "  4  the command was refused; the error says why\n"
+           "  5  the command timed out\n";
 }
 
 std::string group_help(const GroupSpec& group) {
     std::string out = fmt::format("ballast {}: {}\n\nUsage: ballast {} COMMAND [OPTIONS]\n",
                                   group.name, group.summary, group.name);
-    out += command_list(group.name);
-    out += options_block("Options of every command", global_options());
-    out += fmt::format("\n`ballast {} COMMAND --help` says all about a command.\n", group.name);
+    out += "\nCommands:\n" + command_list(group.name);
+    out += options_block("Global options", global_options());
+    out += fmt::format("\nRun `ballast {} COMMAND --help` for details.\n", group.name);
     return out;
 }
 
@@ -186,6 +234,9 @@ std::string usage_line(const CommandSpec& command) {
 std::string help_text(std::string_view path) {
     if (const CommandSpec* command = find_command(path); command != nullptr) {
         return command_help(*command);
+    }
+    if (path == kAllCommands) {
+        return all_commands_help();
     }
     const auto groups = command_groups();
     const auto group = std::ranges::find(groups, path, &GroupSpec::name);

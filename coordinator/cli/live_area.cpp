@@ -62,7 +62,7 @@ std::vector<LiveLine> LiveArea::fitting(const std::vector<LiveLine>& lines) cons
     const auto kept = static_cast<std::ptrdiff_t>(height - 2);
     std::vector<LiveLine> out(lines.begin(), lines.begin() + kept);
     out.push_back(
-        {.text = fmt::format("... and {} lines more", std::ssize(lines) - kept), .detail = {}});
+        {.text = fmt::format("... and {} more lines", std::ssize(lines) - kept), .detail = {}});
     return out;
 }
 

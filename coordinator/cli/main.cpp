@@ -16,6 +16,7 @@
 #include "coordinator/cli/completion.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/help.hpp"
+#include "coordinator/cli/structured_output.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -191,6 +192,25 @@ void complete_suggestions(const ClusterChoice& choice, Terminal& terminal) {
     }
 }
 
+int run_command(const Invocation& invocation, const std::vector<std::string>& words,
+                Terminal& terminal) {
+    if (!invocation.taken_for.empty()) {
+        terminal.write_error(fmt::format("note: running `{}`\n", invocation.taken_for));
+    }
+    if (const auto done = run_in_context(invocation, words, terminal)) {
+        return *done;
+    }
+    if (invocation.collects_result) {
+        terminal.collect_result();
+    }
+    const ClusterChoice choice{invocation.name, invocation.dir};
+    complete_suggestions(choice, terminal);
+    if (const auto meant = check_bootstrap(invocation.bootstrap, choice); !meant) {
+        return report_error(terminal, meant.error());
+    }
+    return std::visit(Runner(invocation, terminal), invocation.command);
+}
+
 int run(const std::vector<std::string>& words) {
     const auto parsed = parse_args(words);
     const auto* invocation = std::get_if<Invocation>(&parsed);
@@ -199,21 +219,12 @@ int run(const std::vector<std::string>& words) {
         terminal.write(help_text(help->path));
         return 0;
     }
-    if (const auto* error = std::get_if<UsageError>(&parsed)) {
-        return report_usage(terminal, *error);
-    }
-    if (!invocation->taken_for.empty()) {
-        terminal.write_error(fmt::format("note: taken for `{}`\n", invocation->taken_for));
-    }
-    if (const auto done = run_in_context(*invocation, words, terminal)) {
-        return *done;
-    }
-    const ClusterChoice choice{invocation->name, invocation->dir};
-    complete_suggestions(choice, terminal);
-    if (const auto meant = check_bootstrap(invocation->bootstrap, choice); !meant) {
-        return report_error(terminal, meant.error());
-    }
-    return std::visit(Runner(*invocation, terminal), invocation->command);
+    terminal.set_format(invocation != nullptr ? invocation->format : requested_format(words));
+    const int exit_code = invocation != nullptr
+                              ? run_command(*invocation, words, terminal)
+                              : report_usage(terminal, std::get<UsageError>(parsed));
+    print_structured_result(terminal, exit_code);
+    return exit_code;
 }
 
 }  // namespace

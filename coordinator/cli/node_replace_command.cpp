@@ -19,6 +19,7 @@
 #include "coordinator/cli/commands.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/node/lost_replicas.hpp"
+#include "coordinator/cli/node/unclean_election.hpp"
 #include "coordinator/cli/scale_controllers.hpp"
 
 namespace ballast::cli {
@@ -27,6 +28,9 @@ namespace {
 namespace net = boost::asio;
 
 constexpr std::chrono::seconds kElection{30};
+// Kafka responds at this timeout if it missed the result, so it must end before our deadline.
+constexpr std::chrono::seconds kElectionInKafka{8};
+constexpr std::chrono::seconds kElectionPause{2};
 constexpr std::chrono::seconds kListLogs{10};
 
 struct ReplicaStates {
@@ -53,60 +57,44 @@ Result<std::set<std::string>> surviving_logs(const ChosenNodes& chosen) {
     return std::set<std::string>(logs.begin(), logs.end());
 }
 
-Result<void> check_elected(const kafka::ElectionResults& results) {
-    if (results.error != 0) {
-        const auto name = kafka::error_name(results.error);
-        return fail(ErrorKind::refused, "Kafka elects nobody: " + name, name);
-    }
-    for (const auto& partition : results.partitions) {
-        const auto name = kafka::error_name(partition.error);
-        if (partition.error != 0 && name != "ELECTION_NOT_NEEDED") {
-            return fail(ErrorKind::refused,
-                        fmt::format("{}-{} gets no leader: {}", partition.topic,
-                                    partition.partition, partition.message),
-                        name);
-        }
-    }
-    return {};
-}
-
 // Of those who lack the last records.
 Result<void> elect_others(const ClusterChoice& choice,
                           const std::vector<kafka::TopicPartitions>& partitions) {
-    return ask_any_broker<void>(
-        choice,
+    const auto elect =
         // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
         [&](kafka::Exchange& exchange, kafka::CallLimit limit) -> net::awaitable<Result<void>> {
-            CO_TRY(const auto results,
-                   co_await exchange.ask(
-                       kafka::ApiKey::elect_leaders,
-                       kafka::encode_elect_leaders({.type = kafka::ElectionType::unclean,
-                                                    .topics = partitions,
-                                                    .timeout = kElection}),
-                       kafka::decode_elect_leaders, limit));
-            co_return check_elected(results);
-        },
-        kElection);
+        CO_TRY(
+            const auto results,
+            co_await exchange.ask(kafka::ApiKey::elect_leaders,
+                                  kafka::encode_elect_leaders({.type = kafka::ElectionType::unclean,
+                                                               .topics = partitions,
+                                                               .timeout = kElectionInKafka}),
+                                  kafka::decode_elect_leaders, limit));
+        co_return check_elected(results);
+    };
+    return elect_until_answered([&] { return ask_any_broker<void>(choice, elect, kElection); },
+                                kElectionPause);
 }
 
 Result<NodeIdentity> find_lost(const ChosenNodes& chosen) {
     const auto& node = chosen.nodes.front();
     if (node.role == Role::controller) {
-        return fail(
-            ErrorKind::refused,
-            fmt::format(
-                "{0} has to run before it gets a vote: `ballast node start {0}`, then this again",
-                node.name));
+        return fail(ErrorKind::refused,
+                    fmt::format("{0} must be running before it can become a voter; run `ballast "
+                                "node start {0}`, then repeat this command",
+                                node.name));
     }
     if (node.role != Role::kafka) {
         return fail(ErrorKind::refused,
-                    fmt::format("{} needs no order: with an empty disk it copies all from the "
-                                "other servers",
+                    fmt::format("{} does not need to be replaced: a ZooKeeper server with an empty "
+                                "disk copies its data from the other servers",
                                 node.name));
     }
     TRY(const auto agents, agents_of(chosen.folder));
     if (const auto report = agent_api::ask_nodes(agents, {node}).front(); report && report->ready) {
-        return fail(ErrorKind::refused, fmt::format("{} serves: it has its records", node.name));
+        return fail(ErrorKind::refused,
+                    fmt::format("{} is running and has its data, so there is nothing to replace",
+                                node.name));
     }
     return node;
 }
@@ -131,8 +119,8 @@ Result<LostReplicas> look(const NodeReplaceOptions& options, const ClusterChoice
     if (std::ranges::find(metadata.brokers, node.id, &kafka::Broker::id) !=
         metadata.brokers.end()) {
         return fail(ErrorKind::refused,
-                    fmt::format("the cluster still counts on {}: try again once its session has "
-                                "ended, within 18 s of its end",
+                    fmt::format("{} is still registered in the cluster; try again when its session "
+                                "has expired, at most 18 s after it stopped",
                                 node.name));
     }
     const auto logs = surviving_logs(chosen);
@@ -182,15 +170,15 @@ Result<void> give_up(const ClusterChoice& choice, const ChosenNodes& chosen,
                      const NodeIdentity& node, const LostReplicas& lost, Terminal& terminal) {
     if (!lost.behind.empty()) {
         TRY_VOID(elect_others(choice, lost.behind));
-        terminal.write("others lead what they have\n");
+        terminal.write("Out-of-sync replicas were elected as leaders.\n");
     }
     if (lost.alone.empty()) {
         return {};
     }
     if (runs_elsewhere(chosen.folder)) {
         return fail(ErrorKind::refused,
-                    fmt::format("what nobody else has is given up on the broker's own machine: "
-                                "`ballast node show {}` names the file to make there",
+                    fmt::format("partitions with no other replica must be given up on the broker's "
+                                "own host; `ballast node show {}` names the file to create there",
                                 node.name));
     }
     return write_file_durably(chosen.folder.node(node.name).accepted_loss(), "");
@@ -210,6 +198,8 @@ int run_node_replace(const NodeReplaceOptions& options, const ClusterChoice& cho
     if (!lost) {
         return report_error(terminal, lost.error());
     }
+    terminal.result()["node"] = node->name;
+    terminal.result()["data_loss"] = !lost->empty();
     if (!lost->away.empty()) {
         return refuse_while_offline(*node, *lost, options, terminal);
     }
@@ -218,12 +208,17 @@ int run_node_replace(const NodeReplaceOptions& options, const ClusterChoice& cho
                                          lost_replicas_page(*lost)));
         if (!options.accept_loss) {
             return report_error(
-                terminal, {ErrorKind::refused, "records would be lost: bring its disk back", {}},
+                terminal,
+                {ErrorKind::refused,
+                 "records would be lost; restore the broker's disk if you can, or accept the loss",
+                 {}},
                 accepting_command(node->name, options.also_lost));
         }
-        if (!options.yes && !terminal.confirm("Type the cluster's name to give these records up: ",
-                                              node->cluster)) {
-            return report_error(terminal, {ErrorKind::refused, "nothing is changed", {}});
+        if (!options.yes &&
+            !terminal.confirm("These records will be lost permanently.", node->cluster)) {
+            return report_error(
+                terminal,
+                {ErrorKind::refused, "the loss was not confirmed, so nothing was changed", {}});
         }
         if (const auto given = give_up(choice, *chosen, *node, *lost, terminal); !given) {
             return report_error(terminal, given.error());

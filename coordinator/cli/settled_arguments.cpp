@@ -48,10 +48,10 @@ std::optional<UsageError> check_alternatives(const Arguments& arguments) {
     }
     for (const auto& [what, names] : all) {
         if (given[what] != 1) {
-            return UsageError{
-                std::string(arguments.command->path),
-                fmt::format("{} is {}", what, given[what] == 0 ? "missing" : "said twice"),
-                "give one of " + join(names, ", ")};
+            return UsageError{std::string(arguments.command->path),
+                              fmt::format("{} is {}", what,
+                                          given[what] == 0 ? "missing" : "given more than once"),
+                              "give one of " + join(names, ", ")};
         }
     }
     return std::nullopt;

@@ -134,8 +134,25 @@ Terminal Terminal::of_process(bool no_colour) {
 Terminal::Terminal(TerminalTraits traits, Streams streams)
     : traits_(traits), streams_(std::move(streams)) {}
 
+void Terminal::collect_result() {
+    if (is_structured(format_)) {
+        collects_result_ = true;
+        traits_.is_tty = false;
+        traits_.colour = false;
+    }
+}
+
 void Terminal::write(std::string_view text) {
+    if (collects_result_) {
+        (void)streams_.err(text);
+    } else {
+        write_result(text);
+    }
+}
+
+void Terminal::write_result(std::string_view text) {
     if (!reader_gone_ && !text.empty()) {
+        has_written_ = true;
         reader_gone_ = !streams_.out(text);
     }
 }
@@ -158,7 +175,7 @@ bool Terminal::confirm(std::string_view question, std::string_view wanted) {
         return false;
     }
     write_error(std::string(question) + "\nType " + paint_error(Colour::bold, wanted) +
-                " to go on: ");
+                " to continue: ");
     const auto answer = streams_.read_line();
     return answer && trim(*answer) == wanted;
 }

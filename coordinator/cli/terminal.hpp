@@ -2,6 +2,8 @@
 // questions.
 #pragma once
 
+#include <json/value.h>
+
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -10,6 +12,8 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+
+#include "coordinator/cli/output_format.hpp"
 
 namespace ballast::cli {
 
@@ -21,6 +25,13 @@ struct TerminalTraits {
     bool input_is_tty = false;  // standard input
     bool colour = false;        // of standard output
     bool error_colour = false;  // of standard error
+};
+
+// The last error that a command reported, for JSON and YAML output.
+struct ReportedFailure {
+    std::string message;
+    std::string code;
+    std::string next;
 };
 
 // Made once in main, used by one thread. Writes go straight to the file descriptor.
@@ -74,11 +85,31 @@ class Terminal {
     // False at once when no person is there to answer; the caller says which flag to give.
     bool confirm(std::string_view question, std::string_view wanted);
 
+    // The format that `-o` asked for; print_structured_result() prints in it at the end.
+    void set_format(OutputFormat format) { format_ = format; }
+    OutputFormat format() const { return format_; }
+    // With JSON or YAML, write() goes to standard error from now on, so that standard output gets
+    // only result(). With other formats this does nothing.
+    void collect_result();
+    bool collects_result() const { return collects_result_; }
+    Json::Value& result() { return result_; }
+    ReportedFailure& failure() { return failure_; }
+    const ReportedFailure& failure() const { return failure_; }
+    // Writes to standard output even while the result is collected.
+    void write_result(std::string_view text);
+    // True once something was written to standard output.
+    bool has_written() const { return has_written_; }
+
   private:
     TerminalTraits traits_;
     Streams streams_;
     std::function<std::string(std::string_view)> complete_;
     bool reader_gone_ = false;
+    bool has_written_ = false;
+    bool collects_result_ = false;
+    OutputFormat format_ = OutputFormat::text;
+    Json::Value result_{Json::objectValue};
+    ReportedFailure failure_;
 };
 
 // One line of a live area.

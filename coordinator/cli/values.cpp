@@ -80,7 +80,7 @@ std::optional<std::string> duration_problem(const ValueSpec& spec, std::string_v
 }  // namespace
 
 bool is_node_word(std::string_view word) {
-    for (const std::string_view role : {"kafka-", "zookeeper-"}) {
+    for (const std::string_view role : {"kafka-", "controller-", "zookeeper-"}) {
         if (word.starts_with(role) && word.size() > role.size()) {
             return std::ranges::all_of(word.substr(role.size()), is_digit);
         }
@@ -94,8 +94,13 @@ std::string canonical_value(const ValueSpec& spec, std::string_view value) {
         spec.kind == ValueKind::moment && parse_rfc3339(in_utc)) {
         return in_utc;
     }
+    // Each command has one of the two formats for people, and takes both names for it.
+    const auto is_for_people = [](const std::string& name) {
+        return name == "text" || name == "table";
+    };
     const auto same = std::ranges::find_if(spec.choices, [&](std::string_view candidate) {
-        return to_lower(candidate) == to_lower(value);
+        return to_lower(candidate) == to_lower(value) ||
+               (is_for_people(to_lower(candidate)) && is_for_people(to_lower(value)));
     });
     return std::string(same == spec.choices.end() ? value : *same);
 }
@@ -118,17 +123,18 @@ std::optional<std::string> value_problem(const ValueSpec& spec, std::string_view
             return unless(is_positive_duration(value) || parse_rfc3339(value).has_value(),
                           "must be a duration like 5m or a time like 2026-01-31T09:00:00Z");
         case ValueKind::node:
-            return unless(is_node_name(value), "must be a node's name like kafka-0 or zookeeper-1");
+            return unless(is_node_name(value),
+                          "must be a node name such as kafka-0 or zookeeper-1");
         case ValueKind::topic:
             // An ACL may have the wildcard in its name; the command judges it.
             return unless(is_topic_name(value) || (!spec.word.empty() && value.contains(spec.word)),
-                          "must be a topic's name: 1 to 249 letters, digits, '.', '_' or '-'");
+                          "must be a topic name: 1 to 249 letters, digits, '.', '_' or '-'");
         case ValueKind::key_value:
             return unless(value.find('=') != std::string_view::npos && value.front() != '=',
                           "must be KEY=VALUE, like retention.ms=60000");
         case ValueKind::cluster:
             return unless(value.find('/') == std::string_view::npos && value.front() != '.',
-                          "must be a cluster's name, not a path; a folder goes to --dir");
+                          "must be a cluster name, not a path; use --dir for a directory");
         case ValueKind::flag:
         case ValueKind::text:
         case ValueKind::maybe_node:

@@ -29,6 +29,7 @@ int exit_code_of(const Error& error) {
 }
 
 void print_problem(Terminal& terminal, std::string_view message) {
+    terminal.failure() = {.message = std::string(message)};
     terminal.write_error(
         fmt::format("{} {}\n", terminal.paint_error(Colour::red, "error:"), message));
 }
@@ -40,6 +41,7 @@ void print_warning(Terminal& terminal, std::string_view message) {
 
 int print_error(Terminal& terminal, const Error& error) {
     print_problem(terminal, error.message);
+    terminal.failure().code = error.code;
     return exit_code_of(error);
 }
 

@@ -1,6 +1,8 @@
 ballast_test(cli_args_test
   SOURCES args_test.cpp completion_test.cpp guesses_test.cpp help_test.cpp wrong_command_lines_test.cpp
+          cli_reference_test.cpp
   DEPS ballast_cli_args)
+target_compile_definitions(cli_args_test PRIVATE BALLAST_REPOSITORY="${PROJECT_SOURCE_DIR}")
 ballast_test(cli_output_test
   SOURCES answer_test.cpp cluster_status_test.cpp display_width_test.cpp events_test.cpp log_line_test.cpp
           logs_test.cpp node_unit_test.cpp offline_logs_test.cpp status_output_test.cpp
@@ -8,6 +10,7 @@ ballast_test(cli_output_test
   DEPS ballast_cli_output yaml-cpp jsoncpp_lib)
 ballast_test(cli_node_test
   SOURCES agent_upgrade_test.cpp node_page_test.cpp lost_replicas_test.cpp orders_test.cpp
+          unclean_election_test.cpp
   DEPS ballast_cli_node)
 ballast_test(cli_overview_test
   SOURCES overview_pages_test.cpp
@@ -38,6 +41,7 @@ ballast_test(cli_agents_test
   DEPS ballast_cli_agents)
 ballast_test(cli_commands_test
   SOURCES acl_uses_test.cpp acl_words_test.cpp client_config_test.cpp served_certificates_test.cpp commands_test.cpp document_edit_test.cpp program_test.cpp quota_words_test.cpp revision_text_test.cpp several_nodes_test.cpp
+          structured_output_test.cpp
   DEPS ballast_cli_commands)
 add_dependencies(cli_commands_test ballast ballast-agent)
 target_compile_definitions(cli_commands_test PRIVATE

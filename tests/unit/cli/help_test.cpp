@@ -81,9 +81,22 @@ TEST(Help, WinsOverWhatIsWrongOrMissing) {
 TEST(Help, OfTheProgramListsEveryCommand) {
     const auto result = parse_args(std::vector<std::string>{"--help"});
     ASSERT_TRUE(std::holds_alternative<HelpWanted>(result));
-    const std::string help = help_text("");
+    const std::string help = unwrapped(help_text(""));
+    const std::string all = help_text("all");
     for (const CommandSpec& command : command_table()) {
-        EXPECT_NE(help.contains("  " + std::string(command.path) + " "), command.hidden);
+        EXPECT_NE(all.contains("\n  " + std::string(command.path) + " "), command.hidden)
+            << command.path;
+        for (const auto& word : path_words(command.path)) {
+            EXPECT_TRUE(help.contains(word) || command.hidden) << command.path;
+        }
+    }
+}
+
+TEST(Help, ShowsTheCommonCommandsOnTheFirstScreen) {
+    const std::string help = help_text("");
+    EXPECT_LE(std::ranges::count(help.substr(0, help.find("All commands by subject:")), '\n'), 24);
+    for (const auto line : split(help, '\n')) {
+        EXPECT_LE(display_width(line), 80U) << line;
     }
 }
 

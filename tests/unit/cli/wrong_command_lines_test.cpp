@@ -16,7 +16,7 @@ struct WrongLine {
 const WrongLine kWrongLines[] = {
     {{}, "a command is missing"},
     {{},
-     "there are: up, status, logs, events, down, config, topic, group, quota, user, acl, "
+     "available commands: up, status, logs, events, down, config, topic, group, quota, user, acl, "
      "client-config, "
      "certificates, health, top, may-stop, "
      "plan, canary, dashboard, roll, operations, scale, rebalance, diff, apply, edit, drift, "
@@ -31,7 +31,7 @@ const WrongLine kWrongLines[] = {
     {{""}, "unknown command ''"},
     {{"stauts"}, "did you mean status?"},
     {{"dow"}, "did you mean down?"},
-    {{"frobnicate"}, "there are: up, status"},
+    {{"frobnicate"}, "available commands: up, status"},
     {{"UP!"}, "unknown command 'UP!'"},
     {{"--brokers", "3"}, "unknown option --brokers"},
     {{"--brokers", "3"}, "--brokers is an option of `ballast up`"},
@@ -97,13 +97,13 @@ const WrongLine kWrongLines[] = {
     {{"down", "--prge"}, "did you mean --purge?"},
     {{"down", "--force"}, "unknown option --force"},
     {{"config"}, "a command of config is missing"},
-    {{"config"}, "there are: validate, render, import"},
+    {{"config"}, "available commands: validate, render, import"},
     {{"config", "check", "x"}, "unknown command 'config check'"},
     {{"config", "validat", "x"}, "did you mean validate?"},
     {{"config", "validate"}, "FILE is missing"},
     {{"config", "validate", "a", "b"}, "unexpected argument 'b'"},
     {{"config", "render", "c.yaml", "--node", "0"}, "must be a node's name"},
-    {{"topic"}, "there are: create, list, describe, alter, delete"},
+    {{"topic"}, "available commands: create, list, describe, alter, delete"},
     {{"topic", "make", "t"}, "unknown command 'topic make'"},
     {{"delete", "topic", "t"}, "unknown command 'delete'"},
     {{"topic", "delte", "t"}, "did you mean delete?"},
@@ -119,7 +119,7 @@ const WrongLine kWrongLines[] = {
     {{"topic", "list", "orders"}, "unexpected argument 'orders'"},
     {{"topic", "describe"}, "NAME is missing"},
     {{"topic", "delete", "a", "b"}, "unexpected argument 'b'"},
-    {{"node"}, "there are: show, stop, start, restart, hold, release, replace, unit"},
+    {{"node"}, "available commands: show, stop, start, restart, hold, release, replace, unit"},
     {{"node", "kill", "kafka-0"}, "unknown command 'node kill'"},
     {{"node", "restrat", "kafka-0"}, "did you mean restart?"},
     {{"node", "show"}, "NODE is missing"},
@@ -139,7 +139,7 @@ const WrongLine kWrongLines[] = {
     {{"events", "--level", "WARM"}, "did you mean WARN?"},
     {{"events", "--tail", "5"}, "--tail is an option of `ballast logs`"},
     {{"events", "-o", "yaml"}, "must be one of text, json"},
-    {{"agent"}, "there are: upgrade"},
+    {{"agent"}, "available commands: upgrade"},
     {{"agent", "upgrade"}, "--binary is missing"},
     {{"agent", "upgrade", "--binary"}, "--binary needs a value"},
     {{"agent", "upgrade", "0", "--binary", "x"}, "must be a node's name"},
