@@ -19,7 +19,7 @@ net::awaitable<Result<Readiness>> ask_controller(ProbeTarget target, millisecond
     auto login = PeerLogin::for_controllers(target.node);
     if (!login) {
         co_return fail(ErrorKind::unreachable,
-                       "the controller was not started yet: " + login.error().message);
+                       "the controller has not been started yet: " + login.error().message);
     }
     CO_TRY(auto connection, co_await log_in_as_peer(*std::move(login), target.address,
                                                     own_address(target.address), limit));
@@ -57,14 +57,15 @@ Readiness judge_controller(const kafka::ClusterDescription& controllers, bool le
         return {.serving = false,
                 .registered = false,
                 .code = "NO_QUORUM",
-                .reason = fmt::format("controller {} runs, and knows no leader", target.id)};
+                .reason = fmt::format("controller {} is running but knows of no quorum leader",
+                                      target.id)};
     }
     return {.serving = true,
             .registered = true,
             .code = {},
             .reason = controllers.controller_id == target.id
-                          ? fmt::format("leads the controllers as {}", target.id)
-                          : fmt::format("follows controller {}", controllers.controller_id)};
+                          ? fmt::format("controller {} is the quorum leader", target.id)
+                          : fmt::format("following controller {}", controllers.controller_id)};
 }
 
 net::awaitable<Readiness> probe_controller(ProbeTarget target, milliseconds limit) {

@@ -55,16 +55,16 @@ Readiness judge_kafka(const kafka::Metadata& metadata, const ProbeTarget& target
         return {.serving = false,
                 .registered = false,
                 .code = "NOT_REGISTERED",
-                .reason = fmt::format("broker {} answers, but the controller has not told it that "
-                                      "it is a member of the cluster",
+                .reason = fmt::format("broker {} responds, but the controller has not yet "
+                                      "confirmed that it is a member of the cluster",
                                       target.id)};
     }
     if (self->host != target.address || self->port != target.port) {
         return {.serving = false,
                 .registered = false,
                 .code = "WRONG_ADDRESS",
-                .reason = fmt::format("the cluster knows broker {} at {}, this one is at {}: "
-                                      "is there another with the same id?",
+                .reason = fmt::format("broker {} is registered at {}, but this node is at {}; "
+                                      "check whether another broker has the same ID",
                                       target.id,
                                       with_port(self->host, static_cast<std::uint16_t>(self->port)),
                                       with_port(target.address, target.port))};
@@ -73,12 +73,12 @@ Readiness judge_kafka(const kafka::Metadata& metadata, const ProbeTarget& target
         return {.serving = false,
                 .registered = true,
                 .code = "NO_CLUSTER_ID",
-                .reason = fmt::format("broker {} does not know its cluster's id yet", target.id)};
+                .reason = fmt::format("broker {} does not know the cluster ID yet", target.id)};
     }
     return {.serving = true,
             .registered = true,
             .code = {},
-            .reason = fmt::format("serves clients on {} as broker {}",
+            .reason = fmt::format("serving clients on {} as broker {}",
                                   with_port(target.address, target.port), target.id)};
 }
 

@@ -45,15 +45,17 @@ KnownTopics::KnownTopics(const ProbeTarget& target)
 std::string KnownTopics::in_words() const {
     if (!blind_because_.empty()) {
         return fmt::format(
-            "broker {} answers, but whether it knows the cluster's topics cannot be told: {}",
+            "broker {} responds, but Ballast cannot check whether it knows the cluster's topics: "
+            "{}",
             broker_, blind_because_);
     }
     if (!awaited_.listed) {
-        return fmt::format("broker {} answers; does it know the cluster's topics?", broker_);
+        return fmt::format("broker {} responds; checking whether it knows the cluster's topics",
+                           broker_);
     }
     return fmt::format(
-        "broker {} answers, but the controller has not told it {} of the cluster's topics yet "
-        "({}): its clients hear that they do not exist",
+        "broker {} responds, but has not yet received {} of the cluster's topics from the "
+        "controller ({}); its clients are told that they do not exist",
         broker_, awaited_.names.size(), names_of(awaited_.names));
 }
 
@@ -105,10 +107,10 @@ std::optional<Finding> topics_warning(const Readiness& readiness, const std::str
     return Finding{
         .code = readiness.code,
         .reason = readiness.reason,
-        .next_step = fmt::format("see that ZooKeeper serves and one broker is the controller "
-                                 "(ballast status, ballast health); if it stays so: ballast node "
-                                 "restart {}",
-                                 node)};
+        .next_step = fmt::format(
+            "check that ZooKeeper is serving and that one broker is the controller (`ballast "
+            "status`, `ballast health`); if this persists, run `ballast node restart {}`",
+            node)};
 }
 
 bool was_ready(const RestartHistory& history, const ProcessIdentity& jvm) {

@@ -14,8 +14,8 @@ Result<void> may_leave(const BrokerFigures& broker) {
         return {};
     }
     return fail(ErrorKind::refused,
-                fmt::format("the broker itself says that it leads {} partitions without a replica "
-                            "to spare ({} of them under min ISR)",
+                fmt::format("the broker reports that it leads {} partitions at or under min ISR "
+                            "({} of them under min ISR)",
                             at + under, under),
                 "NO_REPLICA_TO_SPARE");
 }
@@ -25,7 +25,8 @@ Result<void> may_leave(const EnsembleFacts& ensemble) {
         return {};
     }
     return fail(ErrorKind::refused,
-                fmt::format("without this server {} of {} serve, by their own words: no majority",
+                fmt::format("without this server, only {} of {} servers report that they are "
+                            "serving, which is not a majority",
                             std::ranges::count_if(ensemble.others, &PeerFacts::serving),
                             ensemble.others.size() + 1),
                 "NO_MAJORITY_WITHOUT_IT");

@@ -31,7 +31,7 @@ net::awaitable<Readiness> probe(ProbeTarget target, std::chrono::milliseconds li
             co_return co_await row.probe(std::move(target), limit);
         }
     }
-    co_return judge_failure({ErrorKind::internal, "no probe for this role", {}}, target);
+    co_return judge_failure({ErrorKind::internal, "there is no probe for this role", {}}, target);
 }
 
 }  // namespace ballast::agent

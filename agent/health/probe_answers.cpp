@@ -73,7 +73,7 @@ ProbeAnswer startup_answer(const ProbeInput& input) {
 
 ProbeAnswer live_answer(const ProbeInput& input) {
     return {{{"loop", input.lateness < kLongestLateness,
-              fmt::format("the agent's loop is {} ms late", input.lateness.count())}}};
+              fmt::format("the agent's event loop is {} ms late", input.lateness.count())}}};
 }
 
 ProbeAnswer ready_answer(const ProbeInput& input) {

@@ -25,8 +25,9 @@ Readiness with_refusal(Readiness probed, const std::string& refusal) {
     if (probed.code == "NOT_REGISTERED" && !refusal.empty()) {
         probed.code = "BROKERS_REFUSED";
         probed.reason = fmt::format(
-            "{}, since brokers refuse one another ('{}' in its log): `ballast down`, then `ballast "
-            "up` has all of them log in alike",
+            "{}, because the brokers reject each other's connections ('{}' in its log); run "
+            "`ballast down` and then `ballast up`, so that all brokers authenticate in the same "
+            "way",
             probed.reason, refusal);
     }
     return probed;

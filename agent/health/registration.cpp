@@ -56,7 +56,7 @@ Readiness Registration::judge(Readiness probed) const {
     probed.registered = false;
     probed.code = "REGISTRATION_LOST";
     probed.reason = fmt::format(
-        "ZooKeeper answers and has no registration of broker {}: the cluster goes on without it",
+        "broker {} is no longer registered in ZooKeeper, so the cluster operates without it",
         broker_);
     return probed;
 }

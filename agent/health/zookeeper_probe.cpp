@@ -16,24 +16,26 @@ Readiness judge_zookeeper(const zookeeper::ServerStatus& status, const ProbeTarg
         return {.serving = false,
                 .registered = false,
                 .code = "NO_QUORUM",
-                .reason = fmt::format("ZooKeeper server {} runs, but is in no quorum", target.id)};
+                .reason = fmt::format("ZooKeeper server {} is running but is not part of a quorum",
+                                      target.id)};
     }
     const bool member = status.mode == Mode::leader || status.mode == Mode::follower ||
                         status.mode == Mode::observer ||
                         (status.mode == Mode::standalone && target.ensemble_size == 1);
     if (!member) {
-        return {.serving = false,
-                .registered = false,
-                .code = "WRONG_MODE",
-                .reason = fmt::format("ZooKeeper server {} serves as {}, not in the ensemble of {}",
-                                      target.id, zookeeper::to_string(status.mode),
-                                      target.ensemble_size)};
+        return {
+            .serving = false,
+            .registered = false,
+            .code = "WRONG_MODE",
+            .reason = fmt::format(
+                "ZooKeeper server {} is running in {} mode, not as a member of the ensemble of {}",
+                target.id, zookeeper::to_string(status.mode), target.ensemble_size)};
     }
     return {
         .serving = true,
         .registered = true,
         .code = {},
-        .reason = fmt::format("serves clients on {} as {}", with_port(target.address, target.port),
+        .reason = fmt::format("serving clients on {} as {}", with_port(target.address, target.port),
                               zookeeper::to_string(status.mode))};
 }
 

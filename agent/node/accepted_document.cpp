@@ -35,7 +35,7 @@ Result<document::Document> load_accepted(const NodeFolder& folders) {
     auto document = read_document(folders.accepted());
     if (!document && document.error().kind == ErrorKind::not_found) {
         return fail(ErrorKind::refused,
-                    "this node has accepted no document yet; `ballast up` gives it one",
+                    "this node has no cluster configuration yet; run `ballast up` to provide one",
                     "NO_DOCUMENT");
     }
     return document;
@@ -45,7 +45,8 @@ Result<document::Document> accept_document(const NodeFolder& folders,
                                            const std::filesystem::path& file, FileCalls& calls) {
     if (is_running(folders)) {
         return fail(ErrorKind::refused,
-                    "the node runs; a running node takes a new document only by an operation",
+                    "the node is running, and a running node accepts a new cluster configuration "
+                    "only through an operation",
                     "NODE_RUNNING");
     }
     TRY(auto document, read_document(file));

@@ -21,15 +21,15 @@ Result<void> check_caller(const Command& command, const Caller& caller) {
         return {};
     }
     return caller.coordinator
-               ? refuse("NO_EPOCH", "a coordinator's command carries its epoch")
-               : refuse("EPOCH_NOT_YOURS", "only a coordinator's command carries an epoch");
+               ? refuse("NO_EPOCH", "a command from a coordinator must include its epoch")
+               : refuse("EPOCH_NOT_YOURS",
+                        "only a command from a coordinator may include an epoch");
 }
 
 Result<void> check_epoch(const Command& command, const Journal& journal) {
     if (command.epoch && *command.epoch < journal.epoch) {
         return refuse("STALE_EPOCH",
-                      fmt::format("epoch {} is over: a coordinator with epoch {} has taken its "
-                                  "place",
+                      fmt::format("epoch {} is stale: a coordinator with epoch {} has taken over",
                                   *command.epoch, journal.epoch));
     }
     return {};
@@ -51,21 +51,24 @@ Result<Admission> admit(const Command& command, const Caller& caller, const Jour
     TRY_VOID(check_caller(command, caller));
     if (const auto* earlier = journal.find_command(command.id)) {
         if (earlier->digest != digest(command)) {
-            return refuse("ID_REUSED", fmt::format("the id {} was another command's", command.id));
+            return refuse(
+                "ID_REUSED",
+                fmt::format("the ID {} was already used for a different command", command.id));
         }
         return Admission::repeated;
     }
     TRY_VOID(check_epoch(command, journal));
     if (command.expected_incarnation && *command.expected_incarnation != incarnation) {
-        return refuse("WRONG_INCARNATION", fmt::format("the JVM is {}, not {}",
+        return refuse("WRONG_INCARNATION", fmt::format("the JVM is {}, but the command expects {}",
                                                        incarnation.empty() ? "gone" : incarnation,
                                                        *command.expected_incarnation));
     }
     if (journal.hold && acts_on_jvm(command.verb)) {
         return refuse(
             "ON_HOLD",
-            fmt::format("the node is on hold by {}{}{}: release it first", journal.hold->by,
-                        journal.hold->reason.empty() ? "" : ": ", journal.hold->reason));
+            fmt::format(
+                "the node is under a maintenance hold set by {}{}{}; release the hold first",
+                journal.hold->by, journal.hold->reason.empty() ? "" : ": ", journal.hold->reason));
     }
     return Admission::fresh;
 }
@@ -76,18 +79,17 @@ Result<void> check_in_time(const Command& command, WallTime now) {
     }
     if (command.epoch && *command.expires - now > kLongestOrder) {
         return refuse("CLOCKS_DIFFER",
-                      fmt::format("the command is good until {} and it is {} here: the clocks of "
-                                  "the two machines differ",
+                      fmt::format("the command is valid until {}, but the time on this node is {}: "
+                                  "the clocks of the two hosts differ",
                                   to_rfc3339(*command.expires, true), to_rfc3339(now, true)));
     }
     if (now <= *command.expires) {
         return {};
     }
-    return refuse(
-        "EXPIRED",
-        fmt::format("the command was good until {} and came at {}: it was held up, or the "
-                    "clocks of the two machines differ",
-                    to_rfc3339(*command.expires, true), to_rfc3339(now, true)));
+    return refuse("EXPIRED",
+                  fmt::format("the command expired at {} and arrived at {}: it was delayed, or the "
+                              "clocks of the two hosts differ",
+                              to_rfc3339(*command.expires, true), to_rfc3339(now, true)));
 }
 
 }  // namespace ballast::agent

@@ -26,10 +26,10 @@ Result<void> check_not_retired(const NodeFolder& folders) {
     if (!fs::exists(folders.state() / kRetired, error)) {
         return {};
     }
-    return fail(
-        ErrorKind::refused,
-        "its volume is of a migration that was taken back; another one needs an empty volume",
-        "CONTROLLER_RETIRED");
+    return fail(ErrorKind::refused,
+                "the controller's volume belongs to a migration that was rolled back; a new "
+                "migration needs an empty volume",
+                "CONTROLLER_RETIRED");
 }
 
 }  // namespace ballast::agent

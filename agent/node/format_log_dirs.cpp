@@ -81,12 +81,13 @@ Result<void> format_log_dirs(const std::vector<fs::path>& dirs, const NodeIdenti
             continue;
         }
         if (has_records(dir)) {
-            return fail(ErrorKind::refused,
-                        fmt::format("{0} has records and no {1}, which says whose they are: bring "
-                                    "the file back, from a copy of the volume, or give the node an "
-                                    "empty one",
-                                    dir.string(), kMeta),
-                        "NOT_FORMATTED");
+            return fail(
+                ErrorKind::refused,
+                fmt::format(
+                    "{0} contains records but no {1}, which identifies their owner; restore the "
+                    "file from a copy of the volume, or give the node an empty volume",
+                    dir.string(), kMeta),
+                "NOT_FORMATTED");
         }
         const bool is_first = dir == dirs.front() && begins;
         auto one =

@@ -46,8 +46,8 @@ Result<NodeIdentity> identity_before(const NodeFolder& folder, const ClusterNode
     }
     if (before->cluster != cluster.cluster || before->name != node.name) {
         return fail(ErrorKind::refused,
-                    fmt::format("{} is the folder of {} in {}, not of {} in {}: give this node its "
-                                "own volume",
+                    fmt::format("{} is the directory of {} in cluster {}, not of {} in cluster {}; "
+                                "give this node its own volume",
                                 folder.root.string(), before->name, before->cluster, node.name,
                                 cluster.cluster),
                     "OTHER_NODE");
@@ -65,7 +65,7 @@ Result<void> take_credentials(const JoinInputs& inputs, FileCalls& calls) {
         fs::create_directory_symlink(kept, inputs.folder.pki(), error);
         if (error) {
             return std::unexpected(
-                system_error("cannot make " + inputs.folder.pki().string(), error.value()));
+                system_error("cannot create " + inputs.folder.pki().string(), error.value()));
         }
     }
     const std::array files{std::pair{"ca.crt", inputs.folder.ca_certificate()},
@@ -141,14 +141,15 @@ Result<NodeIdentity> join_cluster(const JoinInputs& inputs, FileCalls& calls) {
     const auto* const node =
         inputs.name.empty() ? cluster.on_host(inputs.host) : cluster.named(inputs.name);
     if (node == nullptr) {
-        return fail(ErrorKind::invalid,
-                    inputs.name.empty()
-                        ? fmt::format("{}: no node has the address {}, this host's name",
-                                      nodes_file.string(), inputs.host)
-                        : fmt::format("{}: there is no node {}", nodes_file.string(), inputs.name));
+        return fail(
+            ErrorKind::invalid,
+            inputs.name.empty()
+                ? fmt::format("{}: no node has the address {}, which is the name of this host",
+                              nodes_file.string(), inputs.host)
+                : fmt::format("{}: there is no node {}", nodes_file.string(), inputs.name));
     }
     if (is_running(folder)) {
-        return fail(ErrorKind::refused, node->name + " runs already", "NODE_RUNNING");
+        return fail(ErrorKind::refused, node->name + " is already running", "NODE_RUNNING");
     }
     TRY(const auto before, identity_before(folder, cluster, *node));
     const NodeIdentity identity{

@@ -247,7 +247,7 @@ std::string sum_of(std::string_view text) {
 Result<Journal> parse_journal(std::string_view text) {
     const auto line = text.find('\n');
     if (line == std::string_view::npos || sum_of(text.substr(line + 1)) != text.substr(0, line)) {
-        return fail(ErrorKind::invalid, "its checksum does not fit its content");
+        return fail(ErrorKind::invalid, "its checksum does not match its content");
     }
     TRY(const auto root, parse_json(text.substr(line + 1)));
     return read_journal(root);

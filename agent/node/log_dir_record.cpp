@@ -107,7 +107,7 @@ Result<void> check_no_data_dropped(const NodeFolder& folders, const document::Do
         const auto dir = path_of_dir(folders, name);
         if (const auto contents = contents_of(dir); !contents.empty()) {
             return fail(ErrorKind::refused,
-                        fmt::format("kafka.storage.dirs leaves out '{0}', but {1} holds {2}: add "
+                        fmt::format("kafka.storage.dirs omits '{0}', but {1} contains {2}; add "
                                     "'{0}' to kafka.storage.dirs",
                                     name, dir.string(), contents),
                         "LOG_DIR_DROPPED");

@@ -124,7 +124,7 @@ void Node::settle() {
         apply(Event::exited_hold, *journal_.held);
     } else if (const auto left = policy_.remaining(ports_.clock->steady()); left.count() > 0) {
         apply(Event::exited_retry, {.code = journal_.last_end_code,
-                                    .reason = "waits for its next start as before",
+                                    .reason = "still waiting for the restart backoff to end",
                                     .next_step = {}});
         wait(left);
     } else {
@@ -144,7 +144,7 @@ void Node::on_no_jvm(const std::string& init) {
     }
     if (!journal_.incarnation.empty()) {
         tell(EventKind::warning, "ENDED_UNSEEN",
-             "the JVM ended with its machine or container; nobody saw how");
+             "the JVM ended together with its host or container, so its exit status is unknown");
         journal_.incarnation.clear();
         journal_.last_end_code = "ENDED_UNSEEN";
     }
@@ -252,10 +252,11 @@ void Node::on_jvm_started(const JvmRunning& jvm) {
 
 void Node::on_start_failed(const std::string& message) {
     ++ticket_;  // a timer of its stop counts no more
-    apply(Event::start_failed,
-          {.code = "JVM_NOT_STARTED",
-           .reason = message,
-           .next_step = "see what the reason names; the node tries again by itself"});
+    apply(
+        Event::start_failed,
+        {.code = "JVM_NOT_STARTED",
+         .reason = message,
+         .next_step = "fix the problem that the reason describes; the node retries automatically"});
     if (state_ == State::held && journal_.hold) {
         apply(Event::hold_wanted, hold_finding());
     } else if (state_ == State::held) {
@@ -293,7 +294,7 @@ void Node::on_jvm_exited(const JvmExit& exit, const ExitVerdict& verdict) {
         apply(Event::exited,
               {.code = told.code,
                .reason = fmt::format("stopped: {}{}", to_string(told),
-                                     told.clean.value_or(true) ? "" : ", not in order"),
+                                     told.clean.value_or(true) ? "" : ", unclean shutdown"),
                .next_step = {}});
     } else {
         unplanned_end(told, verdict);
@@ -317,13 +318,12 @@ void Node::unplanned_end(const JvmExit& exit, const ExitVerdict& verdict) {
     } else if (next.hold) {
         journal_.held = Finding{
             .code = "CRASH_LOOP",
-            .reason =
-                fmt::format("{} unplanned ends within {} s, or without serving in between, the "
-                            "last: {}",
-                            next.ends, policy_.budget().window.count(), what),
-            .next_step = fmt::format("{}; then: ballast node start {}",
+            .reason = fmt::format("the restart limit is reached: the JVM exited unexpectedly {} "
+                                  "times within {} s or without serving in between; last exit: {}",
+                                  next.ends, policy_.budget().window.count(), what),
+            .next_step = fmt::format("{}; then run `ballast node start {}`",
                                      finding.next_step.empty()
-                                         ? fmt::format("see ballast logs {}", identity_.name)
+                                         ? fmt::format("check `ballast logs {}`", identity_.name)
                                          : finding.next_step,
                                      identity_.name)};
     } else {
@@ -336,7 +336,7 @@ void Node::unplanned_end(const JvmExit& exit, const ExitVerdict& verdict) {
     }
     apply(Event::exited_retry,
           {.code = finding.code,
-           .reason = fmt::format("{}; starts again in {:.1f} s", what,
+           .reason = fmt::format("{}; restarting in {:.1f} s", what,
                                  static_cast<double>(next.delay.count()) / 1000.0),
            .next_step = finding.next_step});
     wait(next.delay);
@@ -426,7 +426,8 @@ void Node::step_ladder() {
             break;
         case StopStep::term:
             stop_.term_sent = now;
-            tell(EventKind::action, {}, fmt::format("TERM to the JVM {}", jvm_->process.pid));
+            tell(EventKind::action, {},
+                 fmt::format("sending SIGTERM to the JVM (process {})", jvm_->process.pid));
             ports_.signal_jvm(jvm_->process, SIGTERM);
             if (stop_.force_after) {
                 wait(*stop_.force_after);
@@ -434,9 +435,10 @@ void Node::step_ladder() {
             return;
         case StopStep::kill:
             stop_.kill_sent = true;
-            tell(EventKind::action, "FORCED",
-                 fmt::format("KILL to the JVM {}: the time to stop in order is over",
-                             jvm_->process.pid));
+            tell(
+                EventKind::action, "FORCED",
+                fmt::format("sending SIGKILL to the JVM (process {}): it did not shut down in time",
+                            jvm_->process.pid));
             ports_.signal_jvm(jvm_->process, SIGKILL);
             return;
     }
@@ -474,7 +476,8 @@ std::string Node::incarnation() const {
 
 Finding Node::hold_finding() const {
     return {.code = kOnHold,
-            .reason = with_reason("on hold by " + journal_.hold->by, journal_.hold->reason),
+            .reason =
+                with_reason("maintenance hold set by " + journal_.hold->by, journal_.hold->reason),
             .next_step = fmt::format("ballast node release {}", identity_.name)};
 }
 

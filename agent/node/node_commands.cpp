@@ -147,11 +147,12 @@ void Node::obey(const Command& command, const std::string& by) {
             return;
         case Verb::thread_dump:
             if (!jvm_) {
-                mark_command(command.id, "failed", "no JVM runs");
+                mark_command(command.id, "failed", "no JVM is running");
             } else if (ports_.signal_jvm(jvm_->process, SIGQUIT)) {
                 mark_command(command.id, "done", {});
             } else {
-                mark_command(command.id, "failed", "the JVM has only begun: try again in a second");
+                mark_command(command.id, "failed",
+                             "the JVM has only just started; try again in a second");
             }
             return;
         case Verb::claim:
@@ -178,17 +179,20 @@ Result<void> Node::check_operation(const Command& command) const {
     if (command.epoch) {
         return journal_.intent.run
                    ? Result<void>{}
-                   : fail(ErrorKind::refused, "it was stopped on purpose by " + journal_.intent.by,
+                   : fail(ErrorKind::refused,
+                          "the node was stopped on purpose by " + journal_.intent.by,
                           "STOPPED_ON_PURPOSE");
     }
     if (journal_.operation.empty() || state_ == State::held) {
         return {};
     }
-    return fail(ErrorKind::refused,
-                fmt::format("an operation restarted the node ({}) and it does not serve yet: wait "
-                            "until it does, or take it: hold, then release",
-                            journal_.operation),
-                "OPERATION_OWNS_NODE");
+    return fail(
+        ErrorKind::refused,
+        fmt::format(
+            "an operation ({}) restarted the node, and it is not serving yet; wait until it is, or "
+            "take it over with `ballast node hold` and then `ballast node release`",
+            journal_.operation),
+        "OPERATION_OWNS_NODE");
 }
 
 void Node::raise_epoch(std::uint64_t epoch) {

@@ -67,13 +67,14 @@ void Node::on_journal(const Result<void>& kept) {
         return;
     }
     const bool news = !not_kept_;
-    not_kept_ = {.finding = {.code = "NOT_KEPT",
-                             .reason = "what was ordered last is not kept yet, and an agent that "
-                                       "ends now forgets it: " +
-                                       kept.error().message,
-                             .next_step = "make room on the node's volume, or see why it cannot be "
-                                          "written (dmesg); it is written again by itself"},
-                 .since = news ? ports_.clock->wall() : not_kept_->since};
+    not_kept_ = {
+        .finding = {.code = "NOT_KEPT",
+                    .reason = "the last command is not saved to disk yet and would be lost if the "
+                              "agent exited now: " +
+                              kept.error().message,
+                    .next_step = "free up space on the node's volume, or find out why it is not "
+                                 "writable (dmesg); the write is retried automatically"},
+        .since = news ? ports_.clock->wall() : not_kept_->since};
     if (news) {
         tell(EventKind::warning, not_kept_->finding.code, not_kept_->finding.reason);
     }

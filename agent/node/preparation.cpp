@@ -55,7 +55,7 @@ Result<void> prepare_volume(const document::Document& document, const Preparatio
             }
             return prepare_zookeeper_volume(document, identity, paths);
     }
-    return fail(ErrorKind::internal, "a role without a volume");
+    return fail(ErrorKind::internal, "this role has no volume");
 }
 
 // The archive that fits, where there is one; a missing one only costs a second.
@@ -97,10 +97,10 @@ Result<void> check_knows_controllers(const document::Document& document,
         from.value_or(MetadataFrom::zookeeper) == MetadataFrom::zookeeper) {
         return {};
     }
-    return fail(
-        ErrorKind::refused,
-        "its document has controllers, and the coordinator has not told it yet where they are",
-        "CONTROLLERS_UNKNOWN");
+    return fail(ErrorKind::refused,
+                "the cluster configuration has controllers, but the coordinator has not sent their "
+                "addresses to this node yet",
+                "CONTROLLERS_UNKNOWN");
 }
 
 // All of a start that changes nothing.
@@ -127,7 +127,8 @@ Result<PlannedStart> plan_start(const PreparationInputs& inputs) {
     std::error_code ignored;
     if (!std::filesystem::is_regular_file(java, ignored) || ::access(java.c_str(), X_OK) != 0) {
         return fail(ErrorKind::refused,
-                    java.string() + " cannot be run; set jvm.home or JAVA_HOME to a Java 17",
+                    java.string() +
+                        " is not executable; set jvm.home or JAVA_HOME to a Java 17 installation",
                     "JAVA_MISSING");
     }
     // Behind Kafka's own, for which the archive was made: it fits whatever follows.

@@ -25,8 +25,9 @@ Result<void> keep_myid(const std::filesystem::path& data_dir, int id) {
         return {};
     }
     return fail(ErrorKind::refused,
-                file.string() + " says " + std::string(trim(*present)) + ", this node is server " +
-                    wanted + ": the volume belongs to another member",
+                file.string() + " contains " + std::string(trim(*present)) +
+                    ", but this node is server " + wanted +
+                    ": the volume belongs to another member",
                 "MYID_MISMATCH");
 }
 

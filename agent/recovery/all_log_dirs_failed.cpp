@@ -50,11 +50,11 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         const auto cause = why(facts);
         return ExitVerdict{
             .after = AfterExit::restart,
-            .finding = {.code = std::string(kCode),
-                        .reason = fmt::format("{}{}{}", entry->message,
-                                              cause.empty() ? "" : "; first: ", cause),
-                        .next_step = "look at the disk (dmesg, mount, smartctl), repair or replace "
-                                     "it"}};
+            .finding = {
+                .code = std::string(kCode),
+                .reason = fmt::format("{}{}{}", entry->message,
+                                      cause.empty() ? "" : "; first error: ", cause),
+                .next_step = "check the disk (dmesg, mount, smartctl), and repair or replace it"}};
     }
     return std::nullopt;
 }
@@ -63,7 +63,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace all_log_dirs_failed
 
 const Condition kAllLogDirsFailed{.code = all_log_dirs_failed::kCode,
-                                  .summary = "no log dir of a broker works any more",
+                                  .summary = "all log directories of a broker have failed",
                                   .after_exit = all_log_dirs_failed::after_exit};
 
 }  // namespace ballast::agent

@@ -20,8 +20,8 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     return StartVerdict{
         .step = StartStep::act,
         .finding = {.code = std::string(kCode),
-                    .reason = "removes the file initialize: the ensemble was born long ago, and "
-                              "with that file this server could vote without data",
+                    .reason = "removing the file 'initialize': the ensemble is already "
+                              "bootstrapped, and the file would let this server vote without data",
                     .next_step = {}},
         .look_again = std::chrono::seconds{1},
         .action = RemoveInitialize{}};
@@ -30,8 +30,10 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace already_born
 
-const Condition kAlreadyBorn{.code = already_born::kCode,
-                             .summary = "the file that allows a birth is there after the birth",
-                             .before_start = already_born::before_start};
+const Condition kAlreadyBorn{
+    .code = already_born::kCode,
+    .summary =
+        "the bootstrap file 'initialize' exists although the ensemble is already bootstrapped",
+    .before_start = already_born::before_start};
 
 }  // namespace ballast::agent

@@ -42,11 +42,11 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .step = StartStep::hold,
         .finding = {.code = std::string(kCode),
                     .reason = fmt::format(
-                        "{0} is the volume of {1} ({2} {3}), this node is {4} ({2} {5})",
+                        "{0} is the volume of {1} ({2} {3}), but this node is {4} ({2} {5})",
                         dir->path.string(), name, key, owner, identity.name, identity.id),
-                    .next_step = fmt::format("give {} and {} their own volumes back; do not "
-                                             "edit meta.properties",
-                                             name, identity.name)},
+                    .next_step = fmt::format(
+                        "mount the correct volumes on {} and {}; do not edit meta.properties", name,
+                        identity.name)},
         .look_again = kLookAgain,
         .action = {}};
 }

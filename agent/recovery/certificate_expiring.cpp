@@ -15,7 +15,8 @@ namespace {
 constexpr std::string_view kCode = "CERTIFICATE_EXPIRING";
 constexpr std::chrono::days kEarly{60};
 constexpr std::string_view kNextStep =
-    "`ballast up` signs a new one, also on a running cluster: nothing restarts";
+    "run `ballast up` to issue a new certificate; this also works on a running cluster and "
+    "restarts nothing";
 
 std::optional<Finding> while_running(const RunningFacts& facts) {
     if (!facts.certificate_left || *facts.certificate_left >= kEarly) {
@@ -25,12 +26,12 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
     if (left > std::chrono::seconds{0}) {
         return Finding{
             .code = std::string(kCode),
-            .reason = fmt::format("the node's certificate ends in {}", format_duration(left)),
+            .reason = fmt::format("the node's certificate expires in {}", format_duration(left)),
             .next_step = std::string(kNextStep)};
     }
     return Finding{.code = "CERTIFICATE_EXPIRED",
-                   .reason = fmt::format("the node's certificate ended {} ago: the agent cannot be "
-                                         "asked or commanded over mTLS",
+                   .reason = fmt::format("the node's certificate expired {} ago, so the agent "
+                                         "cannot be queried or controlled over mTLS",
                                          format_duration(-left)),
                    .next_step = std::string(kNextStep)};
 }
@@ -39,7 +40,7 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace certificate_expiring
 
 const Condition kCertificateExpiring{.code = certificate_expiring::kCode,
-                                     .summary = "the node's certificate ends within 60 days",
+                                     .summary = "the node's certificate expires within 60 days",
                                      .while_running = certificate_expiring::while_running};
 
 }  // namespace ballast::agent

@@ -36,14 +36,15 @@ bool is_of_partition(const std::filesystem::path& file) {
 std::string remedy(const std::vector<std::filesystem::path>& files) {
     const auto file = std::ranges::find_if(files, is_of_partition);
     if (file == files.end()) {
-        return "move the file out of the log dir and keep it: Kafka makes it anew";
+        return "move the file out of the log directory and keep it (Kafka recreates it)";
     }
     const auto folder = file->parent_path();
     const auto partition = folder.filename().string();
     return fmt::format(
-        "start the other brokers first, if they are down; where `ballast topic describe {}` then "
-        "shows another leader of {} and this broker not in sync, move the folder {} out of the log "
-        "dir: Kafka copies it anew; in all other cases move only the file; keep what you move",
+        "first start any other brokers that are down; if `ballast topic describe {}` then shows "
+        "that {} has another leader and this broker is not in sync, move the directory {} out of "
+        "the log directory (Kafka replicates it again); otherwise move only the file; keep "
+        "whatever you move",
         partition.substr(0, partition.rfind('-')), partition, folder.string());
 }
 
@@ -59,11 +60,11 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     return ExitVerdict{
         .after = AfterExit::hold,
         .finding = {.code = std::string(kCode),
-                    .reason = fmt::format("Kafka cannot read {}; each start would read all logs "
-                                          "again and end in the same way",
+                    .reason = fmt::format("Kafka cannot read {}; every restart would read all logs "
+                                          "again and fail in the same way",
                                           names),
-                    .next_step =
-                        fmt::format("{}; then: ballast node start {}", remedy(files), facts.node)}};
+                    .next_step = fmt::format("{}; then run `ballast node start {}`", remedy(files),
+                                             facts.node)}};
 }
 
 std::optional<Finding> in_log(const LogEntry& entry) {
@@ -74,10 +75,11 @@ std::optional<Finding> in_log(const LogEntry& entry) {
     }
     // "… checkpoint file /data/t-0/leader-epoch-checkpoint"
     const std::filesystem::path file = entry.message.substr(entry.message.find(" file ") + 6);
-    return Finding{.code = std::string(kCode),
-                   .reason = fmt::format("Kafka cannot read {} and serves nothing from its log dir",
-                                         file.string()),
-                   .next_step = fmt::format("stop the node; {}; then start it", remedy({file}))};
+    return Finding{
+        .code = std::string(kCode),
+        .reason =
+            fmt::format("Kafka cannot read {}, so its log directory is offline", file.string()),
+        .next_step = fmt::format("stop the node; {}; then start the node", remedy({file}))};
 }
 
 }  // namespace

@@ -23,31 +23,30 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
     const bool forward = jump > std::chrono::milliseconds{0};
     std::string effect;
     if (facts.role == Role::zookeeper) {
-        effect = "ZooKeeper's sessions run by a steady clock";
+        effect = "ZooKeeper sessions use a monotonic clock and are not affected";
     } else if (forward) {
         effect =
-            "Kafka may delete segments too early (retention.ms) and end transactions and "
-            "delegation tokens";
+            "Kafka may delete segments too early (retention.ms), and transactions and delegation "
+            "tokens may expire";
     } else {
         effect =
-            "new records get times before older ones, and what retention.ms would delete "
-            "stays longer";
+            "new records get earlier timestamps than older ones, and records are kept longer than "
+            "retention.ms";
     }
     return Finding{
         .code = std::string(kCode),
         .reason = fmt::format("the wall clock jumped {} by {}; {}", forward ? "forward" : "back",
                               format_duration(forward ? jump : -jump), effect),
         .next_step =
-            "let chrony or ntpd slew the clock, on all machines of the "
-            "cluster: an agent refuses orders of a coordinator whose clock "
-            "differs by some seconds"};
+            "configure chrony or ntpd to slew the clock on all hosts of the cluster; an agent "
+            "refuses commands from a coordinator whose clock differs by a few seconds"};
 }
 
 }  // namespace
 }  // namespace clock_jump
 
 const Condition kClockJump{.code = clock_jump::kCode,
-                           .summary = "the machine's clock jumped by 5 s or more",
+                           .summary = "the host's clock jumped by 5 s or more",
                            .while_running = clock_jump::while_running};
 
 }  // namespace ballast::agent

@@ -40,9 +40,9 @@ std::optional<StartVerdict> before_start_without_zookeeper(const StartFacts& fac
     if (other == facts.dirs.end()) {
         return std::nullopt;
     }
-    return held(fmt::format("the volume belongs to cluster {}, this cluster is {} ({})",
+    return held(fmt::format("the volume belongs to cluster {}, but this cluster is {} ({})",
                             other->meta->cluster_id, wanted, other->path.string()),
-                fmt::format("give {} its own volume back; do not edit meta.properties",
+                fmt::format("mount the correct volume on {}; do not edit meta.properties",
                             facts.identity.name));
 }
 
@@ -60,11 +60,11 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     }
     if (!cluster.known) {
         return facts.last_end_code == kCode
-                   ? std::optional(held(
-                         "at its last start its volume and ZooKeeper were of different clusters, "
-                         "and ZooKeeper cannot be asked now: " +
-                             cluster.unknown_because,
-                         "bring the ZooKeeper servers back; it is looked at again by itself"))
+                   ? std::optional(
+                         held("at the last start, the volume and ZooKeeper had different cluster "
+                              "IDs, and ZooKeeper cannot be queried now: " +
+                                  cluster.unknown_because,
+                              "restore the ZooKeeper servers; the check is repeated automatically"))
                    : std::nullopt;
     }
     const auto other = std::ranges::find_if(facts.dirs, [&](const DirFacts& dir) {
@@ -76,20 +76,19 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     }
     const auto& own = other->meta->cluster_id;
     if (cluster.cluster_id.empty()) {
-        return held(
-            fmt::format("its volume belongs to cluster {}, and ZooKeeper knows of no cluster: it "
-                        "looks as if ZooKeeper has lost its data",
-                        own),
-            "start no broker; bring ZooKeeper's data back (the volumes of its servers, or a "
-            "backup of version-2); the brokers then start by themselves");
+        return held(fmt::format("the volume belongs to cluster {}, but ZooKeeper has no cluster "
+                                "ID; ZooKeeper has probably lost its data",
+                                own),
+                    "do not start any broker; restore ZooKeeper's data from the volumes of its "
+                    "servers or from a backup of version-2; the brokers then start automatically");
     }
     return held(
-        fmt::format("the volume belongs to cluster {}, this cluster is {} ({})", own,
+        fmt::format("the volume belongs to cluster {}, but this cluster is {} ({})", own,
                     cluster.cluster_id, other->path.string()),
-        fmt::format("if only {} says so, give it its own volume back; if the other brokers say so "
-                    "too, ZooKeeper is the patient: bring its data back. Do not edit "
-                    "meta.properties",
-                    identity.name));
+        fmt::format(
+            "if only {} reports this, mount its correct volume; if the other brokers report it "
+            "too, ZooKeeper has the wrong data and must be restored. Do not edit meta.properties",
+            identity.name));
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {

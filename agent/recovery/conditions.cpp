@@ -82,7 +82,7 @@ ExitVerdict explain_exit(const ExitFacts& facts) {
         }
     }
     return {.finding = {.code = "JVM_ENDED",
-                        .reason = "an exit status of no known meaning",
+                        .reason = "the exit status has no known meaning",
                         .next_step = {}}};
 }
 

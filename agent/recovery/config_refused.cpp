@@ -39,7 +39,7 @@ std::optional<std::string> refusal_of_broker(const ExitFacts& facts) {
         std::ranges::find_if(kOfSettings, [&](auto text) { return says(*entry, text); });
     if (setting != kOfSettings.end()) {
         auto sentence = sentence_with(*entry, *setting);
-        return setting->ends_with("ClassNotFoundException") ? "there is no class " + sentence
+        return setting->ends_with("ClassNotFoundException") ? "class not found: " + sentence
                                                             : sentence;
     }
     return says(*entry, "during startup") ? std::nullopt : std::optional(complaint_of(*entry));
@@ -53,7 +53,7 @@ std::optional<std::string> refusal(const ExitFacts& facts) {
         return std::nullopt;
     }
     const auto* entry = last_complaint(facts);
-    return entry == nullptr ? "exit 2 without a word" : complaint_of(*entry);
+    return entry == nullptr ? "it exited with code 2 and logged no error" : complaint_of(*entry);
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
@@ -64,19 +64,20 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     const auto role = to_string(facts.role);
     return ExitVerdict{
         .after = AfterExit::hold,
-        .finding = {.code = std::string(kCode),
-                    .reason = fmt::format("{} refuses its configuration: {}", role, *sentence),
-                    .next_step = fmt::format("correct {}.config in the document (ballast config "
-                                             "render shows the files), then: ballast down, ballast "
-                                             "up --file DOCUMENT",
-                                             role)}};
+        .finding = {
+            .code = std::string(kCode),
+            .reason = fmt::format("{} rejected its configuration: {}", role, *sentence),
+            .next_step = fmt::format(
+                "correct {}.config in the cluster configuration (`ballast config render` shows the "
+                "resulting files), then run `ballast down` and `ballast up --file FILE`",
+                role)}};
 }
 
 }  // namespace
 }  // namespace config_refused
 
 const Condition kConfigRefused{.code = config_refused::kCode,
-                               .summary = "Kafka or ZooKeeper refuses its configuration",
+                               .summary = "Kafka or ZooKeeper rejected its configuration",
                                .after_exit = config_refused::after_exit};
 
 }  // namespace ballast::agent

@@ -24,16 +24,16 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     return ExitVerdict{
         .after = AfterExit::excused,
         .finding = {.code = std::string(kCode),
-                    .reason = "no majority of controllers has registered it in time",
-                    .next_step = "start the controllers that are down (ballast health names them); "
-                                 "the broker goes on trying by itself"}};
+                    .reason = "the broker could not register with the controller quorum in time",
+                    .next_step = "start the controllers that are down (`ballast health` lists "
+                                 "them); the broker keeps retrying automatically"}};
 }
 
 }  // namespace
 }  // namespace controllers_unreachable
 
 const Condition kControllersUnreachable{.code = controllers_unreachable::kCode,
-                                        .summary = "a broker finds no majority of controllers",
+                                        .summary = "a broker cannot reach the controller quorum",
                                         .after_exit = controllers_unreachable::after_exit};
 
 }  // namespace ballast::agent

@@ -30,9 +30,9 @@ std::filesystem::path path_at_end(const std::string& sentence) {
 
 std::string remedy(const std::filesystem::path& index) {
     return fmt::format(
-        "only while another replica of {} is in sync: stop the node, move the folder {} out of the "
-        "log dir (keep it), start the node: Kafka copies the partition anew. Do not move the index "
-        "alone",
+        "only if another replica of {} is in sync: stop the node, move the directory {} out of the "
+        "log directory (keep it), and start the node, so that Kafka replicates the partition "
+        "again. Do not move only the index file",
         index.parent_path().filename().string(), index.parent_path().string());
 }
 
@@ -47,11 +47,11 @@ std::optional<Finding> rebuilt(const LogEntry& entry) {
         if (at != std::string::npos) {
             const auto file = std::string_view(entry.message).substr(at + rebuild.size());
             return Finding{.code = "INDEX_REBUILT",
-                           .reason = fmt::format("Kafka made the index files of {} anew",
+                           .reason = fmt::format("Kafka rebuilt the index files of {}",
                                                  file.substr(0, file.find_first_of(" ,"))),
                            .next_step =
-                               "nothing for Kafka; if nobody touched the files, look at "
-                               "the disk (dmesg, smartctl)"};
+                               "Kafka needs no action; if nobody changed the files, check the disk "
+                               "(dmesg, smartctl)"};
         }
     }
     return std::nullopt;
@@ -79,7 +79,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         .after = AfterExit::hold,
         .finding = {.code = std::string(kCode),
                     .reason = "Kafka cannot load a segment whose offsets overlap: " + sentence,
-                    .next_step = fmt::format("{}: ballast node start {}",
+                    .next_step = fmt::format("{}. To start the node, run `ballast node start {}`",
                                              remedy(path_at_end(sentence)), facts.node)}};
 }
 

@@ -17,8 +17,8 @@ namespace {
 constexpr std::string_view kCode = "DIRECTORY_NOT_WRITABLE";
 constexpr std::chrono::seconds kLookAgain{10};
 constexpr std::string_view kNextStep =
-    "see why (dmesg, mount, ls -ld, df -i); mount it writable again, correct its owner or replace "
-    "the disk";
+    "find the cause (dmesg, mount, ls -ld, df -i), then remount the volume read-write, correct its "
+    "owner, or replace the disk";
 
 bool all_fail(const std::vector<DirFacts>& dirs) {
     return !dirs.empty() &&
@@ -33,7 +33,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .step = StartStep::hold,
         .finding = {.code = std::string(kCode),
                     .reason = facts.dirs.front().write_error,
-                    .next_step = fmt::format("{}; the node then starts by itself", kNextStep)},
+                    .next_step = fmt::format("{}; the node then starts automatically", kNextStep)},
         .look_again = kLookAgain,
         .action = {}};
 }
@@ -50,10 +50,9 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace
 }  // namespace directory_not_writable
 
-const Condition kDirectoryNotWritable{
-    .code = directory_not_writable::kCode,
-    .summary = "nothing can be written to the directories of the node",
-    .before_start = directory_not_writable::before_start,
-    .while_running = directory_not_writable::while_running};
+const Condition kDirectoryNotWritable{.code = directory_not_writable::kCode,
+                                      .summary = "the node's directories are not writable",
+                                      .before_start = directory_not_writable::before_start,
+                                      .while_running = directory_not_writable::while_running};
 
 }  // namespace ballast::agent

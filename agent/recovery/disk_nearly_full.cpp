@@ -42,14 +42,16 @@ const DirFacts* fullest(const std::vector<DirFacts>& dirs, std::int64_t needed) 
 
 const ByRole<std::string> kRemedies{
     .kafka =
-        "free space or enlarge the file system; what is not Kafka's may go, segments never by "
-        "hand; a shorter retention.ms or retention.bytes frees space once the broker runs",
+        "free up space or enlarge the file system; you can delete files that are not Kafka's, but "
+        "never delete segments by hand; a lower retention.ms or retention.bytes frees space once "
+        "the broker is running",
     .zookeeper =
-        "free space or enlarge the file system; all but the newest three snapshots and "
-        "the logs since the oldest of them may go (PurgeTxnLog), nothing newer",
+        "free up space or enlarge the file system; you can delete old snapshots and transaction "
+        "logs (PurgeTxnLog), but keep the newest three snapshots and all logs since the oldest of "
+        "those",
     .controller =
-        "free space or enlarge the file system; what is not Kafka's may go, nothing of "
-        "its metadata"};
+        "free up space or enlarge the file system; you can delete files that are not Kafka's, but "
+        "never delete any of its metadata"};
 
 // Nobody asked for the end that made this start necessary. Who asks for one is held instead: its
 // JVM had run on. An order clears the code; then a broker's missing marker of a clean stop tells.
@@ -99,22 +101,23 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     const auto spare = std::max<std::int64_t>(0, facts.reserve_bytes - kJournalRoom);
     if (facts.full_disk == FullDisk::untried && follows_an_unplanned_end(facts) &&
         has_floor(facts, spare)) {
-        return give_back(facts, *dir, kJournalRoom, true,
-                         "starts once all the same, so that old segments or snapshots can be "
-                         "deleted");
+        return give_back(
+            facts, *dir, kJournalRoom, true,
+            "the node is started once anyway, so that it can delete old segments or snapshots");
     }
     if (reserve > 0 && dir->free_bytes < kLeastForJournal) {
-        return give_back(facts, *dir, spare, false, "makes room for the agent's own journal");
+        return give_back(facts, *dir, spare, false,
+                         "releasing reserved space for the agent's journal");
     }
     return StartVerdict{
         .step = StartStep::hold,
         .finding = {.code = std::string(kFull),
                     .reason = room_in_words(*dir, needed) +
                               (facts.full_disk == FullDisk::failed
-                                   ? "; a start with less has ended for want of room"
+                                   ? "; an attempt to start with less ran out of space"
                                    : ""),
                     .next_step = kRemedies[facts.identity.role] +
-                                 "; the node starts by itself when there is room"},
+                                 "; the node starts automatically when there is enough space"},
         .look_again = kLookAgain,
         .action = {}};
 }
@@ -153,7 +156,7 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace disk_nearly_full
 
 const Condition kDiskNearlyFull{.code = disk_nearly_full::kNearly,
-                                .summary = "a directory of the node has too little room",
+                                .summary = "a directory of the node is low on disk space",
                                 .before_start = disk_nearly_full::before_start,
                                 .after_exit = disk_nearly_full::after_exit,
                                 .while_running = disk_nearly_full::while_running};

@@ -10,7 +10,7 @@ bool lacks_room(const DirFacts& dir, std::int64_t needed) {
 
 std::string room_in_words(const DirFacts& dir, std::int64_t needed) {
     return fmt::format(
-        "{} has {} MiB free{}, and {} MiB are needed", dir.path.string(), mebi(dir.free_bytes),
+        "{} has {} MiB free{}, but {} MiB are needed", dir.path.string(), mebi(dir.free_bytes),
         dir.total_bytes > 0 ? fmt::format(" of {} MiB", mebi(dir.total_bytes)) : "", mebi(needed));
 }
 

@@ -23,9 +23,9 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         return ExitVerdict{
             .after = AfterExit::restart,
             .finding = {.code = facts.asked ? "STOPPED" : "ENDED_UNASKED",
-                        .reason = facts.asked ? "stopped in order"
-                                              : "it ended with exit 0, though nobody had asked it "
-                                                "to stop",
+                        .reason = facts.asked
+                                      ? "the JVM shut down cleanly"
+                                      : "the JVM exited with code 0 although no stop was requested",
                         .next_step = {}}};
     }
     const auto* failure = startup_failure(facts);
@@ -33,7 +33,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     return ExitVerdict{
         .after = AfterExit::restart,
         .finding = {.code = std::string(kCode),
-                    .reason = entry == nullptr ? "without a word in its log" : complaint_of(*entry),
+                    .reason = entry == nullptr ? "the JVM logged no error" : complaint_of(*entry),
                     .next_step = fmt::format("ballast logs {} --level ERROR", facts.node)}};
 }
 
@@ -41,7 +41,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace ended_by_itself
 
 const Condition kEndedByItself{.code = ended_by_itself::kCode,
-                               .summary = "the JVM ended by itself",
+                               .summary = "the JVM exited unexpectedly",
                                .after_exit = ended_by_itself::after_exit};
 
 }  // namespace ballast::agent

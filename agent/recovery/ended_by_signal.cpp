@@ -27,7 +27,7 @@ bool left_unclean(const ExitFacts& facts) {
 }
 
 std::string recovery_to_come(const ExitFacts& facts) {
-    return left_unclean(facts) ? "; the next start recovers its logs" : "";
+    return left_unclean(facts) ? "; the next start runs log recovery" : "";
 }
 
 ExitVerdict verdict(std::string_view code, std::string reason, std::string next_step = {}) {
@@ -41,30 +41,30 @@ ExitVerdict stopped(const ExitFacts& facts, int signal) {
     if (!facts.asked) {
         return verdict(
             "TERMINATED",
-            fmt::format("somebody else than Ballast sent it SIG{}{}", sigabbrev_np(signal),
-                        recovery_to_come(facts)),
-            fmt::format("to stop it so that it stays so: ballast node stop {}", facts.node));
+            fmt::format("a process other than Ballast sent SIG{} to the JVM{}",
+                        sigabbrev_np(signal), recovery_to_come(facts)),
+            fmt::format("to keep the node stopped, run `ballast node stop {}`", facts.node));
     }
     return left_unclean(facts)
                ? verdict("STOPPED_UNCLEAN",
-                         "stopped as asked, but a log dir lacks its marker of a clean stop; the "
-                         "next start recovers its logs",
-                         fmt::format("ballast logs {} --level WARN shows what went wrong at the "
-                                     "end",
+                         "the broker stopped as requested, but a log directory has no clean "
+                         "shutdown marker; the next start runs log recovery",
+                         fmt::format("run `ballast logs {} --level WARN` to see what went wrong "
+                                     "during the shutdown",
                                      facts.node))
-               : verdict("STOPPED", "stopped in order");
+               : verdict("STOPPED", "the JVM shut down cleanly");
 }
 
 ExitVerdict killed(const ExitFacts& facts, int signal) {
     const auto* name = sigabbrev_np(signal);
     const auto reason = fmt::format(
         "{}{}{}", name == nullptr ? fmt::format("signal {}", signal) : fmt::format("SIG{}", name),
-        facts.asked ? " while it was being stopped" : ", not from Ballast",
+        facts.asked ? " arrived while the JVM was stopping" : " was not sent by Ballast",
         recovery_to_come(facts));
     return verdict("KILLED", reason,
                    facts.asked || signal != SIGKILL
                        ? ""
-                       : "if it was not you: see dmesg for the kernel's out-of-memory killer");
+                       : "if you did not kill the JVM, check dmesg for the kernel's OOM killer");
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
@@ -79,9 +79,9 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (facts.role == Role::kafka && facts.exit_code == 1 && !facts.served &&
         find_entry(facts, "Kafka server is still starting up, cannot shut down!") != nullptr) {
         return verdict("STOPPED_IN_STARTUP",
-                       fmt::format("{} it SIGTERM while it still started, and Kafka then halts; "
-                                   "the next start recovers its logs",
-                                   facts.asked ? "a stop sent" : "somebody sent"));
+                       fmt::format("{} SIGTERM during startup, which makes Kafka halt; the next "
+                                   "start runs log recovery",
+                                   facts.asked ? "a stop request sent" : "another process sent"));
     }
     return std::nullopt;
 }
@@ -90,7 +90,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace ended_by_signal
 
 const Condition kEndedBySignal{.code = "KILLED",
-                               .summary = "a signal ended the JVM",
+                               .summary = "a signal terminated the JVM",
                                .after_exit = ended_by_signal::after_exit};
 
 }  // namespace ballast::agent

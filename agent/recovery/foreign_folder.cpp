@@ -38,8 +38,9 @@ std::string names_of(const std::vector<std::string>& folders) {
 
 std::string remedy(std::string_view dir) {
     return fmt::format(
-        "move it out of {} (an empty lost+found may be deleted, fsck makes it anew), or mount the "
-        "file system one folder higher, so that the log dir is a folder in it",
+        "move it out of {} (you can delete an empty lost+found; fsck recreates it), or mount the "
+        "file system one level higher, so that the log directory is a subdirectory of the mount "
+        "point",
         dir);
 }
 
@@ -49,15 +50,15 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         return std::nullopt;
     }
     const auto path = dir->path.string();
-    return StartVerdict{.step = StartStep::hold,
-                        .finding = {.code = std::string(kCode),
-                                    .reason = fmt::format(
-                                        "the log dir {} holds {}, which is no partition's folder, "
-                                        "and Kafka does not start with it",
-                                        path, names_of(dir->foreign_folders)),
-                                    .next_step = remedy(path) + "; the node then starts by itself"},
-                        .look_again = kLookAgain,
-                        .action = {}};
+    return StartVerdict{
+        .step = StartStep::hold,
+        .finding = {.code = std::string(kCode),
+                    .reason = fmt::format("the log directory {} contains {}; Kafka does not start "
+                                          "while it contains a directory that is not a partition",
+                                          path, names_of(dir->foreign_folders)),
+                    .next_step = remedy(path) + "; the node then starts automatically"},
+        .look_again = kLookAgain,
+        .action = {}};
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
@@ -67,19 +68,21 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (entry == nullptr) {
         return std::nullopt;
     }
-    return ExitVerdict{.after = AfterExit::hold,
-                       .finding = {.code = std::string(kCode),
-                                   .reason = sentence_with(*entry, kRefused),
-                                   .next_step = fmt::format("{}; then: ballast node start {}",
-                                                            remedy("the log dir"), facts.node)}};
+    return ExitVerdict{
+        .after = AfterExit::hold,
+        .finding = {.code = std::string(kCode),
+                    .reason = sentence_with(*entry, kRefused),
+                    .next_step = fmt::format("{}; then run `ballast node start {}`",
+                                             remedy("the log directory"), facts.node)}};
 }
 
 }  // namespace
 }  // namespace foreign_folder
 
-const Condition kForeignFolder{.code = foreign_folder::kCode,
-                               .summary = "a log dir holds a folder that is no partition's",
-                               .before_start = foreign_folder::before_start,
-                               .after_exit = foreign_folder::after_exit};
+const Condition kForeignFolder{
+    .code = foreign_folder::kCode,
+    .summary = "a log directory contains a directory that is not a partition",
+    .before_start = foreign_folder::before_start,
+    .after_exit = foreign_folder::after_exit};
 
 }  // namespace ballast::agent

@@ -21,31 +21,33 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
     if (facts.stopped_by_signal) {
         return Finding{.code = std::string(kCode),
                        .reason = fmt::format(
-                           "process {} is stopped by a signal (SIGSTOP?) or a debugger", facts.pid),
+                           "process {} is suspended by a signal (such as SIGSTOP) or by a debugger",
+                           facts.pid),
                        .next_step = fmt::format("kill -CONT {}", facts.pid)};
     }
     if (facts.unanswered < kLongest) {
         return std::nullopt;
     }
     if (facts.disk_wait >= kLongest) {
-        return Finding{.code = std::string(kCode),
-                       .reason = fmt::format("no answer for {}: process {} has waited for its "
-                                             "disk for {}",
-                                             format_duration(facts.unanswered), facts.pid,
-                                             format_duration(facts.disk_wait)),
-                       .next_step =
-                           "look at the disk (dmesg, iostat -x, the storage's own "
-                           "state); do not kill the JVM, it goes on when the disk does"};
+        return Finding{
+            .code = std::string(kCode),
+            .reason = fmt::format(
+                "the JVM has not responded for {}: process {} has been waiting for disk I/O for {}",
+                format_duration(facts.unanswered), facts.pid, format_duration(facts.disk_wait)),
+            .next_step =
+                "check the disk (dmesg, iostat -x, the status of the storage system); do not kill "
+                "the JVM, because it resumes when the disk responds"};
     }
     if (facts.cpu_idle >= kLongest) {
-        return Finding{.code = std::string(kCode),
-                       .reason = fmt::format("no answer for {}: process {} has used no CPU for {}",
-                                             format_duration(facts.unanswered), facts.pid,
-                                             format_duration(facts.cpu_idle)),
-                       .next_step = fmt::format("see whether it is frozen from outside (a paused "
-                                                "container or machine), else take a thread dump "
-                                                "(kill -QUIT {}) before you restart the node",
-                                                facts.pid)};
+        return Finding{
+            .code = std::string(kCode),
+            .reason = fmt::format(
+                "the JVM has not responded for {}: process {} has used no CPU for {}",
+                format_duration(facts.unanswered), facts.pid, format_duration(facts.cpu_idle)),
+            .next_step =
+                fmt::format("check whether the container or host is paused; if it is not, take a "
+                            "thread dump (kill -QUIT {}) before you restart the node",
+                            facts.pid)};
     }
     return std::nullopt;
 }
@@ -54,7 +56,7 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace frozen
 
 const Condition kFrozen{.code = frozen::kCode,
-                        .summary = "the JVM lives and does nothing",
+                        .summary = "the JVM is running but unresponsive",
                         .while_running = frozen::while_running};
 
 }  // namespace ballast::agent

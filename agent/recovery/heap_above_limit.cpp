@@ -31,12 +31,12 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .step = StartStep::hold,
         .finding = {.code = std::string(kCode),
                     .reason =
-                        fmt::format("the heap of {} MiB is {:.0f} % of the memory limit of {} "
-                                    "MiB; threads, buffers and code need the rest",
+                        fmt::format("the heap of {} MiB is {:.0f} % of the memory limit of {} MiB, "
+                                    "which leaves too little for threads, buffers and code",
                                     mebi(heap), percent, mebi(limit)),
                     .next_step = fmt::format(
-                        "set {}.jvm.heap to at most {}Mi, leave it out (Ballast then takes about "
-                        "half of the limit), or raise the limit to {}Mi or more",
+                        "set {}.jvm.heap to at most {}Mi, remove the setting (Ballast then uses "
+                        "about half of the limit), or raise the limit to {}Mi or more",
                         to_string(facts.identity.role), mebi(limit / 100 * kMostPercent),
                         mebi(heap) * 100 / kMostPercent + 1)},
         .look_again = kLookAgain};

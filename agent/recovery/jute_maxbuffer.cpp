@@ -28,16 +28,15 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     }
     return ExitVerdict{
         .after = AfterExit::hold,
-        .finding = {
-            .code = std::string(kCode),
-            .reason = fmt::format("its data holds a record of {} bytes, and jute.maxbuffer allows "
-                                  "fewer; the data is not damaged",
-                                  *length),
-            .next_step = fmt::format(
-                "add -Djute.maxbuffer={} (or the value that it had before) to "
-                "zookeeper.jvm.options in the document, the same for all servers, then: ballast "
-                "down, ballast up --file DOCUMENT",
-                *length)}};
+        .finding = {.code = std::string(kCode),
+                    .reason = fmt::format("the server's data contains a record of {} bytes, which "
+                                          "exceeds jute.maxbuffer; the data is not damaged",
+                                          *length),
+                    .next_step = fmt::format(
+                        "add -Djute.maxbuffer={} (or its previous value) to zookeeper.jvm.options "
+                        "in the cluster configuration, using the same value for all servers, then "
+                        "run `ballast down` and `ballast up --file FILE`",
+                        *length)}};
 }
 
 }  // namespace
@@ -58,7 +57,7 @@ std::optional<std::int64_t> record_above_limit(const ExitFacts& facts) {
 
 const Condition kJuteMaxbuffer{
     .code = jute_maxbuffer::kCode,
-    .summary = "a ZooKeeper server's data holds a record above jute.maxbuffer",
+    .summary = "a ZooKeeper server's data contains a record that exceeds jute.maxbuffer",
     .after_exit = jute_maxbuffer::after_exit};
 
 }  // namespace ballast::agent

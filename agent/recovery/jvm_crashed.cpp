@@ -17,9 +17,10 @@ constexpr std::string_view kCode = "JVM_CRASHED";
 std::string_view remedy(std::string_view words) {
     // A page of a mapped file that cannot be had: no space for it, a bad sector, a file cut short.
     return words.starts_with("SIGBUS ")
-               ? "look at the disks of the log dirs and of /tmp: full, or failing (df, dmesg)"
-               : "read the report's head (signal, problematic frame): another update of Java, or "
-                 "the machine's memory (dmesg, memtest)";
+               ? "check whether the disks of the log directories or of /tmp are full or failing "
+                 "(df, dmesg)"
+               : "read the top of the crash report (signal, problematic frame), then try another "
+                 "Java update or check the host's memory (dmesg, memtest)";
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
@@ -27,19 +28,20 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (crash.file.empty()) {
         return std::nullopt;
     }
-    return ExitVerdict{.after = AfterExit::restart,
-                       .finding = {.code = std::string(kCode),
-                                   .reason = fmt::format("the JVM crashed{}{}; its report is {}",
-                                                         crash.words.empty() ? "" : ": ",
-                                                         crash.words, crash.file.string()),
-                                   .next_step = std::string(remedy(crash.words))}};
+    return ExitVerdict{
+        .after = AfterExit::restart,
+        .finding = {.code = std::string(kCode),
+                    .reason = fmt::format("the JVM crashed{}{}; the crash report is {}",
+                                          crash.words.empty() ? "" : ": ", crash.words,
+                                          crash.file.string()),
+                    .next_step = std::string(remedy(crash.words))}};
 }
 
 }  // namespace
 }  // namespace jvm_crashed
 
 const Condition kJvmCrashed{.code = jvm_crashed::kCode,
-                            .summary = "the JVM itself crashed",
+                            .summary = "the JVM crashed",
                             .after_exit = jvm_crashed::after_exit};
 
 }  // namespace ballast::agent

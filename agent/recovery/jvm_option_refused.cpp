@@ -27,26 +27,28 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (sentence.contains(" main class ")) {
         return ExitVerdict{
             .after = AfterExit::hold,
-            .finding = {.code = "KAFKA_MISSING",
-                        .reason = "the JVM does not find the program: " + sentence,
-                        .next_step = "see that all of Kafka's jars are there and can be read, or "
-                                     "name another folder: ballast down, ballast up --kafka-home "
-                                     "DIR"}};
+            .finding = {
+                .code = "KAFKA_MISSING",
+                .reason = "the JVM cannot find the main class: " + sentence,
+                .next_step =
+                    "check that all of Kafka's jars exist and are readable, or select another "
+                    "installation with `ballast down` and `ballast up --kafka-home DIR`"}};
     }
-    return ExitVerdict{.after = AfterExit::hold,
-                       .finding = {.code = std::string(kCode),
-                                   .reason = "the JVM refuses to start: " + sentence,
-                                   .next_step = fmt::format(
-                                       "correct {}.jvm in the document, or {} in the environment, "
-                                       "then: ballast down, ballast up --file DOCUMENT",
-                                       to_string(facts.role), kVariables[facts.role])}};
+    return ExitVerdict{
+        .after = AfterExit::hold,
+        .finding = {.code = std::string(kCode),
+                    .reason = "the JVM refused to start: " + sentence,
+                    .next_step = fmt::format(
+                        "correct {}.jvm in the cluster configuration, or {} in the environment, "
+                        "then run `ballast down` and `ballast up --file FILE`",
+                        to_string(facts.role), kVariables[facts.role])}};
 }
 
 }  // namespace
 }  // namespace jvm_option_refused
 
 const Condition kJvmOptionRefused{.code = jvm_option_refused::kCode,
-                                  .summary = "the JVM does not start with its options",
+                                  .summary = "the JVM rejected its options",
                                   .after_exit = jvm_option_refused::after_exit};
 
 }  // namespace ballast::agent

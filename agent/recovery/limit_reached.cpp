@@ -21,12 +21,13 @@ constexpr std::string_view kMaps = "TOO_MANY_MEMORY_MAPS";
 
 ExitVerdict verdict(const ExitFacts& facts, std::string_view code, std::string reason,
                     std::string_view next_step) {
-    return {.after = facts.served ? AfterExit::restart : AfterExit::hold,
-            .finding = {.code = std::string(code),
-                        .reason = std::move(reason),
-                        .next_step = facts.served ? std::string(next_step)
-                                                  : fmt::format("{}; then: ballast node start {}",
-                                                                next_step, facts.node)}};
+    return {
+        .after = facts.served ? AfterExit::restart : AfterExit::hold,
+        .finding = {.code = std::string(code),
+                    .reason = std::move(reason),
+                    .next_step = facts.served ? std::string(next_step)
+                                              : fmt::format("{}; then run `ballast node start {}`",
+                                                            next_step, facts.node)}};
 }
 
 // Of the whole system: "Too many open files in system".
@@ -44,15 +45,16 @@ bool had_all_maps(const CrashReport& crash) {
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (reason_of_end(facts, "Map failed") != nullptr || had_all_maps(facts.crash)) {
         return verdict(facts, kMaps,
-                       "the kernel gave it no more memory maps (vm.max_map_count), and each log "
-                       "segment takes two",
+                       "the JVM reached the kernel's limit on memory maps (vm.max_map_count); each "
+                       "log segment uses two",
                        kRaiseMaps);
     }
     const auto* file = reason_of_end(facts, "Too many open files");
     if (file != nullptr && is_of_process(*file)) {
-        return verdict(facts, kFiles, "it may open no more files, and each log segment takes some",
-                       "raise `nofile` in /etc/security/limits.conf, or LimitNOFILE= of the "
-                       "service, and from a new login: ballast down, ballast up");
+        return verdict(facts, kFiles,
+                       "the JVM reached its limit on open files; each log segment uses some",
+                       "raise `nofile` in /etc/security/limits.conf or LimitNOFILE= in the "
+                       "service, then log in again and run `ballast down` and `ballast up`");
     }
     return std::nullopt;
 }
@@ -62,18 +64,19 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
         return std::nullopt;
     }
     return Finding{.code = std::string(kMaps),
-                   .reason = fmt::format("the JVM has {} of the {} memory maps that the kernel "
-                                         "allows; without any more it ends",
+                   .reason = fmt::format("the JVM uses {} of the {} memory maps that the kernel "
+                                         "allows, and it exits when they run out",
                                          facts.memory_maps, facts.most_memory_maps),
-                   .next_step = std::string(kRaiseMaps) + "; it counts at once"};
+                   .next_step = std::string(kRaiseMaps) + "; the change takes effect immediately"};
 }
 
 }  // namespace
 }  // namespace limit_reached
 
-const Condition kLimitReached{.code = limit_reached::kMaps,
-                              .summary = "a limit of the system for one process is reached",
-                              .after_exit = limit_reached::after_exit,
-                              .while_running = limit_reached::while_running};
+const Condition kLimitReached{
+    .code = limit_reached::kMaps,
+    .summary = "the JVM reached a per-process limit of the operating system",
+    .after_exit = limit_reached::after_exit,
+    .while_running = limit_reached::while_running};
 
 }  // namespace ballast::agent

@@ -47,19 +47,20 @@ StartVerdict held(const DirFacts& dir, const OtherProcess& holder) {
                          .action = {}};
     if (pid == 0) {
         verdict.finding.reason = fmt::format(
-            "{} is in use by a process that cannot be seen from here (another container, or "
-            "another machine that has mounted it)",
+            "{} is in use by a process that is not visible from here (in another container, or on "
+            "another host that mounts the volume)",
             place);
         verdict.finding.next_step =
-            "find the broker that uses this volume and stop it; a volume belongs to one node";
+            "find the broker that uses this volume and stop it, because a volume must belong to "
+            "one node only";
     } else {
         verdict.finding.reason =
             fmt::format("{} is in use by process {}{}", place, pid,
                         holder.command_line.empty() ? "" : ": " + holder.command_line);
         verdict.finding.next_step =
-            fmt::format("stop process {} in order (kill -TERM {})", pid, pid);
+            fmt::format("stop process {} gracefully (kill -TERM {})", pid, pid);
     }
-    verdict.finding.next_step += "; the node starts by itself when the lock is free";
+    verdict.finding.next_step += "; the node starts automatically when the lock is released";
     return verdict;
 }
 
@@ -76,8 +77,9 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .step = StartStep::wait,
         .finding = {.code = std::string(kCode),
                     .reason = fmt::format(
-                        "waits until process {}, {}, lets go of {}", holder.process.pid,
-                        holder.own_jvm ? "a JVM of this node" : "which ends", dir->path.string()),
+                        "waiting for process {}, {}, to release the lock on {}", holder.process.pid,
+                        holder.own_jvm ? "a JVM of this node" : "which is exiting",
+                        dir->path.string()),
                     .next_step = {}},
         .look_again = kLookAtOurs,
         .action = {}};
@@ -101,7 +103,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace log_dir_locked
 
 const Condition kLogDirLocked{.code = log_dir_locked::kCode,
-                              .summary = "another process uses a log dir of this broker",
+                              .summary = "another process is using a log directory of this broker",
                               .before_start = log_dir_locked::before_start,
                               .after_exit = log_dir_locked::after_exit};
 

@@ -16,8 +16,9 @@ namespace {
 
 constexpr std::string_view kCode = "LOG_DIR_OFFLINE";
 constexpr std::string_view kNextStep =
-    "see why (ballast logs --grep LogDirFailureChannel, dmesg) and repair the disk, or raise the "
-    "limit that it names, then restart the node: Kafka takes a log dir back only at a start";
+    "find the cause (`ballast logs --grep LogDirFailureChannel`, dmesg), repair the disk or raise "
+    "the limit that the error names, then restart the node; Kafka brings a log directory back "
+    "online only at startup";
 
 std::optional<Finding> in_log(const LogEntry& entry) {
     // kafka.log.LogManager.handleLogDirFailure, Kafka 1.0 to 3.9.
@@ -26,8 +27,8 @@ std::optional<Finding> in_log(const LogEntry& entry) {
         return std::nullopt;
     }
     return Finding{.code = std::string(kCode),
-                   .reason = fmt::format("Kafka took the log dir {} offline after an I/O error; "
-                                         "the partitions in it are not served here",
+                   .reason = fmt::format("Kafka took the log directory {} offline after an I/O "
+                                         "error; this broker does not serve the partitions in it",
                                          entry.message.substr(kStops.size())),
                    .next_step = std::string(kNextStep)};
 }
@@ -41,8 +42,8 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
         return std::nullopt;
     }
     return Finding{.code = std::string(kCode),
-                   .reason = fmt::format("the log dir {} fails: {}", failing->path.string(),
-                                         failing->write_error),
+                   .reason = fmt::format("the log directory {} is failing: {}",
+                                         failing->path.string(), failing->write_error),
                    .next_step = std::string(kNextStep)};
 }
 
@@ -50,7 +51,7 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
 }  // namespace log_dir_offline
 
 const Condition kLogDirOffline{.code = log_dir_offline::kCode,
-                               .summary = "a broker runs without one of its log dirs",
+                               .summary = "a log directory of a broker is offline",
                                .in_log = log_dir_offline::in_log,
                                .while_running = log_dir_offline::while_running};
 

@@ -25,7 +25,7 @@ bool differ(const MetaProperties& one, const MetaProperties& other) {
 
 std::string in_words(const DirFacts& dir) {
     const auto& meta = *dir.meta;
-    return fmt::format("{} is of broker {}, cluster {}", dir.path.string(),
+    return fmt::format("{} belongs to broker {} of cluster {}", dir.path.string(),
                        meta.broker_id ? fmt::to_string(*meta.broker_id) : "?",
                        meta.cluster_id.empty() ? "?" : meta.cluster_id);
 }
@@ -41,13 +41,15 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         } else if (differ(*first->meta, *dir.meta)) {
             return StartVerdict{
                 .step = StartStep::hold,
-                .finding = {.code = std::string(kCode),
-                            .reason = fmt::format("its log dirs are not of one broker: {}, but {}",
-                                                  in_words(*first), in_words(dir)),
-                            .next_step = fmt::format(
-                                "mount {}'s own volumes there (a new, empty one is fine too where "
-                                "its partitions have other replicas); do not edit meta.properties",
-                                facts.identity.name)},
+                .finding =
+                    {.code = std::string(kCode),
+                     .reason = fmt::format(
+                         "the log directories do not belong to the same broker: {}, but {}",
+                         in_words(*first), in_words(dir)),
+                     .next_step = fmt::format(
+                         "mount the volumes that belong to {} (a new, empty volume also works if "
+                         "its partitions have other replicas); do not edit meta.properties",
+                         facts.identity.name)},
                 .look_again = kLookAgain,
                 .action = {}};
         }
@@ -72,7 +74,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 
 const Condition kLogDirsDiffer{
     .code = log_dirs_differ::kCode,
-    .summary = "the log dirs of one broker belong to different brokers or clusters",
+    .summary = "the log directories of one broker belong to different brokers or clusters",
     .before_start = log_dirs_differ::before_start,
     .after_exit = log_dirs_differ::after_exit};
 

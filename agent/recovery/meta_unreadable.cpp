@@ -30,9 +30,9 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .finding = {.code = std::string(kCode),
                     .reason = facts.dirs.front().meta_error,
                     .next_step = fmt::format(
-                        "check the disk (dmesg); if the volume is {}'s for certain, write the "
-                        "file anew with the lines version=0, broker.id={} and cluster.id=, as "
-                        "another broker of the cluster has it",
+                        "check the disk (dmesg); if you are certain that the volume belongs to {}, "
+                        "recreate the file with the lines version=0, broker.id={} and the "
+                        "cluster.id= line from another broker of the cluster",
                         identity.name, identity.id)},
         .look_again = kLookAgain,
         .action = {}};

@@ -25,9 +25,9 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
                 .after = AfterExit::hold,
                 .finding = {.code = std::string(kCode),
                             .reason = sentence_with(*entry, check),
-                            .next_step = "stop here, take a copy of both folders, put snapshot.* "
-                                         "into dataDir/version-2 and log.* into "
-                                         "dataLogDir/version-2, then start the node"}};
+                            .next_step = "before you change anything, back up both directories; "
+                                         "then move snapshot.* into dataDir/version-2 and log.* "
+                                         "into dataLogDir/version-2, and start the node"}};
         }
     }
     return std::nullopt;

@@ -21,8 +21,8 @@ std::string owner_of(const std::string& myid, const NodeIdentity& identity) {
         return std::to_string(peer.id);
     });
     return owner == identity.zookeepers.end()
-               ? "no server of this ensemble has that id"
-               : fmt::format("the volume is that of zookeeper-{} at {}", owner->id, owner->address);
+               ? "no server of this ensemble has that ID"
+               : fmt::format("the volume belongs to zookeeper-{} at {}", owner->id, owner->address);
 }
 
 std::optional<StartVerdict> before_start(const StartFacts& facts) {
@@ -35,11 +35,11 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     return StartVerdict{
         .step = StartStep::hold,
         .finding = {.code = std::string(kCode),
-                    .reason = fmt::format("{} says '{}', this node is zookeeper-{}: {}",
+                    .reason = fmt::format("{} contains '{}', but this node is zookeeper-{}: {}",
                                           (folder / "myid").string(), myid.substr(0, 20),
                                           identity.id, owner_of(myid, identity)),
-                    .next_step = fmt::format("give each server its own volume back; the one of "
-                                             "this node has {} in its myid",
+                    .next_step = fmt::format("mount the correct volume on each server; the volume "
+                                             "of this node has {} in its myid file",
                                              identity.id)},
         .look_again = kLookAgain};
 }

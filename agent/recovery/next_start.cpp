@@ -83,10 +83,10 @@ std::optional<StartVerdict> spare_own_jvm(const StartVerdict& verdict, const Sta
     return StartVerdict{
         .step = StartStep::hold,
         .finding = {.code = hold->code,
-                    .reason = fmt::format("process {}, a JVM of this node that lost its "
-                                          "ballast-init, goes on running: stopped, it could not "
-                                          "start again: {}",
-                                          stop->process.pid, hold->reason),
+                    .reason = fmt::format(
+                        "process {}, a JVM of this node that lost its ballast-init, is left "
+                        "running because it could not start again after a stop: {}",
+                        stop->process.pid, hold->reason),
                     .next_step = hold->next_step},
         .look_again = kTryAgain,
         .action = {}};

@@ -37,9 +37,9 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                     .reason = fmt::format("process {} is a JVM of this node that lost its "
                                           "ballast-init; {}",
                                           process.pid,
-                                          may_end ? "it is stopped in order before the next start"
-                                                  : "it does not listen for clients yet, and is "
-                                                    "stopped in order once it does"),
+                                          may_end ? "it is stopped gracefully before the next start"
+                                                  : "it is not listening for clients yet, and will "
+                                                    "be stopped gracefully once it is"),
                     .next_step = {}},
         .look_again = kLookAgain,
         .action = may_end ? std::optional<SafeAction>(StopOwnJvm{process}) : std::nullopt};
@@ -49,7 +49,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace orphan_jvm
 
 const Condition kOrphanJvm{.code = orphan_jvm::kCode,
-                           .summary = "a JVM of this node runs that its ballast-init does not know",
+                           .summary = "a JVM of this node is running without its ballast-init",
                            .before_start = orphan_jvm::before_start};
 
 }  // namespace ballast::agent

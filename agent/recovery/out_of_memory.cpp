@@ -31,16 +31,16 @@ struct Remedy {
 // Where the heap is not the matter.
 constexpr std::array kRemedies{
     Remedy{"native thread",
-           "the heap is not the matter: raise the limit of threads (ulimit -u, pids.max)"},
+           "the heap is not the cause; raise the thread limit (ulimit -u, pids.max)"},
     Remedy{"Direct buffer memory",
-           "the heap is not the matter: raise -XX:MaxDirectMemorySize, which is as large as the "
-           "heap where nobody sets it"},
-    Remedy{"Metaspace", "the heap is not the matter: raise or drop -XX:MaxMetaspaceSize"},
+           "the heap is not the cause; raise -XX:MaxDirectMemorySize, which defaults to the heap "
+           "size"},
+    Remedy{"Metaspace", "the heap is not the cause; raise or remove -XX:MaxMetaspaceSize"},
     Remedy{"Compressed class space",
-           "the heap is not the matter: raise or drop -XX:CompressedClassSpaceSize"},
+           "the heap is not the cause; raise or remove -XX:CompressedClassSpaceSize"},
     Remedy{"There is insufficient memory",  // of a crash report
-           "stop other programs of this machine, or set smaller heaps; ulimit -v and "
-           "vm.overcommit_memory limit it as well"},
+           "stop other programs on this host, or set smaller heaps; ulimit -v and "
+           "vm.overcommit_memory also limit the available memory"},
 };
 
 std::string remedy(Role role, std::string_view what) {
@@ -50,8 +50,8 @@ std::string remedy(Role role, std::string_view what) {
         }
     }
     return fmt::format(
-        "if it comes again, raise {}.jvm.heap in the document, and the memory limit "
-        "with it: ballast down, ballast up --file DOCUMENT",
+        "if this happens again, raise {}.jvm.heap in the cluster configuration together with the "
+        "memory limit, then run `ballast down` and `ballast up --file FILE`",
         to_string(role));
 }
 
@@ -81,15 +81,14 @@ std::optional<std::string> shortage(const ExitFacts& facts) {
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     const bool killed = facts.signal == SIGKILL || facts.exit_code == kExitOfKilled;
     if (killed && facts.oom_killed) {
-        return ExitVerdict{
-            .after = AfterExit::restart,
-            .finding = {.code = "KERNEL_OUT_OF_MEMORY",
-                        .reason = "the kernel killed it: the memory limit of its control group "
-                                  "was reached",
-                        .next_step = fmt::format(
-                            "raise the memory limit, or lower {}.jvm.heap: what is beside the "
-                            "heap (threads, buffers, mapped files) needs room as well",
-                            to_string(facts.role))}};
+        return ExitVerdict{.after = AfterExit::restart,
+                           .finding = {.code = "KERNEL_OUT_OF_MEMORY",
+                                       .reason = "the kernel's OOM killer killed the JVM because "
+                                                 "its cgroup reached the memory limit",
+                                       .next_step = fmt::format(
+                                           "raise the memory limit, or lower {}.jvm.heap; threads, "
+                                           "buffers and mapped files need memory outside the heap",
+                                           to_string(facts.role))}};
     }
     const auto what = shortage(facts);
     if (!what) {
@@ -97,7 +96,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     }
     return ExitVerdict{.after = AfterExit::restart,
                        .finding = {.code = std::string(kCode),
-                                   .reason = fmt::format("it ran out of memory ({})", *what),
+                                   .reason = fmt::format("the JVM ran out of memory ({})", *what),
                                    .next_step = remedy(facts.role, *what)}};
 }
 
@@ -105,7 +104,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace out_of_memory
 
 const Condition kOutOfMemory{.code = out_of_memory::kCode,
-                             .summary = "the heap or the memory of the machine was too small",
+                             .summary = "the JVM ran out of heap or host memory",
                              .after_exit = out_of_memory::after_exit};
 
 }  // namespace ballast::agent

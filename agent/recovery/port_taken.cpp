@@ -33,12 +33,13 @@ bool is_own(const TakenPort& port) {
 std::string in_words(const TakenPort& port) {
     const auto place = fmt::format("{}:{} ({})", port.address, port.port, port.purpose);
     if (!port.holder) {
-        return place + " is taken by a process that cannot be seen from here";
+        return place + " is in use by a process that is not visible from here";
     }
     const auto& holder = *port.holder;
-    return fmt::format("{} is taken by process {}{}{}", place, holder.process.pid,
-                       is_own(port) ? ", a JVM of this node that init does not know" : "",
-                       holder.command_line.empty() ? "" : ": " + holder.command_line);
+    return fmt::format(
+        "{} is in use by process {}{}{}", place, holder.process.pid,
+        is_own(port) ? ", a JVM of this node that ballast-init does not supervise" : "",
+        holder.command_line.empty() ? "" : ": " + holder.command_line);
 }
 
 std::optional<StartVerdict> before_start(const StartFacts& facts) {
@@ -51,20 +52,20 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     }
     const auto foreign = std::ranges::find_if_not(taken, is_own);
     const auto& worst = foreign == taken.end() ? taken.front() : *foreign;
-    StartVerdict verdict{.step = StartStep::hold,
-                         .finding = {.code = std::string(kCode),
-                                     .reason = in_words(worst),
-                                     .next_step = "the node starts by itself when the port is "
-                                                  "free"},
-                         .look_again = kLookAgain,
-                         .action = std::nullopt};
+    StartVerdict verdict{
+        .step = StartStep::hold,
+        .finding = {.code = std::string(kCode),
+                    .reason = in_words(worst),
+                    .next_step = "the node starts automatically when the port is free"},
+        .look_again = kLookAgain,
+        .action = std::nullopt};
     if (!worst.holder) {
         verdict.finding.next_step =
             "find that process (ss -ltnp, as root) and stop it; " + verdict.finding.next_step;
     } else if (!is_own(worst)) {
         verdict.finding.next_step =
-            fmt::format("stop process {}, or give it another port; {}", worst.holder->process.pid,
-                        verdict.finding.next_step);
+            fmt::format("stop process {}, or move it to another port; {}",
+                        worst.holder->process.pid, verdict.finding.next_step);
     } else if (facts.identity.role == Role::zookeeper) {
         verdict.step = StartStep::act;
         verdict.finding.next_step.clear();
@@ -83,10 +84,10 @@ ExitVerdict ended_over(std::string reason, std::string next_step = {}) {
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (const auto refusal = jvm_refusal(facts); refusal.contains(kInUse)) {
-        return ended_over("a port of the JVM's own options is taken: " + refusal,
-                          "stop the process that has it (ss -ltnp, as root), or change the option: "
-                          "kafka.jvm, zookeeper.jvm, or JMX_PORT and the like in the environment "
-                          "of ballast up");
+        return ended_over("a port that is set in the JVM options is already in use: " + refusal,
+                          "stop the process that uses the port (ss -ltnp, as root), or change the "
+                          "option in kafka.jvm, in zookeeper.jvm, or in the environment of "
+                          "`ballast up` (such as JMX_PORT)");
     }
     const auto* entry = runs_kafka(facts.role) ? startup_failure_saying(facts, kInUse)
                         : facts.exit_code == 1 && !facts.served
@@ -110,15 +111,15 @@ std::optional<Finding> in_log(const LogEntry& entry) {
                    .reason = fmt::format("ZooKeeper cannot listen on {}: {}",
                                          entry.message.substr(begin->size()), kInUse),
                    .next_step =
-                       "stop the process that has the port (ss -ltnp, as root); ZooKeeper "
-                       "tries again by itself"};
+                       "stop the process that uses the port (ss -ltnp, as root); ZooKeeper retries "
+                       "automatically"};
 }
 
 }  // namespace
 }  // namespace port_taken
 
 const Condition kPortTaken{.code = port_taken::kCode,
-                           .summary = "an address of the node is taken by another process",
+                           .summary = "another process is using a port of the node",
                            .before_start = port_taken::before_start,
                            .after_exit = port_taken::after_exit,
                            .in_log = port_taken::in_log};

@@ -37,13 +37,13 @@ std::optional<Finding> in_log(const LogEntry& entry) {
         const auto partition = name.substr(0, name.find_first_of(",]"));
         return Finding{
             .code = std::string(kCode),
-            .reason = fmt::format("the recovery threw away the end of {}: {}", partition,
-                                  entry.message.substr(at)),
+            .reason =
+                fmt::format("log recovery truncated {}: {}", partition, entry.message.substr(at)),
             .next_step = fmt::format(
-                "where {} had another in-sync replica Kafka copies the records from it; else what "
-                "was acknowledged by this broker alone is lost. All of them: ballast logs --grep "
-                "'Corruption found|invalid offset during recovery'; look at the disk (dmesg) if "
-                "the machine did not crash",
+                "if {} had another in-sync replica, Kafka replicates the records from it; "
+                "otherwise the records that only this broker acknowledged are lost. To list all "
+                "truncated partitions, run `ballast logs --grep 'Corruption found|invalid offset "
+                "during recovery'`; if the host did not crash, check the disk (dmesg)",
                 partition)};
     }
     return std::nullopt;
@@ -53,7 +53,7 @@ std::optional<Finding> in_log(const LogEntry& entry) {
 }  // namespace recovery_cut_data
 
 const Condition kRecoveryCutData{.code = recovery_cut_data::kCode,
-                                 .summary = "a broker's recovery of its logs threw records away",
+                                 .summary = "log recovery discarded records on a broker",
                                  .in_log = recovery_cut_data::in_log};
 
 }  // namespace ballast::agent

@@ -19,22 +19,22 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
     if (!facts.recovering || facts.no_progress < kLongest) {
         return std::nullopt;
     }
-    return Finding{.code = std::string(kCode),
-                   .reason = fmt::format("the broker recovers its logs, and none was completed for "
-                                         "{}",
-                                         format_duration(facts.no_progress)),
-                   .next_step = fmt::format(
-                       "do not stop it, that begins anew; see whether its disk works (iostat -x) "
-                       "and process {} reads; num.recovery.threads.per.data.dir makes the next "
-                       "recovery faster",
-                       facts.pid)};
+    return Finding{
+        .code = std::string(kCode),
+        .reason = fmt::format("the broker is in log recovery and has not completed a log for {}",
+                              format_duration(facts.no_progress)),
+        .next_step =
+            fmt::format("do not stop the broker, because recovery would start over; check that the "
+                        "disk works (iostat -x) and that process {} is reading; raise "
+                        "num.recovery.threads.per.data.dir to speed up the next recovery",
+                        facts.pid)};
 }
 
 }  // namespace
 }  // namespace slow_recovery
 
 const Condition kSlowRecovery{.code = slow_recovery::kCode,
-                              .summary = "no progress in the recovery of logs for 15 minutes",
+                              .summary = "log recovery has made no progress for 15 minutes",
                               .while_running = slow_recovery::while_running};
 
 }  // namespace ballast::agent

@@ -32,17 +32,17 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
             .step = StartStep::hold,
             .finding = {.code = "BROKER_ID_IN_USE",
                         .reason = fmt::format(
-                            "a broker at {} keeps the registration of id {} alive (session {:#x})",
+                            "a running broker at {} is registered with ID {} (session {:#x})",
                             registration->endpoint, facts.identity.id, registration->owner_session),
-                        .next_step = "find the other broker with this id and stop it, or give "
-                                     "this node another id and an empty volume"},
+                        .next_step = "find the other broker with this ID and stop it, or give this "
+                                     "node another ID and an empty volume"},
             .look_again = kLookAtLiveOwner};
     }
     return StartVerdict{
         .step = StartStep::wait,
         .finding = {.code = "STALE_REGISTRATION",
-                    .reason = fmt::format("waits until ZooKeeper ends the session {:#x} of the "
-                                          "broker's last life, at most {:.0f} s",
+                    .reason = fmt::format("waiting for ZooKeeper to expire the broker's previous "
+                                          "session {:#x}, which takes at most {:.0f} s",
                                           registration->owner_session,
                                           std::chrono::duration<double>(longest).count()),
                     .next_step = {}},
@@ -65,17 +65,17 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         return ExitVerdict{
             .after = AfterExit::excused,
             .finding = {.code = "STALE_REGISTRATION",
-                        .reason = "its last life's session in ZooKeeper has not run out yet",
+                        .reason = "the broker's previous ZooKeeper session has not expired yet",
                         .next_step = {}}};
     }
     // "… at /brokers/ids/0 with return code: NOAUTH"
     return ExitVerdict{
         .after = AfterExit::restart,
         .finding = {.code = "REGISTRATION_REFUSED",
-                    .reason = "ZooKeeper refuses to register it: " + entry->message,
+                    .reason = "ZooKeeper refused to register the broker: " + entry->message,
                     .next_step = entry->message.ends_with("return code: NOAUTH")
-                                     ? "/brokers/ids may be written by somebody else only: see "
-                                       "`getAcl /brokers/ids` in ZooKeeper's zkCli.sh"
+                                     ? "the ACL of /brokers/ids does not allow this broker to "
+                                       "write; run `getAcl /brokers/ids` in ZooKeeper's zkCli.sh"
                                      : ""}};
 }
 
@@ -84,7 +84,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 
 const Condition kStaleRegistration{
     .code = "STALE_REGISTRATION",
-    .summary = "the broker's registration of its last life is still in ZooKeeper",
+    .summary = "the broker's previous registration is still in ZooKeeper",
     .before_start = stale_registration::before_start,
     .after_exit = stale_registration::after_exit};
 

@@ -19,10 +19,10 @@ std::optional<Finding> in_log(const LogEntry& entry) {
     }
     return Finding{.code = std::string(kCode),
                    .reason =
-                       "/tmp was full when the JVM started: without its file there Ballast "
-                       "finds none of its beans (metrics, ballast jmx), and Kafka may not "
-                       "unpack what it needs to compress records",
-                   .next_step = "free space in /tmp, then restart the node"};
+                       "/tmp was full when the JVM started; without the JVM's file there, Ballast "
+                       "cannot read its MBeans (metrics, `ballast jmx`), and Kafka may be unable "
+                       "to unpack its compression libraries",
+                   .next_step = "free up space in /tmp, then restart the node"};
 }
 
 }  // namespace
@@ -30,7 +30,7 @@ std::optional<Finding> in_log(const LogEntry& entry) {
 
 const Condition kTemporaryFolderFull{
     .code = temporary_folder_full::kCode,
-    .summary = "the folder for temporary files had no room when the JVM started",
+    .summary = "the temporary directory was full when the JVM started",
     .in_log = temporary_folder_full::in_log};
 
 }  // namespace ballast::agent

@@ -41,20 +41,21 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     if (!cluster.known || !cluster.replicas_known) {
         return StartVerdict{
             .step = StartStep::hold,
-            .finding = {.code = "START_GUARD_BLIND",
-                        .reason = fmt::format(
-                            "{} has no logs, and whether the cluster counts on what was there "
-                            "cannot be asked: {}",
-                            place,
-                            cluster.unknown_because.empty()
-                                ? "ZooKeeper did not tell the replicas of the partitions"
-                                : cluster.unknown_because),
-                        .next_step = fmt::format(
-                            "bring the {} back (ballast status); if {} is a volume that is not "
-                            "mounted, mount it. It is looked at again by itself. Only if it held "
-                            "nothing, or its records are lost for good: touch {}",
-                            identity.has_left_zookeeper() ? "other brokers" : "ZooKeeper servers",
-                            place, facts.loss_file.string())},
+            .finding =
+                {.code = "START_GUARD_BLIND",
+                 .reason =
+                     fmt::format("{} contains no partition logs, and Ballast cannot check whether "
+                                 "the cluster depends on the data that was there: {}",
+                                 place,
+                                 cluster.unknown_because.empty()
+                                     ? "ZooKeeper did not return the replicas of the partitions"
+                                     : cluster.unknown_because),
+                 .next_step = fmt::format(
+                     "bring the {} back (see `ballast status`); if {} is an unmounted volume, "
+                     "mount it. The check is repeated automatically. Only if the directory held no "
+                     "data, or its records are permanently lost, run: touch {}",
+                     identity.has_left_zookeeper() ? "other brokers" : "ZooKeeper servers", place,
+                     facts.loss_file.string())},
             .look_again = kAskAgain,
             .action = {}};
     }
@@ -67,16 +68,16 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         .finding =
             {.code = std::string(kCode),
              .reason = fmt::format(
-                 "{} has no logs, and the cluster takes it for an in-sync replica of {} "
-                 "partition{} ({}): started so, it could be elected, and {} records would "
-                 "be gone on all replicas",
+                 "{} contains no partition logs, but the cluster lists this broker as an in-sync "
+                 "replica of {} partition{} ({}); if the broker started, it could be elected "
+                 "leader, and {} records would be lost on all replicas",
                  place, cluster.lost_in_sync, one ? "" : "s", names_of(cluster),
                  one ? "its" : "their"),
              .next_step = fmt::format(
-                 "bring {} back (mounted? another node's?), or first start a broker that has "
-                 "these partitions: {} then starts by itself. Only if they are lost for "
-                 "good: ballast node replace {} --accept-loss; or delete the topics, or, on this "
-                 "machine: touch {}",
+                 "restore {} (check that it is mounted and is not another node's volume), or first "
+                 "start a broker that has these partitions; {} then starts automatically. Only if "
+                 "the records are permanently lost, run `ballast node replace {} --accept-loss`, "
+                 "or delete the topics, or run on this host: touch {}",
                  place, identity.name, identity.name, facts.loss_file.string())},
         .look_again = kLookAgain,
         .action = {}};
@@ -85,8 +86,9 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }  // namespace
 }  // namespace volume_lost
 
-const Condition kVolumeLost{.code = volume_lost::kCode,
-                            .summary = "a broker has lost logs that the cluster counts on",
-                            .before_start = volume_lost::before_start};
+const Condition kVolumeLost{
+    .code = volume_lost::kCode,
+    .summary = "a broker has lost partition logs that the cluster depends on",
+    .before_start = volume_lost::before_start};
 
 }  // namespace ballast::agent

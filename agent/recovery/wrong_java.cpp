@@ -17,8 +17,8 @@ namespace {
 
 constexpr std::string_view kCode = "WRONG_JAVA";
 constexpr std::string_view kNextStep =
-    "install a newer Java (Ballast is tested with 17), then: ballast down, ballast up --java-home "
-    "DIR";
+    "install a newer Java (Ballast is tested with Java 17), then run `ballast down` and `ballast "
+    "up --java-home DIR`";
 constexpr int kOldestJava = 11;
 constexpr std::chrono::seconds kLookAgain{10};
 
@@ -28,12 +28,12 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     }
     return StartVerdict{
         .step = StartStep::hold,
-        .finding = {.code = std::string(kCode),
-                    .reason = fmt::format("{} is Java {}, and the options that Ballast gives to "
-                                          "JVMs need {} or later",
-                                          facts.identity.java_home.string(), facts.java_version,
-                                          kOldestJava),
-                    .next_step = std::string(kNextStep)},
+        .finding =
+            {.code = std::string(kCode),
+             .reason = fmt::format(
+                 "{} is Java {}, but the JVM options that Ballast sets require Java {} or later",
+                 facts.identity.java_home.string(), facts.java_version, kOldestJava),
+             .next_step = std::string(kNextStep)},
         .look_again = kLookAgain};
 }
 
@@ -64,19 +64,21 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     const auto present = java_after(sentence, "class file versions up to ");
     return ExitVerdict{
         .after = AfterExit::hold,
-        .finding = {.code = std::string(kCode),
-                    .reason = needed && present
-                                  ? fmt::format("what shall run needs Java {}, this is Java {}",
-                                                *needed, *present)
-                                  : std::move(sentence),
-                    .next_step = std::string(kNextStep)}};
+        .finding = {
+            .code = std::string(kCode),
+            .reason =
+                needed && present
+                    ? fmt::format("the classes to be loaded require Java {}, but this is Java {}",
+                                  *needed, *present)
+                    : std::move(sentence),
+            .next_step = std::string(kNextStep)}};
 }
 
 }  // namespace
 }  // namespace wrong_java
 
 const Condition kWrongJava{.code = wrong_java::kCode,
-                           .summary = "the Java of the node is too old",
+                           .summary = "the node's Java version is too old",
                            .before_start = wrong_java::before_start,
                            .after_exit = wrong_java::after_exit};
 

@@ -60,7 +60,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     if (facts.identity.role != Role::zookeeper || facts.last_end_code != kCode) {
         return std::nullopt;
     }
-    return resync_or_hold(facts, kCode, "it could not be read at the last start");
+    return resync_or_hold(facts, kCode, "ZooKeeper could not read it at the last start");
 }
 
 }  // namespace

@@ -30,15 +30,16 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     return StartVerdict{
         .step = StartStep::hold,
         .finding = {.code = std::string(kCode),
-                    .reason = fmt::format("it has no data ({} is empty), though the ensemble was "
-                                          "born long ago, and nobody can give it a copy: {}",
-                                          data, quorum_in_words(facts.ensemble)),
+                    .reason = fmt::format(
+                        "the server has no data ({} is empty) although the ensemble is already "
+                        "bootstrapped, and there is no quorum to copy the data from: {}",
+                        data, quorum_in_words(facts.ensemble)),
                     .next_step = facts.ensemble.others.empty()
-                                     ? "put a backup into " + data + ", then start the node"
-                                     : "start the other servers: as soon as they serve, this one "
-                                       "follows by itself; if a majority has lost its data, copy "
-                                       "the newest version-2 that is left to " +
-                                           data + " of as many as a quorum needs"},
+                                     ? "restore a backup to " + data + ", then start the node"
+                                     : "start the other servers, and this one starts automatically "
+                                       "once they are serving; if a majority has lost its data, "
+                                       "copy the newest remaining version-2 to " +
+                                           data + " on enough servers to form a quorum"},
         .look_again = kLookAgain};
 }
 
@@ -47,7 +48,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 
 const Condition kZooKeeperDataLost{
     .code = zookeeper_data_lost::kCode,
-    .summary = "a ZooKeeper server has no data, and no quorum of others to copy it from",
+    .summary = "a ZooKeeper server has no data, and there is no quorum to copy it from",
     .before_start = zookeeper_data_lost::before_start};
 
 }  // namespace ballast::agent

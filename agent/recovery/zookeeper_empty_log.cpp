@@ -23,8 +23,9 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     return StartVerdict{
         .step = StartStep::act,
         .finding = {.code = std::string(kCode),
-                    .reason = fmt::format("{} has no bytes, so no transaction: it is moved aside",
-                                          log.string()),
+                    .reason =
+                        fmt::format("{} is empty and contains no transaction, so it is moved aside",
+                                    log.string()),
                     .next_step = {}},
         .action = MoveAside{.path = log, .to = log.parent_path().parent_path()}};
 }
@@ -34,7 +35,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 
 const Condition kZooKeeperEmptyLog{
     .code = zookeeper_empty_log::kCode,
-    .summary = "the newest transaction log of a ZooKeeper server has no bytes",
+    .summary = "the newest transaction log of a ZooKeeper server is empty",
     .before_start = zookeeper_empty_log::before_start};
 
 }  // namespace ballast::agent

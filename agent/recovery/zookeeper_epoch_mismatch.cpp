@@ -43,11 +43,11 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (mismatch == kMismatch.end()) {
         return std::nullopt;
     }
-    return ExitVerdict{
-        .after = AfterExit::restart,
-        .finding = {.code = std::string(kCode),
-                    .reason = "ZooKeeper refuses its epochs: " + sentence_with(*entry, *mismatch),
-                    .next_step = {}}};
+    return ExitVerdict{.after = AfterExit::restart,
+                       .finding = {.code = std::string(kCode),
+                                   .reason = "ZooKeeper rejected its epoch files: " +
+                                             sentence_with(*entry, *mismatch),
+                                   .next_step = {}}};
 }
 
 std::optional<std::string> mismatch_on_disk(const ZooKeeperDataFacts& data) {
@@ -70,7 +70,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         return std::nullopt;
     }
     return resync_or_hold(facts, kCode,
-                          on_disk.value_or("ZooKeeper refused its epochs at the last start"));
+                          on_disk.value_or("ZooKeeper rejected its epoch files at the last start"));
 }
 
 std::optional<Finding> in_log(const LogEntry& entry) {
@@ -79,11 +79,12 @@ std::optional<Finding> in_log(const LogEntry& entry) {
     if (!entry.logger.ends_with("quorum.Learner") || !entry.stack.contains(kAhead)) {
         return std::nullopt;
     }
-    return Finding{.code = std::string(kCode),
-                   .reason = "it cannot join the others: " + sentence_with(entry, kAhead),
-                   .next_step =
-                       "while the others serve: stop the node, move its version-2 aside "
-                       "(do not edit acceptedEpoch), start it; it copies their data"};
+    return Finding{
+        .code = std::string(kCode),
+        .reason = "the server cannot join the ensemble: " + sentence_with(entry, kAhead),
+        .next_step =
+            "while the other servers are serving, stop the node, move its version-2 directory "
+            "aside (do not edit acceptedEpoch), and start it; it then copies the data from them"};
 }
 
 }  // namespace

@@ -27,18 +27,19 @@ struct Row {
 };
 
 constexpr std::array kRows{
-    Row{3, AfterExit::hold, "it cannot use its data dir",
-        "see owner, rights and mount of the data dir, then: ballast node start "},
+    Row{3, AfterExit::hold, "it cannot use its data directory",
+        "check the owner, permissions and mount of the data directory, then run: ballast node "
+        "start "},
     Row{4, AfterExit::restart, "its AdminServer cannot start", ""},
     Row{10, AfterExit::restart, "it cannot write a snapshot",
-        "see whether the disk is full or fails (df, dmesg)"},
-    Row{12, AfterExit::restart, "a transaction was committed that it does not have",
-        "if it comes again while the others serve: stop the node, move its version-2 aside, start "
-        "it; it copies their data"},
-    Row{13, AfterExit::restart, "a packet of the quorum is damaged or too large",
-        "if it comes again: jute.maxbuffer must be the same on all servers"},
-    Row{14, AfterExit::restart, "it cannot listen on its port of the quorum",
-        "see who has the port (ss -ltnp, as root)"},
+        "check whether the disk is full or failing (df, dmesg)"},
+    Row{12, AfterExit::restart, "it is missing a committed transaction",
+        "if this happens again while the other servers are serving, stop the node, move its "
+        "version-2 directory aside, and start it; it then copies the data from them"},
+    Row{13, AfterExit::restart, "a quorum packet is damaged or too large",
+        "if this happens again, check that jute.maxbuffer is the same on all servers"},
+    Row{14, AfterExit::restart, "it cannot listen on its quorum port",
+        "find the process that uses the port (ss -ltnp, as root)"},
 };
 
 // Its files may be whole: ZooKeeper goes on without a snapshot that it cannot open, and then calls
@@ -50,12 +51,11 @@ std::optional<ExitVerdict> cannot_open(const ExitFacts& facts) {
     }
     return ExitVerdict{
         .after = AfterExit::hold,
-        .finding = {
-            .code = std::string(kCode),
-            .reason = "ZooKeeper cannot open its data: " + complaint_of(*entry),
-            .next_step = "see owner and rights of that file, its disk (dmesg) and the limit "
-                         "of open files, then: ballast node start " +
-                         facts.node}};
+        .finding = {.code = std::string(kCode),
+                    .reason = "ZooKeeper cannot open its data: " + complaint_of(*entry),
+                    .next_step = "check the file's owner and permissions, its disk (dmesg) and the "
+                                 "limit on open files, then run: ballast node start " +
+                                 facts.node}};
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
@@ -70,8 +70,8 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     return ExitVerdict{
         .after = row->after,
         .finding = {.code = std::string(kCode),
-                    .reason = fmt::format("ZooKeeper gave up: {}{}{}", row->meaning,
-                                          entry == nullptr ? "" : "; it says: ",
+                    .reason = fmt::format("ZooKeeper exited because {}{}{}", row->meaning,
+                                          entry == nullptr ? "" : "; its last error was: ",
                                           entry == nullptr ? "" : complaint_of(*entry)),
                     .next_step = fmt::format("{}{}", row->next_step,
                                              row->after == AfterExit::hold ? facts.node : "")}};
@@ -81,7 +81,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
 }  // namespace zookeeper_failed
 
 const Condition kZooKeeperFailed{.code = zookeeper_failed::kCode,
-                                 .summary = "a ZooKeeper server gave up by itself",
+                                 .summary = "a ZooKeeper server exited with an error",
                                  .after_exit = zookeeper_failed::after_exit};
 
 }  // namespace ballast::agent

@@ -23,11 +23,12 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
     return StartVerdict{
         .step = StartStep::hold,
         .finding = {.code = std::string(kCode),
-                    .reason = fmt::format("it is no member of the ensemble, and there is none that "
-                                          "it could follow: {}",
+                    .reason = fmt::format("the server is not a member of the ensemble, and there "
+                                          "is no member that it can follow: {}",
                                           quorum_in_words(facts.ensemble)),
-                    .next_step = "start the other servers: this one follows by itself; `ballast "
-                                 "scale zookeeper N` makes it a member"},
+                    .next_step =
+                        "start the other servers, and this one follows them automatically; to make "
+                        "it a member, run `ballast scale zookeeper N`"},
         .look_again = kLookAgain,
         .action = {}};
 }
@@ -37,7 +38,8 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 
 const Condition kZooKeeperLeftOut{
     .code = zookeeper_left_out::kCode,
-    .summary = "a ZooKeeper server is no member of the ensemble, and there is none to follow",
+    .summary =
+        "a ZooKeeper server is not a member of the ensemble, and there is no member to follow",
     .before_start = zookeeper_left_out::before_start};
 
 }  // namespace ballast::agent

@@ -12,10 +12,10 @@ namespace {
 constexpr std::chrono::seconds kAskAgain{5};
 
 std::string in_words(const PeerFacts& peer) {
-    return peer.serving
-               ? fmt::format("zookeeper-{} serves{}", peer.id, peer.leader ? ", leads" : "")
-               : fmt::format("zookeeper-{} at {}: {}", peer.id, peer.address,
-                             peer.why_not.empty() ? "does not serve" : peer.why_not);
+    return peer.serving ? fmt::format("zookeeper-{} is serving{}", peer.id,
+                                      peer.leader ? " as the leader" : "")
+                        : fmt::format("zookeeper-{} at {}: {}", peer.id, peer.address,
+                                      peer.why_not.empty() ? "not serving" : peer.why_not);
 }
 
 StartVerdict no_room(const DirFacts& dir, std::int64_t needed, std::string_view code,
@@ -23,11 +23,11 @@ StartVerdict no_room(const DirFacts& dir, std::int64_t needed, std::string_view 
     return {.step = StartStep::hold,
             .finding = {.code = std::string(code),
                         .reason = fmt::format(
-                            "its data cannot be used: {}; the others serve, but there is no room "
-                            "for a second copy: {}",
+                            "the server's data is unusable: {}; the other servers are serving, but "
+                            "there is not enough space for a second copy: {}",
                             what, room_in_words(dir, needed)),
-                        .next_step = "free space or enlarge the file system: the data is then "
-                                     "moved aside and copied anew by itself"},
+                        .next_step = "free up space or enlarge the file system; the data is then "
+                                     "moved aside and copied again automatically"},
             .look_again = kAskAgain,
             .action = {}};
 }
@@ -44,8 +44,8 @@ std::string quorum_in_words(const EnsembleFacts& ensemble) {
         each += (each.empty() ? "" : "; ") + in_words(peer);
     }
     const auto serving = std::ranges::count_if(others, &PeerFacts::serving);
-    return fmt::format("{} of the {} servers that a quorum needs serve without it ({})", serving,
-                       ensemble.quorum(), each);
+    return fmt::format("{} of the {} servers needed for a quorum are serving without this one ({})",
+                       serving, ensemble.quorum(), each);
 }
 
 std::optional<StartVerdict> resync_or_hold(const StartFacts& facts, std::string_view code,
@@ -64,11 +64,12 @@ std::optional<StartVerdict> resync_or_hold(const StartFacts& facts, std::string_
         return StartVerdict{
             .step = StartStep::act,
             .finding = {.code = std::string(code),
-                        .reason = fmt::format("its data cannot be used: {}; the others serve, so "
-                                              "{} is moved aside and copied anew from them",
-                                              what, data.string()),
-                        .next_step = fmt::format("delete {}.quarantine-* when nobody needs it for "
-                                                 "an inquiry, and check the disk",
+                        .reason =
+                            fmt::format("the server's data is unusable: {}; the other servers are "
+                                        "serving, so {} is moved aside and copied again from them",
+                                        what, data.string()),
+                        .next_step = fmt::format("delete {}.quarantine-* when you no longer need "
+                                                 "it for analysis, and check the disk",
                                                  data.string())},
             .look_again = kAskAgain,
             .action = MoveAside{.path = data}};
@@ -76,17 +77,17 @@ std::optional<StartVerdict> resync_or_hold(const StartFacts& facts, std::string_
     const bool alone = facts.ensemble.others.empty();
     return StartVerdict{
         .step = StartStep::hold,
-        .finding = {.code = std::string(code),
-                    .reason = fmt::format("its data cannot be used: {}; and nobody can give it a "
-                                          "copy: {}",
-                                          what, quorum_in_words(facts.ensemble)),
-                    .next_step =
-                        alone ? fmt::format("put a backup in the place of {}, then start the node",
-                                            data.string())
-                              : "start the other servers: as soon as they serve, this one copies "
-                                "the data from them by itself; if they cannot, put a backup or "
-                                "another server's version-2 in the place of " +
-                                    data.string() + ", then start the node"},
+        .finding =
+            {.code = std::string(code),
+             .reason = fmt::format(
+                 "the server's data is unusable: {}; there is no quorum to copy the data from: {}",
+                 what, quorum_in_words(facts.ensemble)),
+             .next_step =
+                 alone ? fmt::format("replace {} with a backup, then start the node", data.string())
+                       : "start the other servers, and this one copies their data automatically "
+                         "once they are serving; if they cannot start, copy a backup or another "
+                         "server's version-2 in place of " +
+                             data.string() + ", then start the node"},
         .look_again = kAskAgain};
 }
 

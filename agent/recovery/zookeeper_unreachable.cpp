@@ -66,7 +66,8 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     return ExitVerdict{
         .after = AfterExit::excused,
         .finding = {.code = std::string(kCode),
-                    .reason = "it got no session from ZooKeeper: " + sentence_with(*entry, *said),
+                    .reason = "the broker could not establish a ZooKeeper session: " +
+                              sentence_with(*entry, *said),
                     .next_step = {}}};
 }
 
@@ -77,16 +78,16 @@ Finding zookeeper_awaited(const NodeIdentity& identity, std::optional<WallTime> 
                           const std::string& why) {
     return {.code = std::string(zookeeper_unreachable::kCode),
             .reason = fmt::format(
-                "waits for ZooKeeper{} ({}){}{}", since ? " since " + to_rfc3339(*since) : "",
+                "waiting for ZooKeeper{} ({}){}{}", since ? " since " + to_rfc3339(*since) : "",
                 zookeeper_unreachable::addresses_of(identity), why.empty() ? "" : ": ", why),
             .next_step =
-                "see ballast status for the ZooKeeper servers, and the network between; "
-                "the broker starts by itself when they serve"};
+                "check the ZooKeeper servers with `ballast status`, and check the network to them; "
+                "the broker starts automatically when they are serving"};
 }
 
 const Condition kZooKeeperUnreachable{
     .code = zookeeper_unreachable::kCode,
-    .summary = "a broker cannot start because ZooKeeper does not answer",
+    .summary = "a broker cannot start because ZooKeeper does not respond",
     .before_start = zookeeper_unreachable::before_start,
     .after_exit = zookeeper_unreachable::after_exit};
 

@@ -72,14 +72,14 @@ TEST_F(LogDirRecord, AnAddedDirectoryIsNewUntilTheNodeStartsWithIt) {
     }
     start_with("data, more");
     std::filesystem::remove_all(dir("more"));
-    EXPECT_THAT(guard(), testing::HasSubstr("/more has no logs"));
+    EXPECT_THAT(guard(), testing::HasSubstr("/more contains no partition logs"));
 }
 
 TEST_F(LogDirRecord, AddingADirectoryDoesNotHideALostOne) {
     start_with("data");
     std::filesystem::remove_all(dir("data"));
     ASSERT_EQ(use("more, data"), "");
-    EXPECT_THAT(guard(), testing::HasSubstr("/data has no logs"));
+    EXPECT_THAT(guard(), testing::HasSubstr("/data contains no partition logs"));
 }
 
 TEST_F(LogDirRecord, AVolumeWithoutAUsableRecordStaysGuardedAndCanGrow) {
@@ -96,7 +96,7 @@ TEST_F(LogDirRecord, AVolumeWithoutAUsableRecordStaysGuardedAndCanGrow) {
         EXPECT_EQ(guard(), "");
         std::filesystem::remove(record());
         std::filesystem::remove_all(dir("second"));
-        EXPECT_THAT(guard(), testing::HasSubstr("/second has no logs"));
+        EXPECT_THAT(guard(), testing::HasSubstr("/second contains no partition logs"));
     }
 }
 
@@ -104,15 +104,15 @@ TEST_F(LogDirRecord, NoDirectoryOfALostVolumeIsNew) {
     start_with("data");
     std::filesystem::remove_all(inputs_.folders.volume());
     ASSERT_EQ(use("data, more"), "");
-    EXPECT_THAT(guard(), testing::HasSubstr("has no logs"));
+    EXPECT_THAT(guard(), testing::HasSubstr("contains no partition logs"));
 }
 
 TEST_F(LogDirRecord, ADirectoryWithPartitionsOrMetadataCannotBeDropped) {
     start_with("data, more");
     fill("more/orders-1");
     fill("data/" + std::string(kMetadataLog));
-    EXPECT_THAT(use("data"), testing::HasSubstr("holds the partition orders-1: add 'more'"));
-    EXPECT_THAT(use("more"), testing::HasSubstr("holds the KRaft metadata log"));
+    EXPECT_THAT(use("data"), testing::HasSubstr("contains the partition orders-1; add 'more'"));
+    EXPECT_THAT(use("more"), testing::HasSubstr("contains the KRaft metadata log"));
     EXPECT_EQ(load_accepted(inputs_.folders)->kafka.storage_dirs.size(), 2U);
     EXPECT_EQ(use("data, " + dir("more").string()), "") << "the same directory";
 
@@ -129,7 +129,7 @@ TEST_F(LogDirRecord, AnEmptiedDirectoryCanBeDroppedButAMissingOneIsLost) {
     ASSERT_EQ(use("data"), "");
     EXPECT_EQ(guard(), "");
     std::filesystem::remove_all(dir("more"));
-    EXPECT_THAT(guard(), testing::HasSubstr("/more has no logs"));
+    EXPECT_THAT(guard(), testing::HasSubstr("/more contains no partition logs"));
 }
 
 TEST_F(LogDirRecord, TheMetadataLogStaysInItsDirectory) {

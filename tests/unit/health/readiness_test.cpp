@@ -55,7 +55,7 @@ TEST(JudgeKafka, KnowsABrokerByItsName) {
     EXPECT_EQ(judge_kafka(metadata, broker).code, "WRONG_ADDRESS");
     metadata.brokers[1].host = "kafka-0.example";
     EXPECT_EQ(judge_kafka(metadata, broker).reason,
-              "serves clients on kafka-0.example:9092 as broker 0");
+              "serving clients on kafka-0.example:9092 as broker 0");
 }
 
 TEST(JudgeKafka, WantsAClusterId) {

@@ -39,7 +39,7 @@ TEST(RefusedPeers, AreToldByTheirLogs) {
 TEST(RefusedPeers, AreTheCauseOnlyWhereABrokerIsNoMember) {
     const auto found = with_refusal(probed("NOT_REGISTERED"), "CLUSTER_AUTHORIZATION_FAILED");
     EXPECT_EQ(found.code, "BROKERS_REFUSED");
-    EXPECT_THAT(found.reason, AllOf(HasSubstr("broker 0 answers, since"),
+    EXPECT_THAT(found.reason, AllOf(HasSubstr("broker 0 answers, because"),
                                     HasSubstr("CLUSTER_AUTHORIZATION_FAILED")));
     EXPECT_EQ(with_refusal(probed("NOT_REGISTERED"), ""), probed("NOT_REGISTERED"));
     EXPECT_EQ(with_refusal(probed("NO_ANSWER"), "x"), probed("NO_ANSWER"));

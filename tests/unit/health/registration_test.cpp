@@ -56,8 +56,8 @@ TEST(Registration, OnlyZooKeepersAnswerChangesWhetherABrokerIsReady) {
         const auto judged = registration.judge(is_registered_and_serves());
         EXPECT_EQ(judged.serving, ready) << looks.size();
         EXPECT_EQ(judged.code, ready ? "" : "REGISTRATION_LOST") << looks.size();
-        EXPECT_THAT(judged.reason,
-                    HasSubstr(ready ? "is_registered_and_serves" : "registration of broker 2"));
+        EXPECT_THAT(judged.reason, HasSubstr(ready ? "is_registered_and_serves"
+                                                   : "broker 2 is no longer registered"));
         EXPECT_TRUE(registration.wants_look(is_registered_and_serves())) << "it may come back";
     }
 }

@@ -183,7 +183,8 @@ TEST_F(Join, CountsTheMembersThatTheClusterWasBornWith) {
 TEST_F(Join, RefusesWhatIsNotItsOwn) {
     joined();
     inputs_.host = "demo-kafka-0";
-    EXPECT_THAT(refusal(), HasSubstr("is the folder of zookeeper-1 in demo, not of kafka-0"));
+    EXPECT_THAT(refusal(),
+                HasSubstr("is the directory of zookeeper-1 in cluster demo, not of kafka-0"));
     inputs_.host = "web-0";
     EXPECT_THAT(refusal(), HasSubstr("no node has the address web-0"));
 }
@@ -192,7 +193,7 @@ TEST_F(Join, RefusesANodeThatRuns) {
     joined();
     const int lock = ::open(inputs_.folder.init_lock().c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     ASSERT_EQ(::flock(lock, LOCK_EX | LOCK_NB), 0);
-    EXPECT_THAT(refusal(), HasSubstr("zookeeper-1 runs already"));
+    EXPECT_THAT(refusal(), HasSubstr("zookeeper-1 is already running"));
     ::close(lock);
 }
 

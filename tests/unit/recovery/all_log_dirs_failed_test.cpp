@@ -18,7 +18,7 @@ TEST(AllLogDirsFailed, IsToldWithTheFirstErrorOfARealBroker) {
     EXPECT_THAT(verdict.finding.reason,
                 AllOf(HasSubstr("none of the specified log dirs from /srv/demo/kafka-0/disk2"),
                       HasSubstr("Read-only file system")));
-    EXPECT_THAT(verdict.finding.next_step, HasSubstr("look at the disk"));
+    EXPECT_THAT(verdict.finding.next_step, HasSubstr("check the disk"));
 }
 
 TEST(AllLogDirsFailed, IsSeenWhileItRuns) {

@@ -18,8 +18,9 @@ TEST(BrokerIdMismatch, NamesTheOwnerOfTheVolume) {
     EXPECT_EQ(verdict->step, StartStep::hold);
     EXPECT_EQ(verdict->finding.code, "BROKER_ID_MISMATCH");
     EXPECT_EQ(verdict->look_again, 10s);
-    EXPECT_EQ(verdict->finding.reason,
-              "/data is the volume of kafka-2 (broker.id 2), this node is kafka-0 (broker.id 0)");
+    EXPECT_EQ(
+        verdict->finding.reason,
+        "/data is the volume of kafka-2 (broker.id 2), but this node is kafka-0 (broker.id 0)");
     EXPECT_THAT(verdict->finding.next_step, HasSubstr("do not edit meta.properties"));
 }
 
@@ -28,9 +29,9 @@ TEST(BrokerIdMismatch, NamesAControllerAsSuch) {
     facts.identity.quorum = {.cluster_id = facts.dirs.front().meta->cluster_id,
                              .controllers = {{101, "127.10.4.2"}}};
     facts.dirs.front().meta->broker_id = 101;
-    EXPECT_EQ(
-        decide_start(facts).value().finding.reason,
-        "/data is the volume of controller-101 (node.id 101), this node is kafka-0 (node.id 0)");
+    EXPECT_EQ(decide_start(facts).value().finding.reason,
+              "/data is the volume of controller-101 (node.id 101), but this node is kafka-0 "
+              "(node.id 0)");
 }
 
 TEST(BrokerIdMismatch, IsNothingForItsOwnOrAnUnknownId) {

@@ -15,7 +15,7 @@ TEST(CertificateExpiring, IsSaidSixtyDaysBefore) {
         kCertificateExpiring.while_running({.certificate_left = std::chrono::days{60} - 1s});
     ASSERT_TRUE(finding);
     EXPECT_EQ(finding->code, "CERTIFICATE_EXPIRING");
-    EXPECT_THAT(finding->reason, HasSubstr("ends in 59d23h"));
+    EXPECT_THAT(finding->reason, HasSubstr("expires in 59d23h"));
     EXPECT_THAT(finding->next_step, HasSubstr("`ballast up`"));
     EXPECT_FALSE(kCertificateExpiring.while_running({.certificate_left = std::chrono::days{60}}));
 }
@@ -27,7 +27,7 @@ TEST(CertificateExpiring, BecomesExpired) {
         EXPECT_EQ(finding->code, "CERTIFICATE_EXPIRED");
     }
     EXPECT_THAT(kCertificateExpiring.while_running({.certificate_left = -7200s})->reason,
-                HasSubstr("ended 2h0m ago"));
+                HasSubstr("expired 2h0m ago"));
 }
 
 TEST(CertificateExpiring, IsNotAssumedWhereItsEndIsNotKnown) {

@@ -30,8 +30,8 @@ TEST(CheckpointDamaged, HoldsAfterTheFirstEndOfARealBroker) {
         EXPECT_THAT(verdict.finding.reason, HasSubstr(kDir + file));
         EXPECT_THAT(verdict.finding.next_step,
                     AllOf(HasSubstr("`ballast topic describe t`"),
-                          HasSubstr("move the folder " + kDir + "t-0 out of the log dir"),
-                          HasSubstr("in all other cases move only the file"),
+                          HasSubstr("move the directory " + kDir + "t-0 out of the log directory"),
+                          HasSubstr("otherwise move only the file"),
                           HasSubstr("ballast node start kafka-0")));
     }
 }
@@ -49,7 +49,8 @@ TEST(CheckpointDamaged, OfAWholeLogDirIsTheFileAlone) {
     auto facts = test::ended(Role::kafka, 1, "broker_checkpoint.log");
     facts.damaged_checkpoints = {kDir + "replication-offset-checkpoint"};
     EXPECT_THAT(explain_exit(facts).finding.next_step,
-                AllOf(HasSubstr("move the file out of the log dir"), Not(HasSubstr("folder"))));
+                AllOf(HasSubstr("move the file out of the log directory"),
+                      Not(HasSubstr("move the directory"))));
 }
 
 TEST(CheckpointDamaged, IsNotTheReasonOfOtherEnds) {

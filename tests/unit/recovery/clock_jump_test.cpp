@@ -18,10 +18,10 @@ TEST(ClockJump, IsSaidInBothDirections) {
     EXPECT_THAT(forward->reason, AllOf(HasSubstr("forward by 1h"), HasSubstr("too early")));
     const auto back = kClockJump.while_running({.clock_jump = -5s});
     ASSERT_TRUE(back);
-    EXPECT_THAT(back->reason, AllOf(HasSubstr("back by 5s"), HasSubstr("stays longer")));
+    EXPECT_THAT(back->reason, AllOf(HasSubstr("back by 5s"), HasSubstr("kept longer")));
     const auto zookeeper = kClockJump.while_running({.role = Role::zookeeper, .clock_jump = 1h});
     ASSERT_TRUE(zookeeper);
-    EXPECT_THAT(zookeeper->reason, HasSubstr("steady clock"));
+    EXPECT_THAT(zookeeper->reason, HasSubstr("monotonic clock"));
 }
 
 TEST(ClockJump, IsNoMatterBelowFiveSeconds) {

@@ -20,7 +20,7 @@ TEST(ClusterIdMismatch, NamesBothClusters) {
     EXPECT_EQ(verdict->finding.code, "CLUSTER_ID_MISMATCH");
     EXPECT_EQ(verdict->look_again, 10s);
     EXPECT_EQ(verdict->finding.reason,
-              "the volume belongs to cluster 9xQ, this cluster is w4F (/data)");
+              "the volume belongs to cluster 9xQ, but this cluster is w4F (/data)");
     EXPECT_THAT(verdict->finding.next_step, HasSubstr("kafka-0"));
 }
 
@@ -31,8 +31,8 @@ TEST(ClusterIdMismatch, OfAZooKeeperThatKnowsNoClusterSaysThatItLostItsData) {
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->step, StartStep::hold);
     EXPECT_EQ(verdict->finding.code, "CLUSTER_ID_MISMATCH");
-    EXPECT_THAT(verdict->finding.reason, HasSubstr("ZooKeeper has lost its data"));
-    EXPECT_THAT(verdict->finding.next_step, HasSubstr("start no broker"));
+    EXPECT_THAT(verdict->finding.reason, HasSubstr("ZooKeeper has probably lost its data"));
+    EXPECT_THAT(verdict->finding.next_step, HasSubstr("do not start any broker"));
 }
 
 TEST(ClusterIdMismatch, IsNotAssumedOfAZooKeeperThatDoesNotAnswer) {

@@ -74,7 +74,7 @@ TEST_P(DataIsMovedAside, WithRoomForASecondCopy) {
     EXPECT_EQ(verdict->step, StartStep::hold);
     EXPECT_GT(verdict->look_again, std::chrono::seconds{0});
     EXPECT_EQ(verdict->finding.code, GetParam());
-    EXPECT_THAT(verdict->finding.reason, HasSubstr("no room for a second copy"));
+    EXPECT_THAT(verdict->finding.reason, HasSubstr("not enough space for a second copy"));
     facts.dirs.front().free_bytes = -1;
     EXPECT_EQ(decide_start(facts)->step, StartStep::act) << "unknown";
 }

@@ -14,22 +14,21 @@ using ::testing::StartsWith;
 TEST(ConfigRefused, IsHeldWithTheSentenceOfKafka) {
     for (const auto& [fixture, words] :
          {std::pair{"broker_config_value.log",
-                    "kafka refuses its configuration: Invalid value abc for configuration "
+                    "kafka rejected its configuration: Invalid value abc for configuration "
                     "log.retention.hours: Not a number of type INT"},
           std::pair{"broker_config_listeners.log",
-                    "kafka refuses its configuration: IllegalArgumentException: requirement "
-                    "failed: If you have two "
-                    "listeners on the same port"},
+                    "kafka rejected its configuration: IllegalArgumentException: requirement "
+                    "failed: If you have two listeners on the same port"},
           std::pair{"broker_config_ssl.log",
-                    "kafka refuses its configuration: SSL key store is specified, but key store "
+                    "kafka rejected its configuration: SSL key store is specified, but key store "
                     "password is not specified."},
           std::pair{"broker_config_class.log",
-                    "kafka refuses its configuration: there is no class no.such.Authorizer"}}) {
+                    "kafka rejected its configuration: class not found: no.such.Authorizer"}}) {
         const auto verdict = explain_exit(test::ended(Role::kafka, 1, fixture));
         EXPECT_EQ(verdict.after, AfterExit::hold) << fixture;
         EXPECT_EQ(verdict.finding.code, "CONFIG_REFUSED");
         EXPECT_THAT(verdict.finding.reason, StartsWith(words));
-        EXPECT_THAT(verdict.finding.next_step, HasSubstr("ballast up --file DOCUMENT"));
+        EXPECT_THAT(verdict.finding.next_step, HasSubstr("ballast up --file FILE"));
     }
 }
 

@@ -40,8 +40,8 @@ TEST(CorruptIndex, ThatKafkaMadeAnewIsToldAsSuch) {
         ASSERT_TRUE(finding) << fixture;
         EXPECT_EQ(finding->code, "INDEX_REBUILT");
         EXPECT_EQ(finding->reason,
-                  "Kafka made the index files of "
-                  "/srv/demo/kafka-0/volume/data/orders-0/00000000000000002048.log anew");
+                  "Kafka rebuilt the index files of "
+                  "/srv/demo/kafka-0/volume/data/orders-0/00000000000000002048.log");
     }
 }
 
@@ -51,7 +51,7 @@ TEST(CorruptIndex, WhoseSegmentHasTheSameOffsetsTwiceIsHeld) {
     EXPECT_EQ(verdict.after, AfterExit::hold);
     EXPECT_EQ(verdict.finding.code, "CORRUPT_INDEX");
     EXPECT_THAT(verdict.finding.reason, HasSubstr("00000000000000004096.index"));
-    EXPECT_THAT(verdict.finding.next_step, AllOf(HasSubstr("/orders-0 out of the log dir"),
+    EXPECT_THAT(verdict.finding.next_step, AllOf(HasSubstr("/orders-0 out of the log directory"),
                                                  HasSubstr("ballast node start kafka-0")));
 }
 

@@ -42,8 +42,8 @@ TEST(DiskNearlyFull, BeforeTheStartIsHeldWithTheNumbers) {
     EXPECT_EQ(verdict->finding.code, "DISK_FULL");
     EXPECT_EQ(verdict->look_again, 10s);
     EXPECT_EQ(verdict->finding.reason,
-              "/data has 100 MiB free of 20000 MiB, and 1024 MiB are needed");
-    EXPECT_THAT(verdict->finding.next_step, HasSubstr("by itself"));
+              "/data has 100 MiB free of 20000 MiB, but 1024 MiB are needed");
+    EXPECT_THAT(verdict->finding.next_step, HasSubstr("automatically"));
 }
 
 TEST(DiskNearlyFull, TakesTheReserveForRoomAndKeepsIt) {
@@ -75,7 +75,8 @@ TEST(DiskNearlyFull, GivesOneStartOnAFullDisk) {
     const auto held = decide_start(facts);
     ASSERT_TRUE(held);
     EXPECT_EQ(held->step, StartStep::hold);
-    EXPECT_THAT(held->finding.reason, HasSubstr("1024 MiB are needed; a start with less has"));
+    EXPECT_THAT(held->finding.reason,
+                HasSubstr("1024 MiB are needed; an attempt to start with less"));
     facts.dirs.front().free_bytes = 1024 * kMebi;
     EXPECT_FALSE(decide_start(facts)) << "the full need is free";
 }

@@ -34,7 +34,7 @@ TEST(EndedByItself, IsOneLineOfBoundedLength) {
 }
 
 TEST(EndedByItself, MayHaveNoWords) {
-    EXPECT_EQ(explain_exit({.exit_code = 1}).finding.reason, "without a word in its log");
+    EXPECT_EQ(explain_exit({.exit_code = 1}).finding.reason, "the JVM logged no error");
 }
 
 TEST(EndedByItself, WithExit0IsUnexpectedUnlessAsked) {

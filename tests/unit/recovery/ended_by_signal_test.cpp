@@ -27,26 +27,27 @@ TEST(EndedBySignal, InOrderAsAskedIsNoMatter) {
 TEST(EndedBySignal, WithoutEveryMarkerIsNotCalledClean) {
     const auto verdict = explain_exit(ended_with(143, true, false));
     EXPECT_EQ(verdict.finding.code, "STOPPED_UNCLEAN");
-    EXPECT_THAT(verdict.finding.reason, HasSubstr("recovers its logs"));
+    EXPECT_THAT(verdict.finding.reason, HasSubstr("runs log recovery"));
 }
 
 TEST(EndedBySignal, OfSomebodyElseIsStartedAgain) {
     const auto verdict = explain_exit(ended_with(143, false, true));
     EXPECT_EQ(verdict.after, AfterExit::restart);
     EXPECT_EQ(verdict.finding.code, "TERMINATED");
-    EXPECT_EQ(verdict.finding.reason, "somebody else than Ballast sent it SIGTERM");
+    EXPECT_EQ(verdict.finding.reason, "a process other than Ballast sent SIGTERM to the JVM");
     EXPECT_THAT(verdict.finding.next_step, HasSubstr("ballast node stop kafka-0"));
     EXPECT_THAT(explain_exit(ended_with(130, false, false)).finding.reason,
-                AllOf(HasSubstr("SIGINT"), HasSubstr("recovers its logs")));
+                AllOf(HasSubstr("SIGINT"), HasSubstr("runs log recovery")));
 }
 
 TEST(EndedBySignal, ThatKilledItIsNamed) {
     const auto killed = explain_exit({.signal = 9});
     EXPECT_EQ(killed.finding.code, "KILLED");
-    EXPECT_THAT(killed.finding.reason, StartsWith("SIGKILL, not from Ballast; the next start"));
+    EXPECT_THAT(killed.finding.reason,
+                StartsWith("SIGKILL was not sent by Ballast; the next start"));
     EXPECT_THAT(killed.finding.next_step, HasSubstr("dmesg"));
     const auto asked = explain_exit({.signal = 9, .asked = true});
-    EXPECT_THAT(asked.finding.reason, HasSubstr("while it was being stopped"));
+    EXPECT_THAT(asked.finding.reason, HasSubstr("while the JVM was stopping"));
     EXPECT_THAT(asked.finding.next_step, IsEmpty());
     EXPECT_THAT(explain_exit({.signal = 7}).finding.reason, HasSubstr("SIGBUS"));
     EXPECT_THAT(explain_exit({.exit_code = 134}).finding.reason, HasSubstr("SIGABRT"));
@@ -56,9 +57,9 @@ TEST(EndedBySignal, InTheStartIsWhyARealBrokerHalted) {
     auto facts = test::ended(Role::kafka, 1, "broker_term_in_startup.log");
     const auto verdict = explain_exit(facts);
     EXPECT_EQ(verdict.finding.code, "STOPPED_IN_STARTUP");
-    EXPECT_THAT(verdict.finding.reason, StartsWith("somebody sent it SIGTERM"));
+    EXPECT_THAT(verdict.finding.reason, StartsWith("another process sent SIGTERM"));
     facts.asked = true;
-    EXPECT_THAT(explain_exit(facts).finding.reason, StartsWith("a stop sent it SIGTERM"));
+    EXPECT_THAT(explain_exit(facts).finding.reason, StartsWith("a stop request sent SIGTERM"));
 }
 
 TEST(EndedBySignal, WithAReportIsACrashOfTheJvm) {

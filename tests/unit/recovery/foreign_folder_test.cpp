@@ -23,8 +23,8 @@ TEST(ForeignFolder, HoldsTheStartAndIsNamed) {
     EXPECT_EQ(verdict->step, StartStep::hold);
     EXPECT_GT(verdict->look_again, std::chrono::seconds{0});
     EXPECT_EQ(verdict->finding.code, "FOREIGN_FOLDER");
-    EXPECT_THAT(verdict->finding.reason, HasSubstr("/data holds lost+found,"));
-    EXPECT_THAT(verdict->finding.next_step, AllOf(HasSubstr("/data"), HasSubstr("by itself")));
+    EXPECT_THAT(verdict->finding.reason, HasSubstr("/data contains lost+found;"));
+    EXPECT_THAT(verdict->finding.next_step, AllOf(HasSubstr("/data"), HasSubstr("automatically")));
     EXPECT_THAT(decide_start(with({"a", "b", "c", "d", "e"}))->finding.reason,
                 HasSubstr("a, b, c and 2 more"));
 }

@@ -15,7 +15,7 @@ TEST(Frozen, ByASignalIsSaidAtOnce) {
     const auto finding = kFrozen.while_running({.pid = 4711, .stopped_by_signal = true});
     ASSERT_TRUE(finding);
     EXPECT_EQ(finding->code, "FROZEN");
-    EXPECT_THAT(finding->reason, HasSubstr("stopped by a signal"));
+    EXPECT_THAT(finding->reason, HasSubstr("suspended by a signal"));
     EXPECT_EQ(finding->next_step, "kill -CONT 4711");
 }
 
@@ -23,7 +23,8 @@ TEST(Frozen, OnItsDiskNamesTheDisk) {
     const auto finding =
         kFrozen.while_running({.pid = 4711, .unanswered = 30s, .cpu_idle = 20s, .disk_wait = 20s});
     ASSERT_TRUE(finding);
-    EXPECT_THAT(finding->reason, AllOf(HasSubstr("no answer for 30s"), HasSubstr("disk for 20s")));
+    EXPECT_THAT(finding->reason,
+                AllOf(HasSubstr("has not responded for 30s"), HasSubstr("disk I/O for 20s")));
     EXPECT_THAT(finding->next_step, HasSubstr("do not kill"));
 }
 

@@ -22,7 +22,7 @@ TEST_P(JvmOptionRefused, HoldsWithTheSentenceOfARealJvm) {
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->after, AfterExit::hold);
     EXPECT_EQ(verdict->finding.code, "JVM_OPTION_REFUSED");
-    EXPECT_EQ(verdict->finding.reason, "the JVM refuses to start: " + GetParam().sentence);
+    EXPECT_EQ(verdict->finding.reason, "the JVM refused to start: " + GetParam().sentence);
     EXPECT_THAT(verdict->finding.next_step, HasSubstr("kafka.jvm"));
 }
 
@@ -86,7 +86,7 @@ TEST(JvmOptionRefusedAgain, TellsEachLineOnceAndNothingOfTheLifeBefore) {
     const auto verdict = kJvmOptionRefused.after_exit(facts);
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->finding.reason,
-              "the JVM refuses to start: Initial heap size set to a larger value than the maximum "
+              "the JVM refused to start: Initial heap size set to a larger value than the maximum "
               "heap size");
     EXPECT_THAT(verdict->finding.next_step, HasSubstr("zookeeper.jvm"));
 }

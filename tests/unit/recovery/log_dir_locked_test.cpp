@@ -29,7 +29,7 @@ TEST(LogDirLocked, ByAStrangerIsHeldWithItsPidAndCommand) {
     EXPECT_EQ(verdict->finding.reason,
               "/data is in use by process 4711: java kafka.Kafka /x.properties");
     EXPECT_THAT(verdict->finding.next_step,
-                AllOf(HasSubstr("kill -TERM 4711"), HasSubstr("by itself")));
+                AllOf(HasSubstr("kill -TERM 4711"), HasSubstr("automatically")));
     EXPECT_EQ(verdict->look_again, 2s);
     EXPECT_FALSE(verdict->action);
 }

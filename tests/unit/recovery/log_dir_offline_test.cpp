@@ -35,7 +35,7 @@ TEST(LogDirOffline, IsSeenInTheFactsWhereSomeDirsWork) {
     RunningFacts facts{.dirs = {{.path = "/data"}, {.path = "/disk2", .write_error = "I/O error"}}};
     const auto finding = kLogDirOffline.while_running(facts);
     ASSERT_TRUE(finding);
-    EXPECT_EQ(finding->reason, "the log dir /disk2 fails: I/O error");
+    EXPECT_EQ(finding->reason, "the log directory /disk2 is failing: I/O error");
     facts.dirs.erase(facts.dirs.begin());
     EXPECT_FALSE(kLogDirOffline.while_running(facts));
 }

@@ -19,17 +19,17 @@ StartFacts two_dirs(MetaProperties second) {
 
 TEST(LogDirsDiffer, ByClusterOrByBrokerAreHeldWithBothSides) {
     for (const auto& [meta, words] :
-         {std::pair{MetaProperties{.cluster_id = "9xQ", .broker_id = 0}, "broker 0, cluster 9xQ"},
+         {std::pair{MetaProperties{.cluster_id = "9xQ", .broker_id = 0}, "broker 0 of cluster 9xQ"},
           std::pair{MetaProperties{.cluster_id = "w4F", .broker_id = 7},
-                    "broker 7, cluster w4F"}}) {
+                    "broker 7 of cluster w4F"}}) {
         const auto verdict = decide_start(two_dirs(meta));
         ASSERT_TRUE(verdict);
         EXPECT_EQ(verdict->step, StartStep::hold);
         EXPECT_EQ(verdict->finding.code, "LOG_DIRS_DIFFER");
         EXPECT_EQ(verdict->look_again, 10s);
         EXPECT_THAT(verdict->finding.reason,
-                    AllOf(HasSubstr("/data is of broker 0, cluster w4F"),
-                          HasSubstr(std::string("/disk2 is of ") + words)));
+                    AllOf(HasSubstr("/data belongs to broker 0 of cluster w4F"),
+                          HasSubstr(std::string("/disk2 belongs to ") + words)));
     }
 }
 

@@ -13,7 +13,8 @@ using ::testing::HasSubstr;
 TEST(MetaUnreadable, InEveryDirIsHeldWithWhatTheFileNeeds) {
     auto facts = test::broker_with_data();
     facts.dirs.front().meta.reset();
-    facts.dirs.front().meta_error = "/data/meta.properties says broker.id=x, which is no id";
+    facts.dirs.front().meta_error =
+        "/data/meta.properties contains broker.id=x, which is not a valid ID";
     const auto verdict = decide_start(facts);
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->step, StartStep::hold);

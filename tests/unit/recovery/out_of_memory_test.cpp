@@ -15,14 +15,14 @@ TEST(OutOfMemory, IsExit3WithTheJvmsFarewell) {
     const auto verdict = explain_exit(test::ended(Role::kafka, 3, "broker_heap.log"));
     EXPECT_EQ(verdict.after, AfterExit::restart);
     EXPECT_EQ(verdict.finding.code, "OUT_OF_MEMORY");
-    EXPECT_EQ(verdict.finding.reason, "it ran out of memory (Java heap space)");
+    EXPECT_EQ(verdict.finding.reason, "the JVM ran out of memory (Java heap space)");
     EXPECT_THAT(verdict.finding.next_step, HasSubstr("kafka.jvm.heap"));
 }
 
 TEST(OutOfMemory, IsExit1OfAStartThatFailedForIt) {
     const auto verdict = explain_exit(test::ended(Role::kafka, 1, "broker_heap_exit_1.log"));
     EXPECT_EQ(verdict.finding.code, "OUT_OF_MEMORY");
-    EXPECT_EQ(verdict.finding.reason, "it ran out of memory (Java heap space)");
+    EXPECT_EQ(verdict.finding.reason, "the JVM ran out of memory (Java heap space)");
 }
 
 TEST(OutOfMemory, OfAZooKeeperServerNeedsTheJvmsWords) {

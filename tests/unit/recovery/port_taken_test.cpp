@@ -35,16 +35,16 @@ TEST(PortTaken, ByAStrangerIsHeldAndLookedAtAgain) {
     EXPECT_EQ(verdict->look_again, std::chrono::seconds{5});
     EXPECT_FALSE(verdict->action);
     EXPECT_EQ(verdict->finding.reason,
-              "127.10.1.1:2181 (clients) is taken by process 4711: python3 x.py");
+              "127.10.1.1:2181 (clients) is in use by process 4711: python3 x.py");
     EXPECT_THAT(verdict->finding.next_step,
-                AllOf(HasSubstr("stop process 4711"), HasSubstr("by itself")));
+                AllOf(HasSubstr("stop process 4711"), HasSubstr("automatically")));
 }
 
 TEST(PortTaken, ByAnUnseenProcessSaysHowToFindIt) {
     const auto verdict = kPortTaken.before_start(with({taken(std::nullopt)}));
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->step, StartStep::hold);
-    EXPECT_THAT(verdict->finding.reason, HasSubstr("cannot be seen"));
+    EXPECT_THAT(verdict->finding.reason, HasSubstr("not visible"));
     EXPECT_THAT(verdict->finding.next_step, HasSubstr("ss -ltnp"));
 }
 

@@ -20,9 +20,9 @@ TEST(RecoveryCutData, IsSeenInTheLogOfRealBrokers) {
         ASSERT_EQ(all.size(), 1U) << fixture;
         EXPECT_EQ(all.front().code, "RECOVERY_CUT_DATA");
         EXPECT_EQ(all.front().reason,
-                  "the recovery threw away the end of orders-0: Corruption found in segment 4096, "
-                  "truncating to offset 4480");
-        EXPECT_THAT(all.front().next_step, HasSubstr("where orders-0 had another in-sync replica"));
+                  "log recovery truncated orders-0: Corruption found in segment 4096, truncating "
+                  "to offset 4480");
+        EXPECT_THAT(all.front().next_step, HasSubstr("if orders-0 had another in-sync replica"));
     }
 }
 

@@ -17,7 +17,7 @@ TEST(SlowRecovery, IsAWarningThatForbidsToStopIt) {
     ASSERT_TRUE(finding);
     EXPECT_EQ(finding->code, "SLOW_RECOVERY");
     EXPECT_THAT(finding->reason, HasSubstr("20m"));
-    EXPECT_THAT(finding->next_step, AllOf(HasSubstr("do not stop it"), HasSubstr("4711")));
+    EXPECT_THAT(finding->next_step, AllOf(HasSubstr("do not stop the broker"), HasSubstr("4711")));
 }
 
 TEST(SlowRecovery, IsNoMatterWhileItGetsOnOrDoesNotRecover) {

@@ -61,7 +61,7 @@ TEST(VolumeLost, IsAlsoOneDirOfSeveral) {
     const auto verdict = decide_start(facts);
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->finding.code, "VOLUME_LOST");
-    EXPECT_THAT(verdict->finding.reason, HasSubstr("/disk2 has no logs"));
+    EXPECT_THAT(verdict->finding.reason, HasSubstr("/disk2 contains no partition logs"));
     facts.dirs.front().readable = false;  // Kafka makes no logs anew then
     facts.dirs.front().write_error = "Input/output error";
     EXPECT_FALSE(decide_start(facts));

@@ -37,7 +37,8 @@ TEST(WrongJava, IsSeenInTheWordsOfARealJvm) {
         kWrongJava.after_exit(test::ended(Role::kafka, 1, "jvm_class_version.txt"));
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->after, AfterExit::hold);
-    EXPECT_EQ(verdict->finding.reason, "what shall run needs Java 25, this is Java 17");
+    EXPECT_EQ(verdict->finding.reason,
+              "the classes to be loaded require Java 25, but this is Java 17");
     EXPECT_FALSE(kWrongJava.after_exit(test::ended(Role::kafka, 1, "broker_port.log")));
 }
 

@@ -85,7 +85,7 @@ TEST(ZooKeeperDataCorruptStart, IsHeldWithoutAQuorumOfOthers) {
     EXPECT_FALSE(verdict->action);
     EXPECT_GT(verdict->look_again, std::chrono::seconds{0});
     EXPECT_THAT(verdict->finding.reason,
-                AllOf(HasSubstr("could not be read"), HasSubstr("0 of the 2 servers")));
+                AllOf(HasSubstr("could not read it"), HasSubstr("0 of the 2 servers")));
     EXPECT_THAT(verdict->finding.next_step, HasSubstr("start the other servers"));
 }
 

@@ -35,7 +35,7 @@ TEST(ZooKeeperDataLost, IsHeldWhileFewerThanAQuorumServe) {
     EXPECT_EQ(verdict->finding.code, "ZOOKEEPER_DATA_LOST");
     EXPECT_THAT(verdict->finding.reason,
                 AllOf(HasSubstr("/data/version-2 is empty"), HasSubstr("1 of the 2 servers"),
-                      HasSubstr("zookeeper-2 serves"),
+                      HasSubstr("zookeeper-2 is serving"),
                       HasSubstr("zookeeper-3 at 127.10.1.3: connection refused")));
     EXPECT_THAT(verdict->finding.next_step,
                 AllOf(HasSubstr("start the other servers"), HasSubstr("majority")));
@@ -64,7 +64,7 @@ TEST(ZooKeeperLeftOut, StartsOnlyWhereItCanFollowAMember) {
     const auto verdict = kZooKeeperLeftOut.before_start(facts);
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->step, StartStep::hold);
-    EXPECT_THAT(verdict->finding.reason, HasSubstr("no member"));
+    EXPECT_THAT(verdict->finding.reason, HasSubstr("not a member of the ensemble"));
     facts.ensemble.members = "server.2=...";
     EXPECT_FALSE(kZooKeeperLeftOut.before_start(facts));
 }

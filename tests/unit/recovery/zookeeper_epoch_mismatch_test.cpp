@@ -23,7 +23,7 @@ TEST_P(ZooKeeperEpochMismatch, IsSeenInTheLogOfARealServer) {
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict->after, AfterExit::restart);
     EXPECT_EQ(verdict->finding.code, "ZOOKEEPER_EPOCH_MISMATCH");
-    EXPECT_EQ(verdict->finding.reason, "ZooKeeper refuses its epochs: " + GetParam().words);
+    EXPECT_EQ(verdict->finding.reason, "ZooKeeper rejected its epoch files: " + GetParam().words);
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -52,9 +52,10 @@ TEST(ZooKeeperEpochs, AheadOfTheLeaderAreAWarningWhileItRuns) {
         }
     }
     ASSERT_TRUE(found);
-    EXPECT_EQ(found->reason,
-              "it cannot join the others: Leaders epoch, 1 is less than accepted epoch, 9");
-    EXPECT_THAT(found->next_step, HasSubstr("version-2 aside"));
+    EXPECT_EQ(
+        found->reason,
+        "the server cannot join the ensemble: Leaders epoch, 1 is less than accepted epoch, 9");
+    EXPECT_THAT(found->next_step, HasSubstr("version-2 directory aside"));
 }
 
 TEST(ZooKeeperEpochs, ThatCannotBeReadMoveAsideWithTheData) {

@@ -35,7 +35,7 @@ TEST(ZooKeeperFailed, ByAnotherOfItsCodesStartsAgain) {
         const auto verdict = explain_exit({.role = Role::zookeeper, .exit_code = code});
         EXPECT_EQ(verdict.after, AfterExit::restart) << code;
         EXPECT_EQ(verdict.finding.code, "ZOOKEEPER_FAILED");
-        EXPECT_THAT(verdict.finding.reason, StartsWith("ZooKeeper gave up: "));
+        EXPECT_THAT(verdict.finding.reason, StartsWith("ZooKeeper exited because "));
     }
 }
 

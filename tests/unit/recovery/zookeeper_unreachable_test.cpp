@@ -18,8 +18,8 @@ TEST(ZooKeeperUnreachable, IsExcusedInARealBrokersLastWords) {
         EXPECT_EQ(verdict.finding.code, "ZOOKEEPER_UNREACHABLE") << fixture;
         EXPECT_EQ(verdict.after, AfterExit::excused);
         EXPECT_EQ(verdict.finding.reason,
-                  "it got no session from ZooKeeper: Timed out waiting for connection while in "
-                  "state: CONNECTING");
+                  "the broker could not establish a ZooKeeper session: Timed out waiting for "
+                  "connection while in state: CONNECTING");
     }
 }
 
@@ -40,7 +40,7 @@ TEST(ZooKeeperUnreachable, IsWaitedForAfterSuchAnEnd) {
     EXPECT_EQ(verdict->step, StartStep::wait);
     EXPECT_EQ(verdict->look_again, 1s);
     EXPECT_THAT(verdict->finding.reason,
-                AllOf(HasSubstr("waits for ZooKeeper since 2026-01-31T09:00:00Z"),
+                AllOf(HasSubstr("waiting for ZooKeeper since 2026-01-31T09:00:00Z"),
                       HasSubstr("zookeeper-2 at 127.10.1.2"), HasSubstr("connection refused")));
 }
 
