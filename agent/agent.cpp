@@ -58,7 +58,9 @@ Agent::Agent(Inputs inputs)
       node_(in_.identity, in_.journal, in_.accepted_revision, ports()),
       init_(loop_.get_executor(), in_.init_fd,
             {[this](const init::Message& message) { on_init_message(message); },
-             [this](const std::string& why) { end(1, "init is gone: " + why); }}),
+             [this](const std::string& why) {
+                 end(1, "lost the connection to ballast-init: " + why);
+             }}),
       health_({.loop = loop_.get_executor(),
                .clock = clock_,
                .target = probe_target(running_identity()),
@@ -149,7 +151,7 @@ NodePorts Agent::ports() {
                 if (number == SIGQUIT && !catches_signal(jvm.pid, number)) {
                     return false;
                 }
-                log(fmt::format("signal {} to the JVM {}", number, jvm.pid));
+                log(fmt::format("sending signal {} to the JVM (process {})", number, jvm.pid));
                 order(init::Signal{{static_cast<std::uint32_t>(jvm.pid), jvm.start_ticks},
                                    static_cast<std::uint32_t>(number)});
                 return true;
@@ -189,7 +191,7 @@ void Agent::forget_exit() {
 int Agent::run() {
     signals_.async_wait([this](boost::system::error_code error, int number) {
         if (!error) {
-            end(0, fmt::format("signal {}", number));
+            end(0, fmt::format("received signal {}", number));
         }
     });
     // Before anything else: one that dies in its first moments counts, too.
@@ -223,7 +225,7 @@ bool Agent::serve() {
           .kind = EventKind::agent,
           .state = std::string(to_string(node_.state())),
           .code = {},
-          .message = fmt::format("agent {} looks after the node, process {}", in_.versions.agent,
+          .message = fmt::format("agent {} is managing the node as process {}", in_.versions.agent,
                                  getpid()),
           .by = {}});
     init_.send(init::AgentUp{});
@@ -246,10 +248,10 @@ void Agent::on_init_message(const init::Message& message) {
     } else if (std::holds_alternative<init::Stopping>(message)) {
         stop_for_init();
     } else if (const auto* refused = std::get_if<init::Refused>(&message)) {
-        log("init refused an order: " + refused->message);
+        log("ballast-init refused a request: " + refused->message);
         upgrade_.on_refused(refused->message);
     } else {
-        end(1, "init sent what only an agent may send");
+        end(1, "ballast-init sent a message that only an agent may send");
     }
 }
 
@@ -300,7 +302,7 @@ void Agent::on_hello(const init::Hello& hello) {
 
 void Agent::stop_for_init() {
     const auto stop = [this] {
-        node_.stop({.leave = true, .reason = "init was told to stop", .by = "init"});
+        node_.stop({.leave = true, .reason = "ballast-init received a stop signal", .by = "init"});
         net::co_spawn(loop_, watch_controlled_shutdown(), net::detached);
     };
     if (in_.coordinator.empty() || !node_.report().ready) {
@@ -380,7 +382,7 @@ void Agent::on_exited(const init::Exited& exited) {
     watch_.stop();
     jvm_watch_.stop();
     const auto exit = exit_of(exited);
-    log(fmt::format("the JVM {} ended: {}", exit.pid, to_string(exit)));
+    log(fmt::format("the JVM (process {}) ended: {}", exit.pid, to_string(exit)));
     if (in_.identity.role == Role::kafka && node_.served()) {
         net::co_spawn(loop_, deregister_broker(), net::detached);
     }
@@ -419,7 +421,7 @@ void Agent::prepare(std::uint64_t ticket) {
     net::co_spawn(loop_, run_start_sequence(std::move(sequence)),
                   [this, ticket](const std::exception_ptr& failure, Preparation preparation) {
                       if (failure) {
-                          end(1, "a start could not be prepared");  // out of memory, say
+                          end(1, "preparing the start failed unexpectedly");  // out of memory, say
                           return;
                       }
                       if (const auto* ready = std::get_if<Prepared>(&preparation)) {
@@ -470,7 +472,7 @@ void Agent::log(const std::string& line) const {
 }
 
 void Agent::end(int code, const std::string& why) {
-    log("the agent ends: " + why);
+    log("the agent is exiting: " + why);
     init_.drain();  // lines that no other agent would get
     intake_.finish();
     exit_code_ = code;

@@ -50,10 +50,10 @@ void AgentUpgrade::finish(const std::string& failure) {
             continue;
         }
         if (!self.empty() && record.message == self.string()) {
-            node.mark_command(record.id, "done", "the agent is " + self.string());
+            node.mark_command(record.id, "done", "the agent is now " + self.string());
         } else {
             node.mark_command(record.id, "failed",
-                              failure.empty() ? "the agent ended before it was replaced"
+                              failure.empty() ? "the agent exited before it was replaced"
                                               : "the agent was not replaced: " + failure);
         }
     }

@@ -73,8 +73,8 @@ void Agent::look_back() {
               .kind = EventKind::warning,
               .state = std::string(to_string(node_.state())),
               .code = kAgentDied,
-              .message = "the agent before this one ended by itself; the JVM was not touched; its "
-                         "last words are in run/agent.log",
+              .message = "the previous agent exited unexpectedly; the JVM was not affected; see "
+                         "run/agent.log for its last messages",
               .by = {}});
     }
 }

@@ -26,15 +26,15 @@ boost::asio::awaitable<std::optional<StartVerdict>> settle_birth(PreparationInpu
         inputs.identity.birth = *birth;
         co_return std::nullopt;
     }
-    co_return StartVerdict{
-        .step = StartStep::wait,
-        .finding = {.code = "BIRTH_UNKNOWN",
-                    .reason = "has no data, and waits to hear whether its ensemble ever served: " +
-                              birth.error().message,
-                    .next_step = "start the nodes of all machines, and the coordinator: it begins "
-                                 "by itself then"},
-        .look_again = kAskBirthAgain,
-        .action = {}};
+    co_return StartVerdict{.step = StartStep::wait,
+                           .finding = {.code = "BIRTH_UNKNOWN",
+                                       .reason = "the server has no data and is waiting to learn "
+                                                 "whether its ensemble is already bootstrapped: " +
+                                                 birth.error().message,
+                                       .next_step = "start the coordinator and the nodes on all "
+                                                    "hosts; the server then starts automatically"},
+                           .look_again = kAskBirthAgain,
+                           .action = {}};
 }
 
 }  // namespace ballast::agent

@@ -36,9 +36,12 @@ std::string rack_in_words(const std::string& rack) {
 StartVerdict wait_for_rack(const std::string& why) {
     return {.step = StartStep::wait,
             .finding = {.code = "RACK_UNKNOWN",
-                        .reason = "waits to be told which rack its machine is in: " + why,
-                        .next_step = "it starts by itself once the coordinator says so; "
-                                     "`ballast health` tells what that one lacks"},
+                        .reason = "waiting for the coordinator to report the rack of this broker's "
+                                  "Kubernetes node: " +
+                                  why,
+                        .next_step =
+                            "the broker starts automatically once the coordinator reports the "
+                            "rack; run `ballast health` to see what the coordinator is missing"},
             .look_again = kRackAgain,
             .action = {}};
 }
@@ -88,8 +91,9 @@ net::awaitable<std::optional<StartVerdict>> settle_rack(RackQuestion question) {
                 if (!written) {
                     co_return wait_for_rack(written.error().message);
                 }
-                question.tell(fmt::format("its machine is in {}{}", rack_in_words(*told),
-                                          before ? ", and was in " + rack_in_words(*before) : ""));
+                question.tell(
+                    fmt::format("the broker's Kubernetes node is in {}{}", rack_in_words(*told),
+                                before ? "; previously it was in " + rack_in_words(*before) : ""));
                 co_return std::nullopt;
             }
             case RackStep::take_known:

@@ -42,8 +42,8 @@ FileCheck check_file(const std::string& key, const std::string& file) {
         (key == "metrics.web" ? check_web : check_rules)(*text, file, out);
     } else if (text.error().kind == ErrorKind::not_found) {
         out.warnings.push_back({.key = key,
-                                .message = file + " is not on this machine",
-                                .hint = "each node reads it where it runs"});
+                                .message = file + " does not exist on this host",
+                                .hint = "each node reads the file on its own host"});
     } else {
         out.problems.push_back({.key = key, .message = text.error().message});
     }

@@ -18,10 +18,12 @@ boost::asio::awaitable<void> Agent::deregister_broker() {
                              ? co_await deregister(dead_broker(in_.identity, *properties, ended))
                              : std::unexpected(properties.error());
     if (!removed) {
-        log("ZooKeeper keeps the dead broker until its session ends: " + removed.error().message);
+        log("the dead broker stays registered in ZooKeeper until its session expires: " +
+            removed.error().message);
     } else if (*removed) {
         tell_action("STALE_REGISTRATION",
-                    "removed the dead broker from ZooKeeper, so that others lead its partitions");
+                    "removed the dead broker's registration from ZooKeeper, so that other brokers "
+                    "take over its partitions");
     }
 }
 

@@ -37,7 +37,7 @@ net::awaitable<Result<std::string>> ask_to_end(const Departure& departure) {
         co_return std::string();
     }
     const auto& blockers = answer["blockers"];
-    co_return blockers.empty() ? "the coordinator does not say why"
+    co_return blockers.empty() ? "the coordinator gave no reason"
                                : blockers[0]["message"].asString();
 }
 
@@ -89,14 +89,15 @@ net::awaitable<void> wait(Departure departure) {
         }
         const auto& reason = answer ? *answer : answer.error().message;
         if (std::exchange(told, reason) != reason) {
-            departure.log("told to stop, and waits until it can be spared: " + reason);
+            departure.log("received a stop signal; waiting until the node can stop safely: " +
+                          reason);
         }
         if (!answer && (departure.leads_brokers() || co_await has_brokers(departure.identity))) {
             needed = departure.clock.steady();
         }
         if (is_departure_due(
                 {.waited = since(begin), .silent = since(heard), .unneeded = since(needed)})) {
-            departure.log("stops without a yes: its time is over");
+            departure.log("stopping without the coordinator's approval: the wait timed out");
             co_return;
         }
         timer.expires_after(kAskAgain);

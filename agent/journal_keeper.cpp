@@ -49,7 +49,9 @@ struct JournalKeeper::State : std::enable_shared_from_this<State> {
           timer(loop) {}
 
     Error does_not_answer() const {
-        return {ErrorKind::timed_out, "the disk of " + file.string() + " does not answer", {}};
+        return {ErrorKind::timed_out,
+                "the disk that holds " + file.string() + " is not responding",
+                {}};
     }
 
     void after(std::chrono::seconds time, void (State::*then)()) {

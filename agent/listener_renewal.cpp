@@ -188,8 +188,8 @@ class Follower {
             co_await run_blocking(parts_.disk, [this] { return look_at_stores(parts_); });
         if (stores.has_new_keytab) {
             parts_.tell(
-                "the broker has new keys of Kerberos, without a restart; those of before "
-                "count until its tickets are old");
+                "the broker loaded new Kerberos keys without a restart; the previous keys stay "
+                "valid until their tickets expire");
         }
         if (stores.has_new_certificates) {
             schedule_.renewed();
@@ -244,8 +244,8 @@ class Follower {
                     names.push_back(expected.port.name);
                 }
                 parts_.tell(
-                    fmt::format("the node's certificate was renewed, and clients get it on {} "
-                                "without a restart",
+                    fmt::format("the node's certificate was renewed and is presented to clients on "
+                                "{} without a restart",
                                 fmt::join(names, ", ")));
             }
             return;
@@ -263,12 +263,12 @@ class Follower {
                                                   "kafka.config, and `ballast logs {} --grep SSL`",
                                                   node)};
         } else if (is_renewed_) {
-            unserved_ = {
-                .code = kNotServed,
-                .reason = "the renewed certificate is not served: " + error.message,
-                .next_step = fmt::format("`ballast logs {0} --level ERROR` may show why; a restart "
-                                         "loads it: `ballast roll --node {0}`",
-                                         node)};
+            unserved_ = {.code = kNotServed,
+                         .reason = "the renewed certificate is not served: " + error.message,
+                         .next_step = fmt::format(
+                             "`ballast logs {0} --level ERROR` may show why; to load the "
+                             "certificate with a restart, run `ballast roll --node {0}`",
+                             node)};
             tell_once(error.message);
         }
     }
@@ -295,7 +295,7 @@ class Follower {
 
     void tell_once(const std::string& why) {
         if (std::exchange(told_, why) != why) {
-            parts_.tell("the node's new certificate does not reach clients yet: " + why);
+            parts_.tell("the node's new certificate is not presented to clients yet: " + why);
         }
     }
 };

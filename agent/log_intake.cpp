@@ -40,7 +40,8 @@ void LogIntake::add_dropped(std::uint64_t lines) {
     take({.time = clock_.wall(),
           .level = LogLevel::warn,
           .logger = "ballast",
-          .message = fmt::format("{} lines were dropped: the agent was away or slow", lines)});
+          .message =
+              fmt::format("{} lines were dropped because the agent was down or too slow", lines)});
 }
 
 void LogIntake::finish() {

@@ -27,8 +27,10 @@ Result<void> find_other_version(const PreparationInputs& inputs, const std::stri
     // The next start, of a pod made anew, may find another image.
     return found == wanted || command.empty()
                ? Result<void>{}
-               : fail(ErrorKind::not_found, fmt::format("{} is Kafka {}, and no other is beside it",
-                                                        kafka.home.string(), found));
+               : fail(ErrorKind::not_found,
+                      fmt::format(
+                          "{} contains Kafka {}, and no other version is installed next to it",
+                          kafka.home.string(), found));
 }
 
 Result<void> check_tls(const PreparationInputs& inputs, const document::Document& offered) {
@@ -39,7 +41,8 @@ Result<void> check_tls(const PreparationInputs& inputs, const document::Document
 
 std::unexpected<Error> could_not_start(const std::string& code, const std::string& reason) {
     return fail(ErrorKind::refused,
-                fmt::format("by that document the node could not start: {}: {}", code, reason),
+                fmt::format("the node could not start with that cluster configuration: {}: {}",
+                            code, reason),
                 "CANNOT_START_AGAIN");
 }
 

@@ -18,7 +18,7 @@ void ProbePort::listen(const std::string& address, std::uint16_t port) {
     const auto opened = server_.listen(address, port);
     const auto why = opened ? std::string() : opened.error().message;
     if (std::exchange(why_closed_, why) != why) {
-        log_(opened ? "the port for probes is open now" : "nobody can probe the node: " + why);
+        log_(opened ? "the probe port is open now" : "cannot open the probe port: " + why);
     }
     if (opened) {
         return;

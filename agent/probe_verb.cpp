@@ -41,7 +41,8 @@ int run(const ProbeVerb& verb) {
         return 3;
     }
     if (answer->status != 200 && answer->status != 503) {
-        fmt::print(stderr, "{}:{} answers with status {}: it is no agent that knows this probe\n",
+        fmt::print(stderr,
+                   "{}:{} responded with status {}: it is not an agent that supports this probe\n",
                    port->address, port->port, answer->status);
         return 3;
     }

@@ -228,16 +228,17 @@ net::awaitable<Result<void>> RunningWatch::can_start_again() {
     if (!question->answered && (!state->answered || now - *state->answered > kLateAnswerCounts)) {
         // No word on the start itself: the order may come again, and the late answer counts.
         co_return fail(ErrorKind::refused,
-                       fmt::format("whether the JVM could start again is not known: the node's "
-                                   "disks have not answered for {} ms",
+                       fmt::format("cannot check whether the JVM could start again: the node's "
+                                   "disks have not responded for {} ms",
                                    kNextStartLimit.count()),
                        "DISKS_SILENT");
     }
     if (const auto& held = state->next_start) {
-        co_return fail(ErrorKind::refused,
-                       fmt::format("stopped now, the JVM could not start again: {}: {}; {}",
-                                   held->code, held->reason, held->next_step),
-                       "CANNOT_START_AGAIN");
+        co_return fail(
+            ErrorKind::refused,
+            fmt::format("if the JVM were stopped now, it could not start again: {}: {}; {}",
+                        held->code, held->reason, held->next_step),
+            "CANNOT_START_AGAIN");
     }
     co_return Result<void>{};
 }

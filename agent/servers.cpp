@@ -48,16 +48,17 @@ std::vector<Finding> Servers::warnings() const {
     auto found = of_listeners_;
     if (probes_ && !probes_->why_closed().empty()) {
         found.push_back({.code = "PROBES_CLOSED",
-                         .reason = "nobody can ask the node whether it lives and is ready: " +
+                         .reason = "the node's liveness and readiness probes are unavailable: " +
                                    probes_->why_closed(),
-                         .next_step = "stop the program that has the port (ss -ltnp, as root); it "
-                                      "is tried again by itself"});
+                         .next_step = "stop the process that uses the port (ss -ltnp, as root); "
+                                      "the agent retries automatically"});
     }
     if (metrics_ && !metrics_->why_closed().empty()) {
         found.push_back(
             {.code = "METRICS_CLOSED",
-             .reason = "nobody can scrape the node's metrics: " + metrics_->why_closed(),
-             .next_step = "mend what it names; it is tried again by itself"});
+             .reason = "the node's metrics cannot be scraped: " + metrics_->why_closed(),
+             .next_step =
+                 "fix the problem that the reason describes; the agent retries automatically"});
     }
     return found;
 }

@@ -34,11 +34,11 @@ constexpr int kMostActions = 8;
 
 StartVerdict held(const Error& error) {
     const auto* const next_step =
-        error.kind == ErrorKind::invalid
-            ? "correct the document, then: ballast down, ballast up --file DOCUMENT"
+        error.kind == ErrorKind::invalid ? "correct the cluster configuration, then run `ballast "
+                                           "down` and `ballast up --file FILE`"
         : error.code == "BAD_OPTIONS"  // of the environment, which its init was started with
-            ? "put that right, then: ballast down, ballast up"
-            : "put that right: it is looked at again by itself";
+            ? "fix the problem, then run `ballast down` and `ballast up`"
+            : "fix the problem; the check is repeated automatically";
     return {.step = StartStep::hold,
             .finding = {.code = error.code.empty() ? "PREPARATION_FAILED" : error.code,
                         .reason = error.message,
@@ -113,14 +113,15 @@ net::awaitable<std::optional<StartVerdict>> take_new_document(const StartSequenc
             return true;
         });
         sequence.tell_action(taken.error().code,
-                             "keeps its present configuration: " + taken.error().message);
+                             "the node keeps its current configuration: " + taken.error().message);
         co_return std::nullopt;
     }
     if (!taken) {
         co_return held(taken.error());
     }
-    sequence.tell_action(
-        {}, "runs by document " + document::revision(offer->document) + " from this start on");
+    sequence.tell_action({}, "the node uses configuration revision " +
+                                 document::revision(offer->document) +
+                                 " beginning with this start");
     co_return std::nullopt;
 }
 

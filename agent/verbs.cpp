@@ -77,11 +77,12 @@ Result<Journal> open_journal(const NodeFolder& folders, const std::string& revis
     std::filesystem::create_hard_link(folders.journal(), aside, ignored);
     Journal fresh{
         .history = {.boot_id = {}, .revision = revision},
-        .held = Finding{.code = "JOURNAL_DAMAGED",
-                        .reason = fmt::format("{}; it is kept as {}, and whether this node was "
-                                              "stopped or on hold is not known",
-                                              journal.error().message, aside),
-                        .next_step = "if the node shall run: ballast node start"}};
+        .held = Finding{
+            .code = "JOURNAL_DAMAGED",
+            .reason = fmt::format("{}; the journal is saved as {}, and it is unknown whether this "
+                                  "node was stopped or under a maintenance hold",
+                                  journal.error().message, aside),
+            .next_step = "if the node should be running, run `ballast node start`"}};
     TRY_VOID(save_journal(folders.journal(), fresh));
     return fresh;
 }
@@ -96,7 +97,7 @@ Result<Agent::Inputs> agent_inputs(const RunVerb& verb) {
         (void)keep_variables(inputs.folders, role, inputs.environment);
     } else {
         inputs.variables_unknown = environment.error().message +
-                                   ": what the JVM was started with is not known; remove that file";
+                                   "; the JVM's original environment is unknown; remove that file";
     }
     TRY_VOID(make_folders(inputs.folders.log(), 0700));
     TRY_VOID(make_folders(inputs.folders.state(), 0700));
@@ -125,9 +126,10 @@ Result<Agent::Inputs> agent_inputs(const RunVerb& verb) {
     const char* fd = getenv("BALLAST_INIT_FD");
     const auto number = fd == nullptr ? std::nullopt : parse_integer(fd);
     if (!number) {
-        return fail(ErrorKind::invalid,
-                    "BALLAST_INIT_FD is not set: this verb is for ballast-init; `ballast up` "
-                    "starts a cluster, and ballast-init --help says how to start a node");
+        return fail(
+            ErrorKind::invalid,
+            "BALLAST_INIT_FD is not set: only ballast-init may run this subcommand; use `ballast "
+            "up` to start a cluster, or see `ballast-init --help` to start one node");
     }
     inputs.init_fd = static_cast<int>(*number);
     return inputs;
@@ -246,7 +248,7 @@ int run(const ArchiveVerb& verb) {
     if (!outcome) {
         return report(outcome.error());
     }
-    fmt::print("{}{}\n", outcome->file.string(), outcome->made ? "" : " (was there)");
+    fmt::print("{}{}\n", outcome->file.string(), outcome->made ? "" : " (already exists)");
     return 0;
 }
 

@@ -35,8 +35,10 @@ constexpr std::chrono::seconds kPatience{2};
 // is full or hangs must not make a node ungovernable; a coordinator's is not, since its epoch would
 // be forgotten.
 Error not_kept(const Error& error) {
-    return {ErrorKind::io,
-            "the command could not be kept and was not carried out: " + error.message, "NOT_KEPT"};
+    return {
+        ErrorKind::io,
+        "the command was not carried out because it could not be saved to disk: " + error.message,
+        "NOT_KEPT"};
 }
 
 // What a person orders is his to judge: the answer shows `next_start`.
@@ -126,7 +128,7 @@ net::awaitable<Response> post_command(ApiParts& parts, Request request) {
     const auto* record = parts.node.journal().find_command(command->id);
     if (record == nullptr) {
         co_return http::error_response(
-            {ErrorKind::refused, "too many commands came in at once", "OVERRUN"});
+            {ErrorKind::refused, "too many commands arrived at once", "OVERRUN"});
     }
     if (caller.coordinator && record->state == "failed") {
         co_return http::error_response({ErrorKind::refused,
@@ -142,7 +144,7 @@ net::awaitable<Response> get_command(ApiParts& parts, Request request) {
         co_return answer(parts, *record, 200);
     }
     co_return http::error_response(
-        {ErrorKind::not_found, fmt::format("no command {} came in of late", id), {}});
+        {ErrorKind::not_found, fmt::format("there is no recent command with the ID {}", id), {}});
 }
 
 }  // namespace ballast::agent

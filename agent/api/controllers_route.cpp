@@ -23,7 +23,7 @@ Result<std::vector<int>> read_ids(const std::string& body) {
     std::vector<int> ids;
     for (const auto& id : root["ids"]) {
         if (!id.isInt()) {
-            return fail(ErrorKind::invalid, "/ids: integers are wanted");
+            return fail(ErrorKind::invalid, "/ids: must be a list of integers");
         }
         ids.push_back(id.asInt());
     }
@@ -41,7 +41,7 @@ Result<std::vector<PartitionEpoch>> read_partitions(const std::string& body) {
         if (!row.isArray() || row.size() != 3 || !row[0].isString() || !row[1].isInt() ||
             !row[2].isInt() || row[0].asString().contains('/')) {
             return fail(ErrorKind::invalid,
-                        "/partitions: [topic, partition, epoch] is wanted for each");
+                        "/partitions: each entry must be [topic, partition, epoch]");
         }
         partitions.push_back({row[0].asString(), row[1].asInt(), row[2].asInt()});
     }
@@ -53,7 +53,7 @@ Result<Json::Value> retire(const NodeFolder& folders, const NodeIdentity& identi
     if (identity.role != Role::controller ||
         document::metadata_from(document, identity.role) == MetadataFrom::controllers) {
         return fail(ErrorKind::refused,
-                    identity.name + " is no controller of a migration that can be taken back",
+                    identity.name + " is not a controller of a migration that can be rolled back",
                     "WRONG_ROLE");
     }
     TRY(const auto epochs,

@@ -45,7 +45,7 @@ Result<jmx::JmxTarget> jvm_of(const ApiParts& parts) {
     if (report.pid == 0 || parts.collector == nullptr) {
         return fail(
             ErrorKind::unreachable,
-            fmt::format("{} is {}: no JVM runs that could be asked", report.name, report.state),
+            fmt::format("{} is {}: there is no running JVM to query", report.name, report.state),
             "NO_JVM");
     }
     return jmx::LocalJvm{report.pid};
@@ -121,8 +121,9 @@ Result<jmx::BeanQuestion> parse_jmx_query(const Request& request) {
             }
             question.most = static_cast<std::size_t>(*number);
         } else if (name != "attribute") {
-            return fail(ErrorKind::invalid,
-                        name + ": known are pattern, attribute, after and limit");
+            return fail(ErrorKind::invalid, name +
+                                                ": unknown parameter; valid parameters are "
+                                                "pattern, attribute, after and limit");
         }
     }
     if (const auto given = request.lists.find("attribute"); given != request.lists.end()) {
@@ -130,7 +131,7 @@ Result<jmx::BeanQuestion> parse_jmx_query(const Request& request) {
     }
     if (question.attributes.size() > kMostAttributes) {
         return fail(ErrorKind::invalid,
-                    fmt::format("attribute: at most {} of them", kMostAttributes));
+                    fmt::format("attribute: at most {} attributes are allowed", kMostAttributes));
     }
     return question;
 }

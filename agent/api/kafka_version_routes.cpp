@@ -19,13 +19,13 @@ namespace {
 Result<Json::Value> find_version(const std::filesystem::path& home, const std::string& version) {
     // The version becomes part of a path.
     if (version.empty() || !is_digit(version.front()) || version.contains('/')) {
-        return fail(ErrorKind::invalid, "a version like 4.4.0 is expected");
+        return fail(ErrorKind::invalid, "expected a version such as 4.4.0");
     }
     TRY(const auto kafka, find_kafka(home, version));
     if (const auto found = program_version(Role::kafka, kafka.jars); found != version) {
         return fail(ErrorKind::not_found,
-                    fmt::format("Kafka {} is not on this machine: {} holds Kafka {}", version,
-                                kafka.home.string(), found),
+                    fmt::format("Kafka {} is not installed on this host: {} contains Kafka {}",
+                                version, kafka.home.string(), found),
                     "KAFKA_MISSING");
     }
     Json::Value answer;

@@ -36,7 +36,8 @@ Result<void> take(LogQuery& query, const std::string& name, const std::string& v
         }
         query.follow = value == "true";
     } else {
-        return fail(ErrorKind::invalid, "known are since, grep, level, tail and follow");
+        return fail(ErrorKind::invalid,
+                    "unknown parameter; valid parameters are since, grep, level, tail and follow");
     }
     return {};
 }

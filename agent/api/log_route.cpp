@@ -66,7 +66,8 @@ std::string dropped_line(const Clock& clock, const std::string& node, std::uint6
         {.time = clock.wall(),
          .level = LogLevel::warn,
          .logger = "ballast",
-         .message = fmt::format("{} entries were left out: the reader is slow", dropped)},
+         .message =
+             fmt::format("{} entries were skipped because the client reads too slowly", dropped)},
         node);
 }
 

@@ -28,9 +28,11 @@ Result<MemberChange> read_change(const std::string& body, const NodeIdentity& id
     TRY(const bool votes, view.boolean_or("votes", true));
     if (votes != (id == identity.id)) {
         return fail(ErrorKind::invalid,
-                    votes ? fmt::format("/id: {} lets itself join, nobody else", identity.name)
-                          : fmt::format("/id: {} leaves by the word of a server that stays",
-                                        identity.name));
+                    votes
+                        ? fmt::format("/id: {} can add only itself to the ensemble", identity.name)
+                        : fmt::format("/id: {} cannot remove itself; send the request to a server "
+                                      "that stays in the ensemble",
+                                      identity.name));
     }
     TRY(const auto version, view.string_or("version", "0"));
     MemberChange change{.step = {.id = static_cast<int>(id), .votes = votes}, .line = {}};
@@ -49,7 +51,7 @@ Response to_response(const Result<zookeeper::Membership>& members) {
 Result<void> check_is_zookeeper(const NodeIdentity& identity) {
     return identity.role == Role::zookeeper
                ? Result<void>()
-               : fail(ErrorKind::refused, identity.name + " is no node of role zookeeper",
+               : fail(ErrorKind::refused, identity.name + " does not have the role zookeeper",
                       "WRONG_ROLE");
 }
 

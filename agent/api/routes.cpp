@@ -38,7 +38,7 @@ net::awaitable<Response> post_canary(ApiParts& parts, Request request) {
     }
     if (*seconds < 1 || *seconds > kMost) {
         co_return http::error_response(
-            {ErrorKind::invalid, fmt::format("/seconds: it is 1 to {}", kMost), {}});
+            {ErrorKind::invalid, fmt::format("/seconds: must be from 1 to {}", kMost), {}});
     }
     if (parts.node.identity().role != ballast::Role::kafka) {
         co_return http::error_response(

@@ -21,7 +21,7 @@ struct FileFacts {
 Result<FileFacts> look_at(const std::filesystem::path& file) {
     FileFacts facts{.file = file};
     if (::stat(file.c_str(), &facts.stat) != 0) {
-        return std::unexpected(system_error("cannot look at " + file.string(), errno));
+        return std::unexpected(system_error("cannot access " + file.string(), errno));
     }
     return facts;
 }

@@ -65,12 +65,14 @@ net::awaitable<Result<void>> until_serving(const ArchiveOrder& order, Role role,
             co_return Result<void>{};
         }
         if (co_await jvm.wait(kPause)) {
-            co_return fail(ErrorKind::refused,
-                           fmt::format("the scratch {} ended at its start", to_string(role)));
+            co_return fail(
+                ErrorKind::refused,
+                fmt::format("the temporary {} JVM exited during startup", to_string(role)));
         }
     }
-    co_return fail(ErrorKind::timed_out,
-                   fmt::format("the scratch {} does not serve: {}", to_string(role), last.reason));
+    co_return fail(
+        ErrorKind::timed_out,
+        fmt::format("the temporary {} JVM did not become ready: {}", to_string(role), last.reason));
 }
 
 net::awaitable<Result<void>> stop(ShortProcess& jvm) {
@@ -93,7 +95,7 @@ net::awaitable<Result<void>> verify(net::any_io_executor executor, const Archive
     CO_TRY(const int status, co_await java->wait(seconds{30}));
     if (status != 0) {
         const auto output = read_file(folder / "verify.out");
-        co_return fail(ErrorKind::refused, "the JVM does not take the archive: " +
+        co_return fail(ErrorKind::refused, "the JVM rejected the CDS archive: " +
                                                std::string(trim(output.value_or(""))));
     }
     co_return Result<void>{};

@@ -23,10 +23,11 @@ Result<std::vector<std::filesystem::path>> list_jars(const std::filesystem::path
     const bool has_kafka = std::ranges::any_of(
         jars, [](const auto& jar) { return jar.filename().string().starts_with("kafka_2."); });
     if (!has_kafka) {
-        return fail(ErrorKind::not_found,
-                    (kafka_home / "libs").string() +
-                        " has no kafka_2.*.jar; ./quickstart --kafka VERSION fetches one",
-                    "KAFKA_MISSING");
+        return fail(
+            ErrorKind::not_found,
+            (kafka_home / "libs").string() +
+                " contains no kafka_2.*.jar; run `./quickstart --kafka VERSION` to download Kafka",
+            "KAFKA_MISSING");
     }
     std::ranges::sort(jars);
     return jars;
@@ -78,11 +79,12 @@ Result<KafkaFiles> find_kafka(const std::filesystem::path& kafka_home, const std
     const auto beside = folder.parent_path() / name.replace(at, present.size(), version);
     auto others = list_jars(beside);
     if (!others) {
-        return fail(ErrorKind::not_found,
-                    fmt::format("Kafka {0} is not on this machine ({1}): install the package "
-                                "ballast-kafka-{0}, or run `./quickstart --kafka {0} --no-up`",
-                                version, beside.string()),
-                    "KAFKA_MISSING");
+        return fail(
+            ErrorKind::not_found,
+            fmt::format("Kafka {0} is not installed on this host ({1}); install the package "
+                        "ballast-kafka-{0}, or run `./quickstart --kafka {0} --no-up`",
+                        version, beside.string()),
+            "KAFKA_MISSING");
     }
     return KafkaFiles{.home = beside, .jars = *std::move(others)};
 }
@@ -106,8 +108,8 @@ Result<std::vector<std::filesystem::path>> with_zookeeper(const KafkaFiles& kafk
     for (const auto& part : needed) {
         if (!own.contains(part)) {
             return fail(ErrorKind::not_found,
-                        fmt::format("ZooKeeper {0} is not on this machine ({1} has no {2}*.jar): "
-                                    "run `./quickstart --zookeeper {0} --no-up`",
+                        fmt::format("ZooKeeper {0} is not installed on this host ({1} contains no "
+                                    "{2}*.jar); run `./quickstart --zookeeper {0} --no-up`",
                                     version, folder.string(), part),
                         "ZOOKEEPER_MISSING");
         }

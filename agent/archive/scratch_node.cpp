@@ -40,7 +40,7 @@ Result<ScratchFolder> ScratchFolder::make(const std::filesystem::path& parent) {
     remove_leftovers(parent);
     auto pattern = (parent / fmt::format("{}XXXXXX", kPrefix)).string();
     if (::mkdtemp(pattern.data()) == nullptr) {
-        return std::unexpected(system_error("cannot make " + pattern, errno));
+        return std::unexpected(system_error("cannot create " + pattern, errno));
     }
     return ScratchFolder(pattern);
 }

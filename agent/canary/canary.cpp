@@ -45,8 +45,8 @@ bool is_refusal(std::string_view error) {
 
 std::string in_words(std::string_view refusal) {
     return fmt::format(
-        "ACLs do not let it write ({}), since brokers of this cluster have no login: it measures "
-        "once User:ANONYMOUS has Describe and Write on the topic {}",
+        "ACLs deny its writes ({}) because the brokers of this cluster do not authenticate; to "
+        "enable it, grant User:ANONYMOUS Describe and Write on the topic {}",
         refusal, kafka::kCanaryTopic);
 }
 
@@ -219,8 +219,9 @@ Result<Canary::Producer> Canary::open() try {
             : Result<void>{};
     if (partition < 0) {
         TRY_VOID(made);
-        return fail(ErrorKind::not_found,
-                    fmt::format("the broker's partition of {} is being made", kafka::kCanaryTopic));
+        return fail(
+            ErrorKind::not_found,
+            fmt::format("the broker's partition of {} is being created", kafka::kCanaryTopic));
     }
     return judge::PacedProducer::start(
         clock_,

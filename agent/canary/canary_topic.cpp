@@ -38,7 +38,7 @@ Result<std::size_t> find_number(const std::vector<kafka::ResourceConfig>& config
             }
         }
     }
-    return fail(ErrorKind::refused, fmt::format("the broker does not tell its {}", key));
+    return fail(ErrorKind::refused, fmt::format("the broker did not report its {}", key));
 }
 
 // The broker's, but such that the canary's own topic never keeps a broker from being restarted.
@@ -96,10 +96,10 @@ Result<void> judge_answer(std::int16_t error) {
     const auto name = kafka::error_name(error);
     return fail(ErrorKind::refused,
                 error == kNotController
-                    ? fmt::format("{} lacks partitions, and only the controller's agent can make "
-                                  "them: its canary must be on",
+                    ? fmt::format("{} is missing partitions, and only the controller's agent can "
+                                  "create them; the canary must be enabled on that node",
                                   kafka::kCanaryTopic)
-                    : fmt::format("the broker did not make {}: {}", kafka::kCanaryTopic, name),
+                    : fmt::format("the broker did not create {}: {}", kafka::kCanaryTopic, name),
                 name);
 }
 
@@ -151,7 +151,8 @@ net::awaitable<Result<void>> make_canary_topic(BrokerLogin login, std::int32_t b
     }
     if (metadata.brokers.size() < wanted.replicas) {
         co_return fail(ErrorKind::refused,
-                       fmt::format("{} is made when {} brokers run: it would have too few replicas",
+                       fmt::format("{} is not created until {} brokers are running, because it "
+                                   "would have too few replicas",
                                    kafka::kCanaryTopic, wanted.replicas));
     }
     auto missing = missing_partitions(std::move(metadata.brokers), wanted.replicas, topic);

@@ -235,10 +235,11 @@ class CommandBuilder {
         for (const Words* words : {&std::as_const(out_.argv), &jvm().options}) {
             if (std::ranges::any_of(
                     *words, [&](const std::string& word) { return word.starts_with(kOption); })) {
-                return fail(ErrorKind::invalid,
-                            fmt::format("{}... is set by `tls.zookeeper`, too: leave it out of "
-                                        "the JVM's options",
-                                        kOption));
+                return fail(
+                    ErrorKind::invalid,
+                    fmt::format(
+                        "{}... is already set by `tls.zookeeper`; remove it from the JVM options",
+                        kOption));
             }
         }
         add(fmt::format("{}{}", kOption, (in_.paths.secrets / kZooKeeperJaas).string()));
@@ -332,7 +333,7 @@ class CommandBuilder {
         if (bad != texts.end()) {
             return fail(ErrorKind::invalid,
                         fmt::format("{} has a ':' in its path, which a Java class path cannot "
-                                    "hold; move or rename it",
+                                    "contain; move or rename it",
                                     *bad));
         }
         return join(texts, ":");

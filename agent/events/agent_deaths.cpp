@@ -41,7 +41,7 @@ std::string recent_deaths(const AgentDeaths& deaths, WallTime now) {
         return {};
     }
     return fmt::format(
-        "its agent ended by itself {}, last at {}; the JVM was not touched",
+        "the node's agent exited unexpectedly {}, most recently at {}; the JVM was not affected",
         deaths.count == 1 ? std::string("once") : fmt::format("{} times", deaths.count),
         to_rfc3339(deaths.last));
 }
@@ -55,7 +55,7 @@ AgentHistory AgentLife::begin(const std::string& init, WallTime now) const {
     if (known) {
         history.deaths = *known;
     } else {
-        history.problem = fmt::format("the count of agents that died begins anew: {}: {}",
+        history.problem = fmt::format("resetting the count of unexpected agent exits: {}: {}",
                                       deaths_.string(), known.error().message);
     }
     const auto keep = [&](const std::filesystem::path& file, const std::string& content) {

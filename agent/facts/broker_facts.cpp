@@ -43,15 +43,14 @@ Result<void> check_up_to_date(const kafka::QuorumDescription& quorum, int broker
     TRY_VOID(kafka::check_error(quorum.error, quorum.message));
     const auto leader = std::ranges::find(quorum.voters, quorum.leader, &kafka::QuorumReplica::id);
     if (leader == quorum.voters.end()) {
-        return fail(ErrorKind::refused, "the controllers have no leader");
+        return fail(ErrorKind::refused, "the controller quorum has no leader");
     }
     const auto* const present = kafka::present_replica(quorum, broker);
     if (present != nullptr && kafka::follows(*present, *leader)) {
         return {};
     }
-    return fail(
-        ErrorKind::refused,
-        fmt::format("what broker {} knows is older than the controllers' metadata", broker));
+    return fail(ErrorKind::refused,
+                fmt::format("the metadata of broker {} lags behind the controllers", broker));
 }
 
 void count_lost(const kafka::Metadata& metadata, int broker, const std::set<std::string>& logs,
@@ -76,7 +75,7 @@ net::awaitable<ClusterFacts> ask_brokers(NodeIdentity identity, PeerLogin login,
                                          std::optional<std::set<std::string>> logs,
                                          milliseconds limit) {
     const auto until = SystemClock().steady() + limit;
-    ClusterFacts unknown{.unknown_because = "there is no other broker to ask"};
+    ClusterFacts unknown{.unknown_because = "there is no other broker to query"};
 
     for (const auto& broker : identity.quorum.brokers) {
         if (broker.id == identity.id || time_left(until) <= milliseconds{0}) {

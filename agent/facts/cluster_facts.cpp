@@ -89,8 +89,8 @@ net::awaitable<Result<void>> check_never_led(zookeeper::Session& session,
     for (std::size_t i = 0; i < partitions.size(); ++i) {
         if (!was_never_written(std::span(znodes).subspan(i * kAbove, kAbove))) {
             co_return fail(ErrorKind::not_found,
-                           fmt::format("ZooKeeper has no state of the partition {}, and does not "
-                                       "prove that there never was one",
+                           fmt::format("ZooKeeper has no state for partition {}, and Ballast "
+                                       "cannot confirm that it never had one",
                                        name_of(partitions[i])));
         }
     }

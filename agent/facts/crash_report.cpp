@@ -32,7 +32,7 @@ void add_words(std::string_view line, CrashReport& report) {
         report.no_memory = true;
     } else if (words.empty() && text.contains(", pid=")) {
         words = text.substr(0, std::min(text.find(" at pc="), text.find(", pid=")));
-        words += text.contains("(sent by kill)") ? ", sent by somebody," : "";
+        words += text.contains("(sent by kill)") ? ", sent by another process," : "";
     } else if (text == "Problematic frame:") {
         words += kIn;
     }

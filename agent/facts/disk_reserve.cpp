@@ -99,7 +99,7 @@ Result<void> cut(const fs::path& file, std::int64_t size, FileCalls& calls) {
         calls.close(fd);
     }
     return error == 0 ? Result<void>()
-                      : std::unexpected(system_error("cannot cut " + file.string(), error));
+                      : std::unexpected(system_error("cannot truncate " + file.string(), error));
 }
 
 }  // namespace
@@ -139,7 +139,7 @@ Result<std::int64_t> make_reserve(const StartFacts& facts, const fs::path& volum
     if (calls.rename(unfinished, reserve_of(volume)) != 0) {
         const int error = errno;
         calls.unlink(unfinished);
-        return std::unexpected(system_error("cannot make " + reserve_of(volume).string(), error));
+        return std::unexpected(system_error("cannot create " + reserve_of(volume).string(), error));
     }
     TRY_VOID(sync_folder(state_of(volume), calls));
     return reserve_bytes(volume);

@@ -29,9 +29,10 @@ net::awaitable<void> ask(const NodeIdentity& identity, PeerFacts& peer,
     peer.leader = mode == Mode::leader;
     peer.serving = peer.leader || mode == Mode::follower || mode == Mode::observer;
     if (!status->serving) {
-        peer.why_not = "runs without a quorum";
+        peer.why_not = "running without a quorum";
     } else if (!peer.serving) {
-        peer.why_not = fmt::format("runs {}, as no member", zookeeper::to_string(mode));
+        peer.why_not =
+            fmt::format("running in {} mode, not as a member", zookeeper::to_string(mode));
     }
 }
 

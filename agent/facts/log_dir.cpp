@@ -54,8 +54,8 @@ void read_meta(const fs::path& dir, DirFacts& facts) {
         }
         const auto number = parse_integer(trim(id->second));
         if (!number || *number < 0 || *number > INT32_MAX) {
-            facts.meta_error =
-                fmt::format("{} says {}={}, which is no id", file.string(), key, id->second);
+            facts.meta_error = fmt::format("{} contains {}={}, which is not a valid ID",
+                                           file.string(), key, id->second);
             return;
         }
         meta.broker_id = static_cast<int>(*number);

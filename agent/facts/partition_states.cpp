@@ -14,7 +14,8 @@ namespace {
 constexpr JsonLimits kLimits{.bytes = 4U << 20U};  // of a frame
 
 std::unexpected<Error> bad(std::string_view what) {
-    return fail(ErrorKind::invalid, fmt::format("ZooKeeper's {} is not what Kafka writes", what));
+    return fail(ErrorKind::invalid,
+                fmt::format("the {} in ZooKeeper is not in the format that Kafka writes", what));
 }
 
 // Null where the text is no object or has no such member.
@@ -48,7 +49,7 @@ Result<std::vector<std::string>> parse_endpoints(std::string_view json) {
     TRY(const auto root, parse_json(json, kLimits));
     TRY(auto endpoints, JsonView(root).strings("endpoints"));
     if (endpoints.empty()) {
-        return bad("registration of a broker");
+        return bad("broker registration");
     }
     return endpoints;
 }
@@ -64,7 +65,7 @@ Result<std::string> parse_endpoint(std::string_view json, std::string_view liste
 }
 
 Result<std::vector<int>> parse_partitions_of(std::string_view json, int broker) {
-    constexpr std::string_view kWhat = "assignment of a topic";
+    constexpr std::string_view kWhat = "topic assignment";
     TRY(const auto partitions, member(json, "partitions"));
     if (!partitions.isObject()) {
         return bad(kWhat);
@@ -84,7 +85,7 @@ Result<std::vector<int>> parse_partitions_of(std::string_view json, int broker) 
 }
 
 Result<std::vector<int>> parse_isr(std::string_view json) {
-    constexpr std::string_view kWhat = "state of a partition";
+    constexpr std::string_view kWhat = "partition state";
     TRY(const auto isr, member(json, "isr"));
     TRY(auto brokers, integers(isr, kWhat));
     if (brokers.empty()) {

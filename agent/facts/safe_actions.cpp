@@ -32,7 +32,7 @@ struct Carrier {
 
     Result<std::string> operator()(const StopOwnJvm& action) const {
         const auto pid = action.process.pid;
-        auto ended = fmt::format("process {} has ended already", pid);
+        auto ended = fmt::format("process {} has already exited", pid);
         // The descriptor stays with its process. Whose it is, is asked after it was opened, so that
         // a pid that was given away in between is noticed.
         const Descriptor process(::pidfd_open(pid, 0));
@@ -49,7 +49,7 @@ struct Carrier {
                                   : std::unexpected(system_error(
                                         fmt::format("cannot signal process {}", pid), errno));
         }
-        return fmt::format("sent TERM to process {}", pid);
+        return fmt::format("sent SIGTERM to process {}", pid);
     }
 
     Result<std::string> operator()(const MoveAside& action) const {
@@ -67,7 +67,7 @@ struct Carrier {
             TRY_VOID(sync_folder(path.parent_path(), calls));
         }
         return error == ENOENT
-                   ? fmt::format("{} is not there any more", path.string())
+                   ? fmt::format("{} no longer exists", path.string())
                    : fmt::format("renamed {} to {}", path.string(),
                                  (action.to.empty() ? aside.filename() : aside).string());
     }
@@ -82,7 +82,7 @@ struct Carrier {
             }
             TRY_VOID(sync_folder(file.parent_path(), calls));
         }
-        return removed.empty() ? "there was no initialize any more"
+        return removed.empty() ? "the file 'initialize' was already removed"
                                : fmt::format("removed {}", fmt::join(removed, " and "));
     }
 
@@ -91,8 +91,8 @@ struct Carrier {
         if (action.try_full_disk) {  // last: only with that room there is a try
             TRY_VOID(try_full_disk(paths.volume, calls));
         }
-        return bytes == 0 ? "there was no reserve to give back"
-                          : fmt::format("gave back the reserve of {}", format_size(bytes));
+        return bytes == 0 ? "there was no reserved disk space to release"
+                          : fmt::format("released {} of reserved disk space", format_size(bytes));
     }
 
   private:
@@ -107,7 +107,8 @@ struct Carrier {
                 return name;
             }
         }
-        return fail(ErrorKind::io, fmt::format("{} and its numbered forms are all taken", base));
+        return fail(ErrorKind::io,
+                    fmt::format("{} and all its numbered variants already exist", base));
     }
 };
 

@@ -79,8 +79,8 @@ std::optional<std::uint64_t> read_epoch(const fs::path& file, std::string& probl
     const auto epoch = parse_integer(line);
     if (!epoch || *epoch < 0) {
         problem = line.empty() ? fmt::format("{} is empty", file.string())
-                               : fmt::format("{} says '{}', which is no epoch", file.string(),
-                                             line.substr(0, 20));
+                               : fmt::format("{} contains '{}', which is not a valid epoch",
+                                             file.string(), line.substr(0, 20));
         return std::nullopt;
     }
     return static_cast<std::uint64_t>(*epoch);

@@ -20,14 +20,15 @@ using namespace ballast::init;
 
 constexpr const char* kUsage =
     "Usage: ballast-init --node-dir DIR --agent PATH [OPTION MS]...\n\n"
-    "Keeps the JVM of one node and the agent that looks after it.\n\n"
-    "  --node-dir DIR      the node's folder (node.json, run/, volume/)\n"
+    "Supervises the JVM of one node and the agent that manages it.\n\n"
+    "  --node-dir DIR      the node's directory (node.json, run/, volume/)\n"
     "  --agent PATH        the ballast-agent to start\n"
-    "  --stop-patience MS  how long an agent may leave a stop unanswered (10000)\n"
-    "  --agent-patience MS how long a new agent may take before the old one is back (10000)\n"
-    "  --agent-delay MS    the longest wait before an agent that dies is started again (10000)\n"
+    "  --stop-patience MS  time for the agent to respond to a stop (10000)\n"
+    "  --agent-patience MS time for a new agent to start before the old one is restored (10000)\n"
+    "  --agent-delay MS    maximum delay before an agent that exited is restarted (10000)\n"
     "  --version           print the version\n\n"
-    "Exit codes: 0 left in order, 1 the folder cannot be used, 2 usage, 4 another init has it.\n";
+    "Exit codes: 0 clean shutdown, 1 the directory is unusable, 2 usage error,\n"
+    "4 another ballast-init is using the directory.\n";
 
 // Whole or not at all, since `ballast` reads it at any moment.
 bool write_identity(const std::string& path) {
@@ -56,7 +57,7 @@ int run(const Options& options) {
         return 1;
     }
     if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
-        report("another ballast-init keeps " + options.node_dir + ": " +
+        report("another ballast-init is using " + options.node_dir + ": " +
                read_small_file(folder + "/init.json"));
         return 4;
     }
@@ -95,7 +96,8 @@ int main(int argc, char** argv) {
         if (texts.contains(word) && i + 1 < argc) {
             *texts.at(word) = value;
         } else if (!numbers.contains(word) || !take_number(value, *numbers.at(word))) {
-            fprintf(stderr, "ballast-init: what is '%s'?\n%s", word.c_str(), kUsage);
+            fprintf(stderr, "ballast-init: unknown option or invalid value for '%s'\n%s",
+                    word.c_str(), kUsage);
             return 2;
         }
     }

@@ -37,7 +37,7 @@ pid_t start_process(const Start& order, std::initializer_list<int> streams, std:
     const char* folder = order.working_directory.c_str();
     const auto program = order.argv.empty() ? std::string() : order.argv[0];
     if (*folder != '\0' && access(folder, X_OK) != 0) {
-        error = std::string("cannot enter ") + folder + ": " + strerror(errno);
+        error = std::string("cannot change to directory ") + folder + ": " + strerror(errno);
         return -1;
     }
     posix_spawn_file_actions_t actions;

@@ -115,11 +115,11 @@ class Supervisor {
             kill(agent_pid_, SIGKILL);
         }
         if (now >= up_due_) {
-            give_up_replacement("was not up within " + seconds(options_.agent_patience_ms));
+            give_up_replacement("it did not start within " + seconds(options_.agent_patience_ms));
         }
         if (now >= stop_due_) {
             stop_due_ = kNever;
-            stop_without_agent("the agent did not take the stop");
+            stop_without_agent("the agent did not respond to the stop request");
         }
     }
 
@@ -180,9 +180,9 @@ class Supervisor {
             if (info.ssi_signo == SIGCHLD) {
                 reap();
             } else if (state_.stopping) {
-                stop_without_agent("told to stop a second time");
+                stop_without_agent("received a second stop signal");
             } else {
-                report("told to stop");
+                report("received a stop signal");
                 state_.stopping = true;
                 stop_due_ = now_ms() + options_.stop_patience_ms;
                 send(Stopping{});
@@ -194,7 +194,7 @@ class Supervisor {
         if (!jvm_runs()) {
             on(Leave{});
         } else if (!std::exchange(jvm_termed_, true)) {
-            report("TERM to the JVM: " + reason);
+            report("sending SIGTERM to the JVM: " + reason);
             kill(jvm_pid(), SIGTERM);
         }
     }
@@ -260,7 +260,7 @@ class Supervisor {
         const auto delay = std::min(std::max(last_delay * 2, kFirstDelay), options_.agent_delay_ms);
         agent_delay_ = std::exchange(changing_, false) ? 0 : delay;
         agent_due_ = now + agent_delay_;
-        report("the agent ended: " + why + "; the next one starts in " +
+        report("the agent exited: " + why + "; the next one starts in " +
                std::to_string(agent_delay_) + " ms");
     }
 
@@ -273,7 +273,7 @@ class Supervisor {
 
     // Ends the agent, where there still is one, and then starts this one at once.
     void change_agent(std::string path, std::string fallback, const std::string& why) {
-        report("the agent " + state_.agent_path + " makes way for " + path + ": " + why);
+        report("replacing the agent " + state_.agent_path + " with " + path + ": " + why);
         fallback_ = std::move(fallback);
         state_.agent_path = std::move(path);
         up_due_ = kNever;
@@ -298,19 +298,19 @@ class Supervisor {
         }
         if (closed || !from_agent_.error().empty() || to_agent_.size() > kMaxOutbox) {
             // An agent that we cannot talk to is of no use: reap() starts the next.
-            report("the agent's connection ended " + from_agent_.error());
+            report("the connection to the agent closed " + from_agent_.error());
             agent_.reset();
             end_agent();
         }
     }
 
-    void on(const auto& /*message*/) { send(Refused{"this message is init's to send"}); }
+    void on(const auto& /*message*/) { send(Refused{"only ballast-init may send this message"}); }
 
     void on(const Start& order) {
         if (state_.state != JvmState::none || leaving_) {
-            send(Refused{leaving_     ? "init leaves"
-                         : jvm_runs() ? "a JVM runs already"
-                                      : "the last exit was not taken note of"});
+            send(Refused{leaving_     ? "ballast-init is exiting"
+                         : jvm_runs() ? "a JVM is already running"
+                                      : "the last JVM exit has not been acknowledged"});
             return;
         }
         auto out = make_pipe();
@@ -332,7 +332,7 @@ class Supervisor {
     void on(const Signal& order) {
         // The JVM is our child and not reaped yet, so its pid cannot mean another process.
         if (!jvm_runs() || order.jvm != state_.jvm) {
-            send(Refused{"that JVM does not run"});
+            send(Refused{"that JVM is not running"});
         } else if (kill(jvm_pid(), static_cast<int>(order.number)) != 0) {
             send(Refused{"signal " + std::to_string(order.number) + ": " + strerror(errno)});
         }
@@ -354,19 +354,19 @@ class Supervisor {
     void on(const ReplaceAgent& order) {
         struct stat facts{};
         const char* path = order.path.c_str();
-        const std::string why = state_.stopping || leaving_ ? "init was told to stop"
-                                : changing_                 ? "it is being replaced already"
-                                : !fallback_.empty()        ? "it is on trial itself"
-                                : *path != '/'              ? "its path is not absolute"
-                                : access(path, X_OK) != 0   ? strerror(errno)
-                                : stat(path, &facts) != 0 || !S_ISREG(facts.st_mode)
-                                    ? "not a regular file"
-                                    : "";
+        const std::string why =
+            state_.stopping || leaving_ ? "ballast-init received a stop signal"
+            : changing_                 ? "a replacement is already in progress"
+            : !fallback_.empty()        ? "the current agent has not yet confirmed its own start"
+            : *path != '/'              ? "the path is not absolute"
+            : access(path, X_OK) != 0   ? strerror(errno)
+            : stat(path, &facts) != 0 || !S_ISREG(facts.st_mode) ? "not a regular file"
+                                                                 : "";
         if (!why.empty()) {
-            send(Refused{"cannot replace the agent by " + order.path + ": " + why});
+            send(Refused{"cannot replace the agent with " + order.path + ": " + why});
             return;
         }
-        change_agent(order.path, state_.agent_path, "it ordered that");
+        change_agent(order.path, state_.agent_path, "the agent requested it");
     }
 
     void on(const AgentUp& /*news*/) {
@@ -411,7 +411,7 @@ class Supervisor {
 
     void on(const Leave& /*order*/) {
         if (jvm_runs()) {
-            send(Refused{"a JVM runs"});
+            send(Refused{"a JVM is still running"});
             return;
         }
         leaving_ = true;

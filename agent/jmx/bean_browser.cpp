@@ -43,8 +43,9 @@ Result<std::vector<AttributeInfo>> wanted_of(const BeanInstance& bean, const Bea
             std::vector<std::string> known;
             std::ranges::transform(info.attributes, std::back_inserter(known),
                                    &AttributeInfo::name);
-            return fail(ErrorKind::not_found, fmt::format("{} has no attribute '{}'; it has: {}",
-                                                          bean.name.text, name, join(known, ", ")));
+            return fail(ErrorKind::not_found,
+                        fmt::format("{} has no attribute '{}'; its attributes are: {}",
+                                    bean.name.text, name, join(known, ", ")));
         }
         wanted.push_back(*found);
     }
@@ -71,7 +72,7 @@ net::awaitable<Result<ShownBean>> describe(JmxClient& client, const BeanInstance
                     .description = info.description,
                     .attributes = {}};
     for (const auto& attribute : wanted) {
-        Result<Value> value = fail(ErrorKind::refused, "it can only be written");
+        Result<Value> value = fail(ErrorKind::refused, "the attribute is write-only");
         const auto found = std::ranges::find(values, attribute.name, &Attribute::name);
         if (found != values.end()) {
             value = std::move(found->value);

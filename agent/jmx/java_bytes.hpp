@@ -26,7 +26,7 @@ class JavaBytes {
     std::optional<Error> error() const {
         if (!error_ && bytes_.size() > limits_.bytes) {
             return Error{ErrorKind::invalid,
-                         fmt::format("more than {} bytes in one answer", limits_.bytes),
+                         fmt::format("more than {} bytes in one response", limits_.bytes),
                          "TOO_LARGE"};
         }
         return error_;
@@ -64,7 +64,7 @@ class JavaBytes {
 
     bool range(std::uint64_t size, ByteRange& out) {
         if (size > limits_.bytes) {
-            return too_much("bytes in one text or block", limits_.bytes);
+            return too_much("bytes in one string or block", limits_.bytes);
         }
         if (bytes_.size() - at_ < size) {
             return false;

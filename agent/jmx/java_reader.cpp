@@ -31,12 +31,13 @@ class JavaReader : public JavaBytes {
 
     bool stream_header() {
         std::uint32_t header = 0;
-        return number(header) && (header == kStreamHeader || wrong("no stream of objects"));
+        return number(header) && (header == kStreamHeader || wrong("not an object stream"));
     }
 
     bool return_byte() {
         std::uint8_t byte = 0;
-        return number(byte) && (byte == kReturn || wrong(fmt::format("no answer: {:#x}", byte)));
+        return number(byte) &&
+               (byte == kReturn || wrong(fmt::format("not an RMI response: {:#x}", byte)));
     }
 
     // A block of data at the top.
@@ -63,7 +64,7 @@ class JavaReader : public JavaBytes {
     // A new node, in the stream's own list where it has a handle.
     bool add(JavaGraph::Node node, Ref& ref) {
         if (handles_.size() >= limits_.handles) {
-            return too_much("objects in one answer", limits_.handles);
+            return too_much("objects in one response", limits_.handles);
         }
         ref = static_cast<Ref>(graph_.nodes_.size());
         graph_.nodes_.push_back(node);
@@ -73,7 +74,7 @@ class JavaReader : public JavaBytes {
 
     bool push(Slot slot) {
         if (graph_.slots_.size() + scratch_.size() >= limits_.handles * kSlotsPerHandle) {
-            return too_much("values in one answer", limits_.handles * kSlotsPerHandle);
+            return too_much("values in one response", limits_.handles * kSlotsPerHandle);
         }
         scratch_.push_back(slot);
         return true;
@@ -97,7 +98,7 @@ class JavaReader : public JavaBytes {
             return false;
         }
         if (handle < kFirstHandle || handle - kFirstHandle >= handles_.size()) {
-            return wrong("a reference to what was not sent");
+            return wrong("a reference to an object that was not sent");
         }
         ref = handles_[handle - kFirstHandle];
         return true;
@@ -105,7 +106,7 @@ class JavaReader : public JavaBytes {
 
     bool content_after(std::uint8_t tag, Ref& ref) {
         if (depth_ >= limits_.depth) {
-            return too_much("objects in one another", limits_.depth);
+            return too_much("levels of nested objects", limits_.depth);
         }
         ++depth_;
         const bool done = dispatch(tag, ref);
@@ -160,11 +161,10 @@ class JavaReader : public JavaBytes {
         }
         if (tag == kTagReference) {
             return reference(ref) && (graph_.kind(ref) == JavaGraph::Kind::string ||
-                                      wrong("a reference to no text where one is wanted"));
+                                      wrong("expected a reference to a string"));
         }
-        return tag == kTagString || tag == kTagLongString
-                   ? string_after(tag, ref)
-                   : wrong("something else where a text is wanted");
+        return tag == kTagString || tag == kTagLongString ? string_after(tag, ref)
+                                                          : wrong("expected a string");
     }
 
     // Null for an object without a class, which is not allowed but for a super class.
@@ -181,10 +181,10 @@ class JavaReader : public JavaBytes {
             return reference(ref) && is_whole_desc(ref);
         }
         if (tag != kTagClassDesc && tag != kTagProxyClassDesc) {
-            return wrong("something else where a class is wanted");
+            return wrong("expected a class descriptor");
         }
         if (depth_ >= limits_.depth) {
-            return too_much("classes in one another", limits_.depth);
+            return too_much("levels of nested classes", limits_.depth);
         }
         ++depth_;
         const bool done = class_desc_after(tag, ref);
@@ -194,7 +194,7 @@ class JavaReader : public JavaBytes {
 
     bool is_whole_desc(Ref ref) {
         return (graph_.kind(ref) == JavaGraph::Kind::desc && graph_.class_desc(ref).complete) ||
-               wrong("a reference to no class where one is wanted");
+               wrong("expected a reference to a class descriptor");
     }
 
     bool wanted_class(Ref& ref) {
@@ -203,7 +203,7 @@ class JavaReader : public JavaBytes {
 
     bool class_desc_after(std::uint8_t tag, Ref& ref) {
         if (graph_.descs_.size() >= limits_.classes) {
-            return too_much("classes in one answer", limits_.classes);
+            return too_much("classes in one response", limits_.classes);
         }
         const auto place = static_cast<std::uint32_t>(graph_.descs_.size());
         JavaGraph::ClassDesc desc;
@@ -221,7 +221,7 @@ class JavaReader : public JavaBytes {
         if (desc.super != kNullRef) {
             desc.chain = graph_.class_desc(desc.super).chain + 1;
             if (desc.chain > kLongestChain) {
-                return too_much("classes that extend one another", kLongestChain);
+                return too_much("levels of class inheritance", kLongestChain);
             }
         }
         desc.complete = true;
@@ -241,7 +241,7 @@ class JavaReader : public JavaBytes {
                 return false;
             }
         }
-        return count >= 0 || wrong("a number of interfaces below zero");
+        return count >= 0 || wrong("a negative number of interfaces");
     }
 
     bool class_fields(JavaGraph::ClassDesc& desc) {
@@ -304,7 +304,7 @@ class JavaReader : public JavaBytes {
             return false;
         }
         if (size < 0) {
-            return wrong("a block of a size below zero");
+            return wrong("a block with a negative size");
         }
         return range(tag == kTagBlock ? short_size : static_cast<std::uint64_t>(size), data);
     }
@@ -338,7 +338,7 @@ class JavaReader : public JavaBytes {
         }
         const bool external = (desc.flags & kExternalizable) != 0;
         if (external && (desc.flags & kExternalizesInBlocks) == 0) {
-            return wrong(fmt::format("{} has a form of its own that only its class can read",
+            return wrong(fmt::format("{} has a custom serialized form that only its class can read",
                                      graph_.view(desc.name)),
                          "NOT_READABLE");
         }
@@ -377,7 +377,7 @@ class JavaReader : public JavaBytes {
         const auto name = graph_.view(graph_.class_desc(desc).name);
         if (name.size() < 2 || name.front() != '[' ||
             (!is_reference(name[1]) && width_of(name[1]) == 0)) {
-            return wrong("an array of no known kind");
+            return wrong("an array of an unknown type");
         }
         const bool references = is_reference(name[1]);
         const char element = references ? Slot::kReference : name[1];
@@ -386,7 +386,7 @@ class JavaReader : public JavaBytes {
             return false;
         }
         if (count < 0) {
-            return wrong("an array of a size below zero");
+            return wrong("an array with a negative size");
         }
         if (!references) {
             ByteRange data;
@@ -433,8 +433,8 @@ class JavaReader : public JavaBytes {
             return false;
         }
         const auto message = graph_.text(graph_.reference(thrown, "detailMessage"));
-        return wrong(fmt::format("the server gave up: {}{}{}", graph_.class_name(thrown),
-                                 message.empty() ? "" : ": ", message),
+        return wrong(fmt::format("the server aborted the response: {}{}{}",
+                                 graph_.class_name(thrown), message.empty() ? "" : ": ", message),
                      "NOT_SERIALIZABLE");
     }
 };
@@ -456,7 +456,7 @@ Result<std::optional<ReturnValue>> read_return(std::string_view bytes, const Rea
     }
     const auto block = graph.view(head);
     if (block.size() <= kUid || (block[0] != 1 && block[0] != 2)) {
-        return fail(ErrorKind::invalid, "an answer that says neither result nor exception");
+        return fail(ErrorKind::invalid, "the response is neither a result nor an exception");
     }
     answer.exceptional = block[0] == 2;
     answer.block = block.substr(kUid + 1);
@@ -474,7 +474,7 @@ Result<Ref> read_object(std::string_view bytes, const ReadLimits& limits, JavaGr
     if (!reader.stream_header() || !reader.content(ref)) {
         auto error = reader.error();
         return error ? std::unexpected(*std::move(error))
-                     : fail(ErrorKind::invalid, "a Java stream that ends too soon");
+                     : fail(ErrorKind::invalid, "the Java stream is truncated");
     }
     return ref;
 }

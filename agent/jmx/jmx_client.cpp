@@ -119,7 +119,7 @@ struct JmxClient::Impl {
         if (!result && result.error().kind == ErrorKind::timed_out) {
             link.close();
             co_return fail(ErrorKind::timed_out,
-                           fmt::format("{} did not answer within {} ms", where(), limit.count()));
+                           fmt::format("{} did not respond within {} ms", where(), limit.count()));
         }
         co_return result;
     }
@@ -135,7 +135,7 @@ struct JmxClient::Impl {
     // A call that gives a stub.
     net::awaitable<Result<RemoteReference>> ask_reference(std::string bytes, Limit limit) {
         const Call call{.bytes = std::move(bytes)};
-        Result<RemoteReference> answer = fail(ErrorKind::unreachable, "no answer");
+        Result<RemoteReference> answer = fail(ErrorKind::unreachable, "no response");
         const auto end = co_await link.pipeline(
             {&call, 1}, {.time = limit},
             [&](std::size_t, const JavaGraph& graph, Result<Ref> stub) {
@@ -146,8 +146,8 @@ struct JmxClient::Impl {
         }
         if (answer && answer->wants_tls()) {
             co_return fail(ErrorKind::refused,
-                           fmt::format("{} wants TLS (com.sun.management.jmxremote.ssl); reach it "
-                                       "by its process id, which takes none",
+                           fmt::format("{} requires TLS (com.sun.management.jmxremote.ssl); "
+                                       "connect by process ID instead, which needs no TLS",
                                        where()),
                            "TLS_REQUIRED");
         }
@@ -267,7 +267,7 @@ struct JmxClient::Impl {
     net::awaitable<Result<T>> ask(std::function<Call(const ObjectId&)> call,
                                   std::function<Result<T>(const JavaGraph&, Ref)> parse,
                                   Limit limit) {
-        Result<T> answer = fail(ErrorKind::unreachable, "no answer");
+        Result<T> answer = fail(ErrorKind::unreachable, "no response");
         Job job{.todo = {Task{}},
                 .call = [&](const ObjectId& connection, const Task&) { return call(connection); },
                 .answered =

@@ -108,8 +108,8 @@ struct JrmpConnection::Impl {
         if (!result) {
             close();
             if (result.error().kind == ErrorKind::timed_out) {
-                co_return fail(ErrorKind::timed_out,
-                               fmt::format("{} did not answer within {} ms", where, limit.count()));
+                co_return fail(ErrorKind::timed_out, fmt::format("{} did not respond within {} ms",
+                                                                 where, limit.count()));
             }
         }
         co_return result;
@@ -126,7 +126,7 @@ struct JrmpConnection::Impl {
         CO_TRY(const auto head, co_await receive_exactly(3));  // with the length of our address
         if (head[0] != kAcknowledged) {
             co_return fail(ErrorKind::invalid,
-                           fmt::format("{} does not speak Java's remote method protocol", where));
+                           fmt::format("{} does not speak the Java RMI protocol", where));
         }
         const auto length = static_cast<std::size_t>(static_cast<unsigned char>(head[1])) << 8U |
                             static_cast<unsigned char>(head[2]);
@@ -146,10 +146,11 @@ struct JrmpConnection::Impl {
         std::string bytes(size, '\0');
         auto [code, count] = co_await net::async_read(socket, net::buffer(bytes), kAwait);
         if (code == net::error::eof) {
-            co_return fail(ErrorKind::invalid,
-                           fmt::format("{} does not speak Java's remote method protocol: it closed "
-                                       "the connection at once",
-                                       where));
+            co_return fail(
+                ErrorKind::invalid,
+                fmt::format(
+                    "{} does not speak the Java RMI protocol: it closed the connection immediately",
+                    where));
         }
         if (code) {
             co_return std::unexpected(transport_error(code, where));
@@ -225,7 +226,7 @@ struct JrmpConnection::Impl {
             }
         }
         if (!exchange.waiting().empty()) {
-            return fail(ErrorKind::invalid, fmt::format("{} answers what nobody asked", where));
+            return fail(ErrorKind::invalid, fmt::format("{} sent an unexpected response", where));
         }
         return std::size_t{1};
     }
@@ -243,7 +244,7 @@ struct JrmpConnection::Impl {
             read_available(exchange, wanted);
             if (exchange.received > exchange.limits.bytes) {
                 co_return fail(ErrorKind::invalid,
-                               fmt::format("the answers of {} are larger than {} bytes", where,
+                               fmt::format("the responses of {} are larger than {} bytes", where,
                                            exchange.limits.bytes),
                                "OVER_BUDGET");
             }
@@ -306,7 +307,7 @@ net::awaitable<Result<void>> JrmpConnection::connect(std::string address, std::u
     const auto ip = net::ip::make_address(address, code);
     if (code || !ip.is_loopback()) {
         co_return fail(ErrorKind::invalid,
-                       fmt::format("'{}' is no IP address of this machine's loopback", address));
+                       fmt::format("'{}' is not a loopback IP address", address));
     }
     impl_->close();
     impl_->calling = false;

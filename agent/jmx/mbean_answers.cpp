@@ -15,7 +15,7 @@ namespace {
 
 std::unexpected<Error> not_a(std::string_view wanted, const JavaGraph& graph, Ref ref) {
     const auto name = graph.class_name(ref);
-    return fail(ErrorKind::invalid, fmt::format("the JVM gave {} where {} is wanted",
+    return fail(ErrorKind::invalid, fmt::format("the JVM returned {} where {} was expected",
                                                 name.empty() ? "no object" : name, wanted));
 }
 

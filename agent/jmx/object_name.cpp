@@ -10,7 +10,7 @@ namespace {
 std::unexpected<Error> bad(std::string_view text, std::string_view why) {
     // A name comes from the JVM: no more of it than a line holds.
     return fail(ErrorKind::invalid,
-                fmt::format("'{}' is no ObjectName: {}", text.substr(0, 200), why));
+                fmt::format("'{}' is not a valid ObjectName: {}", text.substr(0, 200), why));
 }
 
 // Where the value that begins at `at` ends: behind its closing quote, or before ','.
@@ -63,27 +63,27 @@ const std::string* ObjectName::find(std::string_view key) const {
 Result<ObjectName> parse_object_name(std::string_view text) {
     const auto colon = text.find(':');
     if (colon == std::string_view::npos) {
-        return bad(text, "it has no ':' after a domain");
+        return bad(text, "it has no ':' after the domain");
     }
     ObjectName name;
     name.text = text;
     name.domain = text.substr(0, colon);
     if (name.domain.find_first_of("*?\n") != std::string::npos) {
-        return bad(text, "its domain has '*', '?' or a line feed");
+        return bad(text, "its domain contains '*', '?' or a line feed");
     }
     for (auto at = colon + 1;;) {
         const auto equals = std::min(text.find('=', at), text.size());
         const auto key = text.substr(at, equals - at);
         if (equals == text.size() || key.empty() ||
             key.find_first_of(",:*?\"\n") != std::string_view::npos) {
-            return bad(text, "after the ':' stand key=value pairs with ',' between them");
+            return bad(text, "the ':' must be followed by comma-separated key=value pairs");
         }
         if (name.find(key) != nullptr) {
-            return bad(text, fmt::format("the key '{}' stands twice", key));
+            return bad(text, fmt::format("the key '{}' appears twice", key));
         }
         const auto end = end_of_value(text, equals + 1);
         if (end == std::string_view::npos || (end < text.size() && text[end] != ',')) {
-            return bad(text, fmt::format("the value of '{}' needs quotes or breaks off", key));
+            return bad(text, fmt::format("the value of '{}' needs quotes or is incomplete", key));
         }
         name.properties.push_back(
             {std::string(key), std::string(text.substr(equals + 1, end - equals - 1))});

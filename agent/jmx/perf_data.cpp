@@ -22,7 +22,8 @@ constexpr std::size_t kPrologue = 32;
 constexpr std::size_t kEntryHead = 20;
 
 std::unexpected<Error> bad(std::string_view why) {
-    return fail(ErrorKind::invalid, fmt::format("not a file of JVM counters: {}", why));
+    return fail(ErrorKind::invalid,
+                fmt::format("not a valid JVM performance counter file: {}", why));
 }
 
 // The caller has checked that the number lies within `bytes`.
@@ -40,17 +41,17 @@ Result<void> add_entry(std::string_view entry, PerfCounters& out) {
     const char type = entry[12];
     const auto data_offset = little_endian<std::uint32_t>(entry, 16);
     if (name_offset >= entry.size() || data_offset >= entry.size()) {
-        return bad("a counter points out of itself");
+        return bad("a counter has an offset outside its entry");
     }
     const auto rest = entry.substr(name_offset);
     const auto name = rest.substr(0, rest.find('\0'));
     if (name.size() == rest.size()) {
-        return bad("a counter's name does not end");
+        return bad("a counter's name is not terminated");
     }
     const auto data = entry.substr(data_offset);
     if (type == 'J' && vector_length == 0) {
         if (data.size() < sizeof(std::int64_t)) {
-            return bad(fmt::format("the number of '{}' is cut off", name));
+            return bad(fmt::format("the value of '{}' is truncated", name));
         }
         out.insert_or_assign(std::string(name), little_endian<std::int64_t>(data, 0));
     } else if (type == 'B' && vector_length > 0) {
@@ -106,13 +107,13 @@ std::string word_of(std::string_view status, std::string_view key, std::optional
 Result<JvmProcess> look_up(pid_t pid, const std::filesystem::path& root) {
     const auto status = read_file(root / "proc" / std::to_string(pid) / "status");
     if (!status) {
-        return fail(ErrorKind::not_found, fmt::format("no process {}", pid));
+        return fail(ErrorKind::not_found, fmt::format("process {} does not exist", pid));
     }
     JvmProcess process;
     const auto user = word_of(*status, "\nUid:", 1);
     const auto parsed = std::from_chars(user.data(), user.data() + user.size(), process.user);
     if (parsed.ec != std::errc()) {
-        return fail(ErrorKind::io, fmt::format("/proc/{}/status names no user", pid));
+        return fail(ErrorKind::io, fmt::format("/proc/{}/status contains no user ID", pid));
     }
     process.pid_there = word_of(*status, "\nNSpid:", std::nullopt);
     if (process.pid_there.empty()) {
@@ -167,29 +168,29 @@ std::optional<std::string> find_in(const std::filesystem::path& folder, const st
 Result<PerfCounters> parse_perf_data(std::string_view bytes) {
     using namespace std::string_view_literals;
     if (bytes.size() < kPrologue || !bytes.starts_with("\xCA\xFE\xC0\xC0"sv)) {
-        return bad("it begins otherwise");
+        return bad("the header is invalid");
     }
     if (bytes[4] != 1 || bytes[5] != 2) {
-        return bad("its byte order is not little-endian or its format not 2");
+        return bad("its byte order is not little-endian, or its format version is not 2");
     }
     if (bytes[7] == 0) {
-        return bad("the JVM has not finished it yet");
+        return bad("the JVM has not finished writing it yet");
     }
     bytes = bytes.substr(0, std::max<std::size_t>(little_endian<std::uint32_t>(bytes, 8),
                                                   kPrologue));  // what is in use
     std::size_t at = little_endian<std::uint32_t>(bytes, 24);
     const std::size_t count = little_endian<std::uint32_t>(bytes, 28);
     if (count > kMostCounters) {
-        return bad(fmt::format("{} counters", count));
+        return bad(fmt::format("it has too many counters ({})", count));
     }
     PerfCounters out;
     for (std::size_t i = 0; i < count; ++i) {
         if (at > bytes.size() || bytes.size() - at < kEntryHead) {
-            return bad("it ends too soon");
+            return bad("it is truncated");
         }
         const std::size_t length = little_endian<std::uint32_t>(bytes, at);
         if (length < kEntryHead || length > bytes.size() - at) {
-            return bad("a counter of an impossible size");
+            return bad("a counter has an invalid size");
         }
         TRY_VOID(add_entry(bytes.substr(at, length), out));
         at += length;
@@ -206,11 +207,12 @@ Result<PerfCounters> read_perf_data(pid_t pid, const std::filesystem::path& root
         bytes = find_in(root / "tmp", std::to_string(pid), process.user);
     }
     if (!bytes) {
-        return fail(ErrorKind::not_found,
-                    fmt::format("process {} has no readable counters in /tmp/hsperfdata_*: it is "
-                                "no JVM, runs as another user, or with -XX:-UsePerfData or "
-                                "-XX:+PerfDisableSharedMem",
-                                pid));
+        return fail(
+            ErrorKind::not_found,
+            fmt::format(
+                "process {} has no readable counters in /tmp/hsperfdata_*: it is not a JVM, runs "
+                "as another user, or runs with -XX:-UsePerfData or -XX:+PerfDisableSharedMem",
+                pid));
     }
     return parse_perf_data(*bytes);
 }

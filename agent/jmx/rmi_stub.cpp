@@ -79,7 +79,7 @@ Result<std::string> decode_base64(std::string_view text) {
         EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()),
                         reinterpret_cast<const unsigned char*>(text.data()),
                         static_cast<int>(text.size())) != static_cast<int>(bytes.size())) {
-        return no_stub("the end of the URL is no base64");
+        return no_stub("the end of the URL is not valid base64");
     }
     bytes.resize(bytes.size() - padding);
     return bytes;
@@ -105,13 +105,13 @@ Result<RemoteReference> remote_reference(const JavaGraph& graph, Ref stub) {
             socket_factory.clear();
         }
     } else if (kind != "UnicastRef") {
-        return no_stub(fmt::format("a reference of the unknown kind '{}'", kind));
+        return no_stub(fmt::format("a reference of the unknown type '{}'", kind));
     }
     block.utf();  // the host, which is not used
     const auto port = block.number(4);
     const auto object = block.take(ObjectId().size());
     if (!block.whole() || port == 0 || port > 65'535) {
-        return no_stub(block.whole() ? fmt::format("port {}", port) : "it ends too soon");
+        return no_stub(block.whole() ? fmt::format("invalid port {}", port) : "it is truncated");
     }
     RemoteReference out{.port = static_cast<std::uint16_t>(port),
                         .socket_factory = std::move(socket_factory)};

@@ -29,13 +29,12 @@ void ContainerLog::write(const LogEntry& entry) {
         return;
     }
     if (const auto dropped = std::exchange(dropped_, 0); dropped > 0) {
-        waiting_ +=
-            line({.time = entry.time,
-                  .level = LogLevel::warn,
-                  .logger = "ballast",
-                  .message = fmt::format("{} entries are missing here: this output was read "
-                                         "too slowly; `ballast logs` has them",
-                                         dropped)});
+        waiting_ += line({.time = entry.time,
+                          .level = LogLevel::warn,
+                          .logger = "ballast",
+                          .message = fmt::format("{} entries are missing here because this output "
+                                                 "was read too slowly; `ballast logs` shows them",
+                                                 dropped)});
     }
     waiting_ += line(entry);
     send();

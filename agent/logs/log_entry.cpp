@@ -60,7 +60,7 @@ Result<LogLevel> parse_log_level(std::string_view text) {
     }
     return fail(
         ErrorKind::invalid,
-        fmt::format("'{}' is not a log level: TRACE, DEBUG, INFO, WARN, ERROR or FATAL", text));
+        fmt::format("'{}' is not a log level; use TRACE, DEBUG, INFO, WARN, ERROR or FATAL", text));
 }
 
 std::string to_json_line(const LogEntry& entry, std::string_view node) {

@@ -25,7 +25,8 @@ struct LogMatcher::Expression {
 
 Result<LogMatcher> LogMatcher::make(const LogFilter& filter) {
     if (filter.tail.value_or(0) > kMaxTail) {
-        return fail(ErrorKind::invalid, fmt::format("tail={} is above {}", *filter.tail, kMaxTail));
+        return fail(ErrorKind::invalid,
+                    fmt::format("tail={} exceeds the maximum of {}", *filter.tail, kMaxTail));
     }
     LogMatcher matcher;
     matcher.filter_ = filter;
@@ -34,7 +35,7 @@ Result<LogMatcher> LogMatcher::make(const LogFilter& filter) {
     }
     if (filter.grep.size() > kMaxGrepLength) {
         return fail(ErrorKind::invalid,
-                    fmt::format("the expression has {} bytes, at most {} are allowed",
+                    fmt::format("the expression is {} bytes long, but at most {} are allowed",
                                 filter.grep.size(), kMaxGrepLength));
     }
     try {

@@ -94,12 +94,13 @@ class LogReader::Impl {
 
     Result<void> check_time() const {
         if (unwanted_.stop_requested()) {
-            return fail(ErrorKind::unreachable, "whoever asked has gone");
+            return fail(ErrorKind::unreachable, "the client disconnected");
         }
         return SystemClock().steady() < until_
                    ? Result<void>{}
                    : fail(ErrorKind::timed_out,
-                          "the search takes too long: ask for less (since), or more simply (grep)");
+                          "the search timed out; use a shorter time range (since) or a simpler "
+                          "expression (grep)");
     }
 
     void scan_from(std::uint64_t offset) {

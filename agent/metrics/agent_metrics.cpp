@@ -46,21 +46,23 @@ std::vector<std::pair<Labels, double>> states(const std::string& current) {
 
 void add_node(prometheus::Registry& now, const MetricsInput& input) {
     const auto& report = input.report;
-    add(now, "ballast_agent_info", "The agent and its node; always 1",
+    add(now, "ballast_agent_info", "Information about the agent and its node; always 1",
         {{{{"version", report.versions.agent},
            {"node", report.name},
            {"role", report.role},
            {"cluster", report.cluster}},
           1}});
-    add(now, "ballast_node_state", "1 for the state that the node is in", states(report.state));
-    add(now, "ballast_node_ready", "1 while the node serves its clients",
+    add(now, "ballast_node_state", "1 for the current state of the node", states(report.state));
+    add(now, "ballast_node_ready", "1 while the node is ready to serve clients",
         {{{}, report.ready ? 1.0 : 0.0}});
-    add(now, "ballast_node_on_hold", "1 while a person keeps Ballast from acting on the node",
+    add(now, "ballast_node_on_hold", "1 while the node is under a maintenance hold",
         {{{}, report.on_hold ? 1.0 : 0.0}});
-    add(now, "ballast_node_since_seconds", "Since when the node is in its state, in Unix time",
+    add(now, "ballast_node_since_seconds",
+        "Time when the node entered its current state, in Unix seconds",
         {{{}, seconds(report.since)}});
     add_counter(now, "ballast_node_restarts_total",
-                "Starts after an unplanned end, over the node's life", {{{}, report.restarts}});
+                "Restarts after an unexpected JVM exit, over the lifetime of the node",
+                {{{}, report.restarts}});
     std::vector<std::pair<Labels, double>> conditions;
     if (!report.code.empty()) {
         conditions.push_back({{{"code", report.code}}, 1});
@@ -70,7 +72,8 @@ void add_node(prometheus::Registry& now, const MetricsInput& input) {
             conditions.push_back({{{"code", condition.finding.code}}, 1});
         }
     }
-    add(now, "ballast_node_condition", "1 for each condition that the node shows", conditions);
+    add(now, "ballast_node_condition", "1 for each condition that the node currently reports",
+        conditions);
 }
 
 void add_machine(prometheus::Registry& now, const MetricsInput& input) {
@@ -82,29 +85,32 @@ void add_machine(prometheus::Registry& now, const MetricsInput& input) {
             free.push_back({{{"path", disk.path}}, static_cast<double>(disk.free_bytes)});
         }
     }
-    add(now, "ballast_disk_free_bytes", "Free space of the node's directories", free);
-    add(now, "ballast_disk_needed_free_bytes", "Free space below which the node does not start",
-        {{{}, static_cast<double>(needed)}});
+    add(now, "ballast_disk_free_bytes", "Free space in the node's directories", free);
+    add(now, "ballast_disk_needed_free_bytes",
+        "Free space that the node requires in order to start", {{{}, static_cast<double>(needed)}});
     add(now, "ballast_agent_resident_bytes", "Resident memory of the agent",
         {{{}, static_cast<double>(resident_bytes(input.report.agent_pid))}});
-    add(now, "ballast_jvm_resident_bytes", "Resident memory of the JVM; 0 without one",
+    add(now, "ballast_jvm_resident_bytes", "Resident memory of the JVM; 0 if no JVM is running",
         {{{}, static_cast<double>(input.report.rss_bytes)}});
     std::vector<std::pair<Labels, std::uint64_t>> dropped;
     for (const auto& [log, entries] : input.log_dropped) {
         dropped.push_back({{{"log", log}}, entries});
     }
     add_counter(now, "ballast_log_dropped_total",
-                "Entries that could not be written to the node's log files, on a full disk mostly",
+                "Entries that could not be written to the node's log files, usually because the "
+                "disk is full",
                 dropped);
     if (input.report.certificate_expires) {
         add(now, "ballast_certificate_expires_seconds",
-            "End of the node's own certificate, in Unix time",
+            "Expiry time of the node's own certificate, in Unix seconds",
             {{{}, seconds(*input.report.certificate_expires)}});
     }
     if (input.report.recovery) {
-        add(now, "ballast_recovery_logs_done", "Logs that the broker has read in its recovery",
+        add(now, "ballast_recovery_logs_done",
+            "Logs that the broker has loaded during log recovery",
             {{{}, static_cast<double>(input.report.recovery->done)}});
-        add(now, "ballast_recovery_logs", "Logs that the broker has to read in its recovery",
+        add(now, "ballast_recovery_logs",
+            "Total logs that the broker must load during log recovery",
             {{{}, static_cast<double>(input.report.recovery->total)}});
     }
 }
@@ -116,21 +122,23 @@ struct AgentMetrics::Families {
     prometheus::Family<prometheus::Counter>& exits =
         prometheus::BuildCounter()
             .Name("ballast_jvm_exits_total")
-            .Help("Ends of the JVM by the condition that explains them; none for one in order")
+            .Help(
+                "JVM exits by the condition that explains them; the code is none for a clean "
+                "shutdown")
             .Register(registry);
     prometheus::Family<prometheus::Counter>& commands =
         prometheus::BuildCounter()
             .Name("ballast_agent_commands_total")
-            .Help("Commands that came, by what became of them")
+            .Help("Commands that the agent received, by outcome")
             .Register(registry);
     prometheus::Family<prometheus::Counter>& entries = prometheus::BuildCounter()
                                                            .Name("ballast_log_entries_total")
-                                                           .Help("Entries of the JVM's log")
+                                                           .Help("Entries that the JVM has logged")
                                                            .Register(registry);
     prometheus::Histogram& lateness =
         prometheus::BuildHistogram()
             .Name("ballast_agent_loop_lateness_seconds")
-            .Help("How late the agent's loop ran what was due, once a second")
+            .Help("Delay of the agent's event loop, sampled once per second")
             .Register(registry)
             .Add({}, prometheus::Histogram::BucketBoundaries{0.001, 0.005, 0.02, 0.1, 0.5, 2, 10});
 };

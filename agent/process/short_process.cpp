@@ -105,7 +105,7 @@ class RunningProcess final : public ShortProcess {
         auto first = co_await (process_.async_wait(net::as_tuple(net::use_awaitable)) ||
                                timer.async_wait(net::as_tuple(net::use_awaitable)));
         if (first.index() == 1) {
-            co_return fail(ErrorKind::timed_out, "the process did not end in time");
+            co_return fail(ErrorKind::timed_out, "the process did not exit in time");
         }
         if (const auto error = std::get<0>(std::get<0>(first)); error) {
             co_return fail(ErrorKind::io, "cannot wait for the process: " + error.message());
@@ -127,7 +127,7 @@ Result<std::unique_ptr<ShortProcess>> ShortProcess::start(
     net::any_io_executor executor, const std::vector<std::string>& argv,
     const std::vector<std::string>& environment, const std::filesystem::path& log) {
     if (argv.empty()) {
-        return fail(ErrorKind::io, "cannot run nothing");
+        return fail(ErrorKind::io, "cannot run an empty command");
     }
     const int in = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
     const int out = ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);

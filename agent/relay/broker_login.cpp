@@ -22,7 +22,7 @@ net::awaitable<Result<kafka::Connection>> log_in(BrokerLogin login, std::string 
     auto password = read_file(login.password);
     if (!password) {
         co_return fail(ErrorKind::unreachable,
-                       "the broker was not started yet: " + password.error().message);
+                       "the broker has not been started yet: " + password.error().message);
     }
     kafka::Connection connection(co_await net::this_coro::executor, std::move(client_id));
     CO_TRY_VOID(co_await connection.connect(login.address, login.port, limit));

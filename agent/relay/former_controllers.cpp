@@ -68,7 +68,7 @@ net::awaitable<Result<std::vector<std::string>>> forget_controllers(
         if (!is_of_controllers(row.znode, znode->data, ids)) {
             co_return fail(
                 ErrorKind::refused,
-                fmt::format("{} is not of these controllers: {}", row.znode, znode->data),
+                fmt::format("{} does not belong to these controllers: {}", row.znode, znode->data),
                 "CONTROLLER_LIVES");
         }
         if (const auto epoch = epoch_of_claim(znode->data); epoch >= 0) {

@@ -25,8 +25,8 @@ net::awaitable<Result<std::string>> KafkaRelay::forward(std::string frame, http:
     const bool changes = right == RelayRight::changes;
     if (changes && caller < http::Role::operator_) {
         co_return fail(ErrorKind::refused,
-                       fmt::format("a request with API key {} may change something, which needs "
-                                   "the role '{}' or above",
+                       fmt::format("a request with API key {} can make changes, so it requires the "
+                                   "role '{}' or higher",
                                    head.key, tls::role_name(http::Role::operator_)),
                        "FORBIDDEN");
     }

@@ -18,8 +18,9 @@ namespace {
 net::awaitable<Result<Membership>> ask_members(Session& session, milliseconds limit) {
     CO_TRY_VOID(co_await session.sync(limit));
     CO_TRY(const auto znode, co_await session.get(zookeeper::kMembership, limit));
-    co_return znode ? zookeeper::parse_membership(znode->data)
-                    : fail(ErrorKind::not_found, "the ensemble keeps no members");
+    co_return znode
+        ? zookeeper::parse_membership(znode->data)
+        : fail(ErrorKind::not_found, "the ensemble has no stored membership configuration");
 }
 
 // A reconfiguration is over once the new members have committed something after it.
@@ -34,8 +35,8 @@ Error explain(Error error, const NodeIdentity& identity) {
         return error;
     }
     return {ErrorKind::refused,
-            fmt::format("{} was started before its agent knew how to change members, or by a "
-                        "superDigest of zookeeper.config: restart it once",
+            fmt::format("{} was started before its agent supported membership changes, or with a "
+                        "superDigest from zookeeper.config; restart it once",
                         identity.name),
             "SUPER_UNKNOWN"};
 }

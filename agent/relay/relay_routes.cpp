@@ -26,7 +26,7 @@ constexpr const char* kFrames = "application/octet-stream";
 
 net::awaitable<Response> refuse(std::string name, Role wanted) {
     co_return http::error_response(
-        {ErrorKind::refused, fmt::format("{} is no node of role {}", name, to_string(wanted)),
+        {ErrorKind::refused, fmt::format("{} does not have the role {}", name, to_string(wanted)),
          "WRONG_ROLE"});
 }
 

@@ -67,16 +67,16 @@ net::awaitable<Result<Turns::Turn>> Turns::take() {
         co_return Turn(*this);
     }
     if (line_.size() >= most_) {
-        co_return fail(ErrorKind::refused,
-                       fmt::format("{} requests wait already: ask again later", line_.size()),
-                       "BUSY");
+        co_return fail(
+            ErrorKind::refused,
+            fmt::format("{} requests are already waiting; try again later", line_.size()), "BUSY");
     }
     Waiter waiter(*this, co_await net::this_coro::executor);
     co_await waiter.wait();
     if (waiter.enter()) {
         co_return Turn(*this);
     }
-    co_return fail(ErrorKind::timed_out, "the wait for the turn was broken off");
+    co_return fail(ErrorKind::timed_out, "the request was canceled while it was queued");
 }
 
 }  // namespace ballast::agent

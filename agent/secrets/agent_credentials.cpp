@@ -24,9 +24,8 @@ namespace {
 
 constexpr mode_t kReadable = 0400;
 constexpr const char* kMend =
-    "; put the cluster's pki/replication.password back, or `ballast down`, remove it, `ballast "
-    "up`: "
-    "that makes a new one for all brokers";
+    "; restore the cluster's pki/replication.password, or generate a new password for all brokers: "
+    "run `ballast down`, remove the file, and run `ballast up`";
 
 // Whose a volume's top is, and who may write there, is up to who mounted it.
 bool is_top_of_mount(const std::filesystem::path& folder) {
@@ -39,12 +38,12 @@ bool is_top_of_mount(const std::filesystem::path& folder) {
 Result<void> check_private(const std::filesystem::path& folder) {
     struct stat facts{};
     if (::lstat(folder.c_str(), &facts) != 0) {
-        return std::unexpected(system_error("cannot look at " + folder.string(), errno));
+        return std::unexpected(system_error("cannot access " + folder.string(), errno));
     }
     if (!S_ISDIR(facts.st_mode) || facts.st_uid != ::geteuid() || (facts.st_mode & 0077U) != 0) {
         return fail(ErrorKind::refused,
-                    folder.string() + " must be a folder of this user with mode 0700" +
-                        (is_top_of_mount(folder) ? "; name one inside of this volume" : ""),
+                    folder.string() + " must be a directory that this user owns, with mode 0700" +
+                        (is_top_of_mount(folder) ? "; use a subdirectory of this volume" : ""),
                     "SECRETS_NOT_PRIVATE");
     }
     return {};
@@ -75,19 +74,23 @@ Result<std::string> read_shared_password(const std::filesystem::path& file) {
     constexpr std::size_t kLongest = 256;
     auto password = read_file(file, kLongest);
     if (!password) {
-        return fail(ErrorKind::refused,
-                    "without its password this node is alone: " + password.error().message + kMend,
-                    "REPLICATION_PASSWORD_MISSING");
+        return fail(
+            ErrorKind::refused,
+            "this node cannot authenticate to the other nodes without the replication password: " +
+                password.error().message + kMend,
+            "REPLICATION_PASSWORD_MISSING");
     }
     const auto word = trim(*password);
     // It stands between quotes of JAAS.
     const bool is_plain = !word.empty() && std::ranges::all_of(word, [](char c) {
         return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     });
-    auto found = is_plain ? Result<std::string>(word)
-                          : fail(ErrorKind::refused,
-                                 file.string() + " holds no password of letters and digits" + kMend,
-                                 "REPLICATION_PASSWORD_DAMAGED");
+    auto found = is_plain
+                     ? Result<std::string>(word)
+                     : fail(ErrorKind::refused,
+                            file.string() +
+                                " does not contain a password of only letters and digits" + kMend,
+                            "REPLICATION_PASSWORD_DAMAGED");
     OPENSSL_cleanse(password->data(), password->size());
     return found;
 }
@@ -113,11 +116,11 @@ Result<void> make_secrets_folder(const std::filesystem::path& folder) {
     }
     struct statfs facts{};
     if (::statfs(folder.c_str(), &facts) != 0) {
-        return std::unexpected(system_error("cannot look at " + folder.string(), errno));
+        return std::unexpected(system_error("cannot access " + folder.string(), errno));
     }
     if (facts.f_type != TMPFS_MAGIC && facts.f_type != RAMFS_MAGIC) {
         return fail(ErrorKind::refused,
-                    folder.string() + " is on a disk; secrets must be on tmpfs, like /dev/shm",
+                    folder.string() + " is on a disk; secrets must be on tmpfs, such as /dev/shm",
                     "SECRETS_NOT_ON_TMPFS");
     }
     return {};

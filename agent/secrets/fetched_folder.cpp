@@ -23,7 +23,7 @@ Result<void> lead_to(const fs::path& folder, const fs::path& version) {
         fs::rename(link, folder, error);
     }
     return error ? fail(ErrorKind::io,
-                        fmt::format("cannot make {}: {}", folder.string(), error.message()))
+                        fmt::format("cannot create {}: {}", folder.string(), error.message()))
                  : Result<void>{};
 }
 

@@ -156,9 +156,10 @@ std::vector<Finding> FetchedSecrets::warnings() const {
     std::vector<Finding> found;
     for (const auto& [folder, kept] : kept_) {
         if (!kept.problem.empty() && found.empty()) {
-            found.push_back({.code = kNotFetched,
-                             .reason = "the broker goes on with what it has: " + kept.problem,
-                             .next_step = "put that right: it is asked again by itself"});
+            found.push_back(
+                {.code = kNotFetched,
+                 .reason = "the broker keeps using its current secrets: " + kept.problem,
+                 .next_step = "fix the problem; the secret is requested again automatically"});
         }
     }
     return found;

@@ -50,15 +50,15 @@ std::string KeptSecrets::restore() {
             written = write_file_durably(folder_ / name, content, 0400);
         }
         if (!written) {
-            auto problem =
-                "secrets that are gone cannot be written anew: " + written.error().message;
+            auto problem = "cannot restore the node's missing secrets: " + written.error().message;
             return std::exchange(told_, problem) == problem ? std::string() : problem;
         }
         wrote = true;
     }
     told_.clear();
-    return wrote ? "the node's secrets were gone from " + folder_.string() +
-                       " while its JVM runs, as after a logout: written anew"
+    return wrote ? "the node's secrets disappeared from " + folder_.string() +
+                       " while its JVM was running, which can happen after a logout; they have "
+                       "been restored"
                  : std::string();
 }
 

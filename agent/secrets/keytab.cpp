@@ -78,7 +78,7 @@ Result<std::vector<KeytabEntry>> parse_keytab(std::string_view file) {
     const auto decoded = file.starts_with(kBegin) ? std::nullopt : from_base64(trim(file));
     const std::string_view bytes = decoded ? *decoded : file;
     if (!bytes.starts_with(kBegin)) {
-        return fail(ErrorKind::invalid, "is no keytab");
+        return fail(ErrorKind::invalid, "is not a keytab");
     }
     std::vector<KeytabEntry> entries;
     Reader read(bytes.substr(kBegin.size()));
@@ -91,7 +91,7 @@ Result<std::vector<KeytabEntry>> parse_keytab(std::string_view file) {
         const auto record = read.take(static_cast<std::size_t>(std::abs(std::int64_t{size})));
         auto entry = size > 0 ? parse_record(record) : std::nullopt;
         if (!read.is_whole() || (size > 0 && !entry) || entries.size() == kMostEntries) {
-            return fail(ErrorKind::invalid, "is damaged, or was cut short");
+            return fail(ErrorKind::invalid, "is damaged or truncated");
         }
         if (entry) {
             entries.push_back(*std::move(entry));

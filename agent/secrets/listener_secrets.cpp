@@ -74,15 +74,15 @@ Result<std::vector<KeytabEntry>> read_keytab(const fs::path& source,
     for (const auto& principal : principals) {
         const auto is_its = [&](const KeytabEntry& entry) { return entry.principal == principal; };
         if (std::ranges::none_of(*entries, is_its)) {
-            return unusable(
-                fmt::format("has no key of {}: clients ask the KDC for that name", principal));
+            return unusable(fmt::format(
+                "has no key for {}, the principal that clients request from the KDC", principal));
         }
         if (std::ranges::none_of(*entries, [&](const KeytabEntry& entry) {
                 return is_its(entry) && entry.is_aes();
             })) {
             return unusable(
-                fmt::format("has only old kinds of keys of {}, which Java refuses: make "
-                            "one for aes256-cts",
+                fmt::format("has only keys of old encryption types for {}, which Java rejects; "
+                            "create an aes256-cts key",
                             principal));
         }
     }
@@ -149,9 +149,10 @@ Result<void> check_listener_secrets(const document::Document& document, const No
     for (const auto& wanted : wanted_secrets(document, identity)) {
         std::error_code ignored;
         if (!fs::exists(wanted.folder, ignored)) {
-            return fail(ErrorKind::refused,
-                        fmt::format("{} (vault:{}) was not fetched yet", wanted.key, wanted.place),
-                        kNotFetched);
+            return fail(
+                ErrorKind::refused,
+                fmt::format("{} (vault:{}) has not been fetched yet", wanted.key, wanted.place),
+                kNotFetched);
         }
     }
     for (const auto& store : listener_stores(document, folders, identity)) {

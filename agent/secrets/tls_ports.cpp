@@ -100,7 +100,8 @@ Result<void> check_renewed_certificates(const document::Document& document,
                               port.host, port.name);
         } else if (const auto problem = handshake_problem(document, port, renewed);
                    problem && !handshake_problem(document, port, present)) {
-            why = fmt::format("with it and this {}, {}", problem->key, problem->message);
+            why = fmt::format("with this certificate and the current {}, {}", problem->key,
+                              problem->message);
         }
         if (!why.empty()) {
             return fail(ErrorKind::refused, fmt::format("{} is not used: {}", file.string(), why),

@@ -21,18 +21,21 @@ struct Meaning {
     const char* words;
 };
 constexpr std::array<Meaning, 12> kMeanings{{
-    {307, ErrorKind::unreachable, "", "it is a standby that does not forward: name the active one"},
-    {400, ErrorKind::refused, "", "it refuses the request"},
+    {307, ErrorKind::unreachable, "",
+     "this Vault server is a standby that does not forward requests; use the address of the active "
+     "server"},
+    {400, ErrorKind::refused, "", "Vault rejected the request"},
     {403, ErrorKind::refused, kVaultDenied, "permission denied"},
-    {404, ErrorKind::not_found, "", "nothing is there"},
-    {405, ErrorKind::refused, "", "it refuses the request"},
-    {412, ErrorKind::unreachable, "", "it is behind its others"},
-    {429, ErrorKind::unreachable, "", "it is asked too much, or a standby"},
-    {472, ErrorKind::unreachable, "", "it is a standby for disasters"},
-    {473, ErrorKind::unreachable, "", "it is a standby"},
-    {500, ErrorKind::unreachable, "", "it failed"},
-    {502, ErrorKind::unreachable, "", "what it needs itself failed"},
-    {503, ErrorKind::unreachable, "", "it is sealed, or in maintenance"},
+    {404, ErrorKind::not_found, "", "the path does not exist"},
+    {405, ErrorKind::refused, "", "Vault rejected the request"},
+    {412, ErrorKind::unreachable, "", "this Vault server lags behind the other servers"},
+    {429, ErrorKind::unreachable, "",
+     "Vault is rate limiting requests, or this server is a standby"},
+    {472, ErrorKind::unreachable, "", "this Vault server is a disaster recovery secondary"},
+    {473, ErrorKind::unreachable, "", "this Vault server is a standby"},
+    {500, ErrorKind::unreachable, "", "Vault had an internal error"},
+    {502, ErrorKind::unreachable, "", "a service that Vault depends on failed"},
+    {503, ErrorKind::unreachable, "", "Vault is sealed or under maintenance"},
 }};
 constexpr std::size_t kLongestWords = 200;
 
@@ -51,7 +54,7 @@ std::string in_one_line(std::string_view text) {
 }
 
 std::unexpected<Error> not_vault() {
-    return fail(ErrorKind::invalid, "that is no answer of Vault");
+    return fail(ErrorKind::invalid, "the response is not a valid Vault response");
 }
 
 // Its words name members, never what is in them.
@@ -91,7 +94,8 @@ Result<Json::Value> read_vault_answer(int status, std::string_view body) {
     }
     const auto* const meaning = std::ranges::find(kMeanings, status, &Meaning::status);
     if (meaning == kMeanings.end()) {
-        return fail(ErrorKind::invalid, fmt::format("that is no answer of Vault: HTTP {}", status));
+        return fail(ErrorKind::invalid,
+                    fmt::format("the response is not a valid Vault response: HTTP {}", status));
     }
     std::string words = meaning->words;
     if (is_object) {
@@ -99,7 +103,7 @@ Result<Json::Value> read_vault_answer(int status, std::string_view body) {
         if (errors && !errors->empty() && !in_one_line(errors->front()).empty()) {
             words = in_one_line(errors->front());
         } else if (status == 404 && was_deleted(*answer)) {
-            words = "it was deleted there";
+            words = "the secret was deleted in Vault";
         }
     }
     return fail(meaning->kind, words, meaning->code);
@@ -127,7 +131,7 @@ Result<VaultMount> read_vault_mount(const Json::Value& answer) {
         const auto version = options ? options->string_or("version", "1") : "1";
         mount.engine = version == "2" ? VaultEngine::kv2 : VaultEngine::kv1;
     } else {
-        return fail(ErrorKind::refused, "neither a KV nor a PKI engine is there");
+        return fail(ErrorKind::refused, "the path is not in a KV or PKI secrets engine");
     }
     return mount;
 }
@@ -152,7 +156,8 @@ Result<SecretFiles> read_vault_secret(const Json::Value& answer, VaultEngine eng
             continue;
         }
         if (!text) {
-            return fail(ErrorKind::not_found, fmt::format("the secret has no text {}", field));
+            return fail(ErrorKind::not_found,
+                        fmt::format("the secret has no string field {}", field));
         }
         files.content[file] = *std::move(text);
     }

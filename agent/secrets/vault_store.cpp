@@ -73,7 +73,7 @@ VaultStore::~VaultStore() {
 VaultStore::Awaitable<std::unique_ptr<http::KeptClient>> VaultStore::connect() {
     const auto address = document::parse_vault_address(settings_.address);
     if (!address) {
-        co_return fail(ErrorKind::invalid, settings_.address + " is no address of Vault");
+        co_return fail(ErrorKind::invalid, settings_.address + " is not a valid Vault address");
     }
     tls::Context context;
     if (address->tls) {
@@ -132,8 +132,8 @@ VaultStore::Awaitable<void> VaultStore::log_in(http::KeptClient& client) {
         token = answer ? read_vault_login(*answer) : std::unexpected(answer.error());
     }
     if (!token) {
-        co_return std::unexpected(
-            in_context(token.error(), fmt::format("the login by {} failed", settings_.login)));
+        co_return std::unexpected(in_context(
+            token.error(), fmt::format("the login with method {} failed", settings_.login)));
     }
     take(*std::move(token));
     co_return Result<void>{};
@@ -230,8 +230,9 @@ VaultStore::Awaitable<SecretFiles> VaultStore::certificate(http::KeptClient& cli
     const auto parts = split(wanted.place, '/');
     const auto verb = parts.size() < 3 ? std::string_view() : parts[parts.size() - 2];
     if (!wanted.field.empty() || (verb != "sign" && verb != "issue")) {
-        co_return fail(ErrorKind::refused,
-                       "a PKI engine is there, which makes certificates: write MOUNT/sign/ROLE");
+        co_return fail(
+            ErrorKind::refused,
+            "the path is in a PKI secrets engine, which issues certificates; use MOUNT/sign/ROLE");
     }
     // Names that the request itself has count as well, or instead.
     Json::Value body;

@@ -86,7 +86,7 @@ Result<void> read_all(const OpenFile& file, const std::filesystem::path& name, c
 Result<void> check_source(const OpenFile& file, const std::filesystem::path& source) {
     struct stat facts{};
     if (::fstat(file.get(), &facts) != 0) {
-        return std::unexpected(system_error("cannot look at " + source.string(), errno));
+        return std::unexpected(system_error("cannot access " + source.string(), errno));
     }
     if (!S_ISREG(facts.st_mode)) {
         return fail(ErrorKind::invalid, source.string() + " is not a regular file",
@@ -101,12 +101,13 @@ Result<void> check_source(const OpenFile& file, const std::filesystem::path& sou
     }
     const bool group_counts = facts.st_gid != 0 && facts.st_gid != ::getegid();
     if ((facts.st_mode & S_IWOTH) != 0 || (group_counts && (facts.st_mode & S_IWGRP) != 0)) {
-        return unsafe(fmt::format("may be written by others (mode {:o}): chmod go-w it first",
-                                  facts.st_mode & 07777U));
+        return unsafe(
+            fmt::format("is writable by other users (mode {:o}); run chmod go-w on it first",
+                        facts.st_mode & 07777U));
     }
     if (static_cast<std::uintmax_t>(facts.st_size) > kMaxBinarySize) {
-        return unsafe(
-            fmt::format("has {} bytes, at most {} are taken", facts.st_size, kMaxBinarySize));
+        return unsafe(fmt::format("is {} bytes long, but at most {} are allowed", facts.st_size,
+                                  kMaxBinarySize));
     }
     return {};
 }
@@ -143,9 +144,9 @@ Result<void> copy(const std::filesystem::path& source, std::string_view sha256,
                                  ? ::open(source.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)
                                  : (errno = ENOENT, -1));
     if (!in) {
-        auto error = system_error(
-            "cannot open " + source.string() + ", which must be a full path on the node's machine",
-            errno);
+        auto error = system_error("cannot open " + source.string() +
+                                      ", which must be an absolute path on the node's host",
+                                  errno);
         return fail(ErrorKind::not_found, error.message, "BINARY_NOT_FOUND");
     }
     TRY_VOID(check_source(in, source));
@@ -160,12 +161,12 @@ Result<void> copy(const std::filesystem::path& source, std::string_view sha256,
     TRY_VOID(read_all(in, source, [&](std::string_view bytes) -> Result<void> {
         if (size == 0 && !bytes.starts_with(kElfMagic)) {
             return fail(ErrorKind::invalid,
-                        source.string() + " is no program of Linux: it has no ELF magic",
+                        source.string() + " is not a Linux executable: it has no ELF header",
                         "NOT_A_PROGRAM");
         }
         size += bytes.size();
         if (size > kMaxBinarySize) {
-            return fail(ErrorKind::refused, source.string() + " grows while it is read",
+            return fail(ErrorKind::refused, source.string() + " grew while it was being read",
                         "UNSAFE_BINARY");
         }
         sum.add(bytes);
@@ -175,10 +176,10 @@ Result<void> copy(const std::filesystem::path& source, std::string_view sha256,
         return fail(ErrorKind::invalid, source.string() + " is empty", "NOT_A_PROGRAM");
     }
     if (const auto found = sum.hex(); found != sha256) {
-        return fail(
-            ErrorKind::refused,
-            fmt::format("{} has the SHA-256 {}, wanted was {}", source.string(), found, sha256),
-            "WRONG_SHA256");
+        return fail(ErrorKind::refused,
+                    fmt::format("{} has the SHA-256 checksum {}, but {} was expected",
+                                source.string(), found, sha256),
+                    "WRONG_SHA256");
     }
     if (::fchmod(out.get(), 0755) != 0 || calls.fsync(out.get()) != 0 || out.close() != 0) {
         return std::unexpected(sync_error(temporary));
@@ -227,7 +228,8 @@ Result<std::filesystem::path> stage_binary(const std::filesystem::path& source,
     std::ranges::transform(sum, sum.begin(),
                            [](char c) { return c >= 'A' && c <= 'F' ? char(c + 'a' - 'A') : c; });
     if (sum.size() != 64 || sum.find_first_not_of(kDigits) != std::string::npos) {
-        return fail(ErrorKind::invalid, "a SHA-256 has 64 hexadecimal digits", "WRONG_SHA256");
+        return fail(ErrorKind::invalid, "a SHA-256 checksum must have 64 hexadecimal digits",
+                    "WRONG_SHA256");
     }
     TRY_VOID(make_folders(folder, 0700));
     const auto name = std::string(kPrefix) + sum.substr(0, kDigitsInName);

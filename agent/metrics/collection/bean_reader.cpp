@@ -148,7 +148,7 @@ net::awaitable<Result<std::vector<std::string>>> BeanReader::read_each(Wanted wa
         }
         auto read = co_await read_domain(domain, wanted, on_bean, deadline, problems);
         if (!read && read.error().kind == ErrorKind::timed_out) {  // it names what was left of it
-            read.error().message = fmt::format("the JVM did not tell all of its beans within {}",
+            read.error().message = fmt::format("the JVM did not return all of its MBeans within {}",
                                                format_duration(limit));
         }
         CO_TRY_VOID(std::move(read));
@@ -157,7 +157,7 @@ net::awaitable<Result<std::vector<std::string>>> BeanReader::read_each(Wanted wa
     std::erase_if(by_class_, unused);
     std::erase_if(by_bean_, unused);
     for (const auto& quarantined : client_.quarantine()) {
-        add_problem(problems, fmt::format("{} of {} is left out: {}", quarantined.attribute,
+        add_problem(problems, fmt::format("{} of {} is skipped: {}", quarantined.attribute,
                                           quarantined.bean.text, quarantined.reason));
     }
     co_return problems;

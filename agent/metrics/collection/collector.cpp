@@ -174,7 +174,8 @@ struct Collector::State {
                       [weak = std::weak_ptr(state), loop = state->loop, jvm = state->jvm](
                           const std::exception_ptr& thrown, Result<Metrics> result) mutable {
                           if (thrown) {
-                              result = fail(ErrorKind::internal, "the collection broke off");
+                              result =
+                                  fail(ErrorKind::internal, "the metrics collection was aborted");
                           }
                           net::post(loop, [weak, jvm, result = std::move(result)]() mutable {
                               if (const auto living = weak.lock()) {
@@ -212,7 +213,7 @@ struct Collector::State {
         Answer out{.families = {}, .problems = last ? last->problems : std::vector<std::string>{}};
         const bool fresh = in_time && failure.empty() && last;
         if (!fresh) {
-            out.problems.push_back(failure.empty() ? "the JVM does not answer in time" : failure);
+            out.problems.push_back(failure.empty() ? "the JVM did not respond in time" : failure);
         }
         auto families = last ? last->families : std::vector<Family>{};
         if (!fresh) {
@@ -222,7 +223,7 @@ struct Collector::State {
         }
         if (last) {
             families.push_back(gauge("ballast_jmx_age_seconds",
-                                     "How long ago the JVM's figures were collected",
+                                     "Time since the JVM's metrics were collected",
                                      seconds_between(last->taken, clock.steady())));
         }
         normalize(families);

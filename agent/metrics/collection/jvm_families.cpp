@@ -82,8 +82,8 @@ constexpr std::array<std::string_view, 4> kUsages{"used", "committed", "max", "i
 std::string help_of(std::string_view usage, const std::string& of) {
     return (usage == "used"        ? "Used bytes of "
             : usage == "committed" ? "Committed bytes of "
-            : usage == "max"       ? "Most bytes of "
-                                   : "Bytes at first of ") +
+            : usage == "max"       ? "Maximum bytes of "
+                                   : "Initial bytes of ") +
            of;
 }
 
@@ -116,9 +116,9 @@ void add_memory_pool(const jmx::Bean& bean, Families& out) {
 void add_collector(const jmx::Bean& bean, Families& out) {
     const Labels labels{{"gc", property(bean, "name")}};
     const auto milliseconds = number(find(bean, "CollectionTime"));
-    out.add("jvm_gc_collection_seconds", Type::summary, "Time in a garbage collector", labels,
+    out.add("jvm_gc_collection_seconds", Type::summary, "Time spent in a garbage collector", labels,
             number(find(bean, "CollectionCount")), Part::count);
-    out.add("jvm_gc_collection_seconds", Type::summary, "Time in a garbage collector", labels,
+    out.add("jvm_gc_collection_seconds", Type::summary, "Time spent in a garbage collector", labels,
             milliseconds ? std::optional(*milliseconds / 1000) : std::nullopt, Part::sum);
 }
 
@@ -126,7 +126,7 @@ void add_threads(const jmx::Bean& bean, Families& out) {
     out.add("jvm_threads_current", Type::gauge, "Threads", {}, number(find(bean, "ThreadCount")));
     out.add("jvm_threads_daemon", Type::gauge, "Daemon threads", {},
             number(find(bean, "DaemonThreadCount")));
-    out.add("jvm_threads_peak", Type::gauge, "Most threads so far", {},
+    out.add("jvm_threads_peak", Type::gauge, "Peak thread count", {},
             number(find(bean, "PeakThreadCount")));
     out.add("jvm_threads_started", Type::counter, "Threads started", {},
             number(find(bean, "TotalStartedThreadCount")));
@@ -135,9 +135,9 @@ void add_threads(const jmx::Bean& bean, Families& out) {
 void add_classes(const jmx::Bean& bean, Families& out) {
     out.add("jvm_classes_currently_loaded", Type::gauge, "Loaded classes", {},
             number(find(bean, "LoadedClassCount")));
-    out.add("jvm_classes_loaded", Type::counter, "Classes loaded since the start", {},
+    out.add("jvm_classes_loaded", Type::counter, "Classes loaded since the JVM started", {},
             number(find(bean, "TotalLoadedClassCount")));
-    out.add("jvm_classes_unloaded", Type::counter, "Classes unloaded since the start", {},
+    out.add("jvm_classes_unloaded", Type::counter, "Classes unloaded since the JVM started", {},
             number(find(bean, "UnloadedClassCount")));
 }
 
@@ -147,12 +147,12 @@ void add_buffer_pool(const jmx::Bean& bean, Families& out) {
             number(find(bean, "MemoryUsed")));
     out.add("jvm_buffer_pool_capacity_bytes", Type::gauge, "Capacity of a buffer pool", labels,
             number(find(bean, "TotalCapacity")));
-    out.add("jvm_buffer_pool_used_buffers", Type::gauge, "Buffers of a buffer pool", labels,
-            number(find(bean, "Count")));
+    out.add("jvm_buffer_pool_used_buffers", Type::gauge, "Number of buffers in a buffer pool",
+            labels, number(find(bean, "Count")));
 }
 
 void add_runtime(const jmx::Bean& bean, Families& out) {
-    out.add("jvm_info", Type::gauge, "The JVM; always 1",
+    out.add("jvm_info", Type::gauge, "Information about the JVM; always 1",
             {{"runtime", text(bean, "VmName")},
              {"vendor", text(bean, "VmVendor")},
              {"version", text(bean, "VmVersion")}},
@@ -268,20 +268,20 @@ std::vector<Family> process_families(pid_t pid, const std::filesystem::path& pro
     const auto ticks = static_cast<double>(::sysconf(_SC_CLK_TCK));
     const auto page = static_cast<double>(::sysconf(_SC_PAGESIZE));
     Families out;
-    out.add("process_cpu_seconds", Type::counter, "User and system time of the JVM", {},
+    out.add("process_cpu_seconds", Type::counter, "User and system CPU time of the JVM", {},
             (field(14) + field(15)) / ticks);
     if (const auto booted = boot_time(proc)) {
-        out.add("process_start_time_seconds", Type::gauge, "Start of the JVM, in Unix time", {},
-                *booted + field(22) / ticks);
+        out.add("process_start_time_seconds", Type::gauge, "Start time of the JVM, in Unix seconds",
+                {}, *booted + field(22) / ticks);
     }
     out.add("process_virtual_memory_bytes", Type::gauge, "Virtual memory of the JVM", {},
             field(23));
     out.add("process_resident_memory_bytes", Type::gauge, "Resident memory of the JVM", {},
             field(24) * page);
-    out.add("process_open_fds", Type::gauge, "Open files of the JVM", {},
+    out.add("process_open_fds", Type::gauge, "Open file descriptors of the JVM", {},
             open_files(folder / "fd"));
-    out.add("process_max_fds", Type::gauge, "Most open files of the JVM", {},
-            soft_limit(read_text(folder / "limits"), "Max open files"));
+    out.add("process_max_fds", Type::gauge, "Maximum number of open file descriptors of the JVM",
+            {}, soft_limit(read_text(folder / "limits"), "Max open files"));
     return out.take();
 }
 

@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kFileLimit = std::size_t{1} << 20U;
 
 std::shared_ptr<const Configuration> own(Role role) {
-    auto read = read_configuration(default_rules(role), "our own rules", environment);
+    auto read = read_configuration(default_rules(role), "built-in rules", environment);
     if (!read) {
         throw std::logic_error(to_string(read.error().front()));  // a test reads both
     }

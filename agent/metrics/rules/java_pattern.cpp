@@ -68,7 +68,8 @@ class Translator {
     JavaPattern out_;
 
     std::unexpected<Error> refuse(std::string_view what, std::string_view instead) const {
-        return fail(ErrorKind::invalid, fmt::format("at {}: {}; {}", at_ + 1, what, instead));
+        return fail(ErrorKind::invalid,
+                    fmt::format("at position {}: {}; {}", at_ + 1, what, instead));
     }
 
     // One character of the text with all its bytes.
@@ -89,7 +90,7 @@ class Translator {
             return {};
         }
         if (in_class) {
-            return refuse("characters beyond ASCII are not taken in [...]", "write (?:x|y)");
+            return refuse("non-ASCII characters are not supported in [...]", "write (?:x|y)");
         }
         out_.boost += fmt::format("(?:{})", character);
         return {};
@@ -128,7 +129,7 @@ class Translator {
 
     Result<void> code_point(std::optional<std::uint32_t> code, bool in_class) {
         if (!code || *code > 0x10FFFF || (*code >= 0xD800 && *code < 0xE000)) {
-            return refuse("not a character's number", "write \\x41, \\x{1F600}, \\u00E9 or \\0101");
+            return refuse("invalid character code", "write \\x41, \\x{1F600}, \\u00E9 or \\0101");
         }
         return quoted(utf8(*code), in_class);
     }
@@ -161,9 +162,9 @@ class Translator {
                               ? in_.substr(at_ + 1, end - at_ - 1)
                               : std::string_view();
         if (name.empty() || !kKnown.contains(fmt::format(" {} ", name))) {
-            return refuse("this \\p is not taken",
-                          "known are, in braces: Lower Upper Alpha Digit Alnum Punct Graph Print "
-                          "Blank Cntrl XDigit Space");
+            return refuse("this \\p class is not supported",
+                          "use one of these, in braces: Lower Upper Alpha Digit Alnum Punct Graph "
+                          "Print Blank Cntrl XDigit Space");
         }
         out_.boost += fmt::format("\\{}{{{}}}", kind, to_lower(name));
         at_ = end + 1;
@@ -173,7 +174,7 @@ class Translator {
     Result<void> back_reference_by_name() {
         const auto end = in_.find('>', at_);
         if (at_ >= in_.size() || in_[at_] != '<' || end == std::string_view::npos) {
-            return refuse("\\k wants a group's name", "write \\k<name>");
+            return refuse("\\k requires a group name", "write \\k<name>");
         }
         out_.boost += fmt::format("\\k{}", in_.substr(at_, end + 1 - at_));
         at_ = end + 1;
@@ -182,7 +183,7 @@ class Translator {
 
     Result<void> escape(bool in_class) {
         if (++at_ >= in_.size()) {
-            return refuse("ends with a lone backslash", "write \\\\ for a backslash");
+            return refuse("the pattern ends with a lone backslash", "write \\\\ for a backslash");
         }
         const char c = in_[at_];
         if (!is_letter(c) && !is_digit(c)) {
@@ -212,8 +213,8 @@ class Translator {
             out_.boost += c;
             return {};
         }
-        return refuse(fmt::format("\\{} is not taken", c),
-                      "leave the backslash out where the letter is meant");
+        return refuse(fmt::format("\\{} is not supported", c),
+                      "remove the backslash to match the letter");
     }
 
     Result<void> character_class() {
@@ -230,7 +231,7 @@ class Translator {
                 return {};
             }
             if (c == '[' || (c == '&' && in_.substr(at_, 2) == "&&")) {
-                return refuse("a class within a class is not taken",
+                return refuse("nested character classes are not supported",
                               "write \\[ for a bracket, or (?:[a]|[b]) for a union");
             }
             if (c == '\\') {
@@ -239,7 +240,7 @@ class Translator {
                 TRY_VOID(literal(next_character(), true));
             }
         }
-        return refuse("a [ is never closed", "write ] behind the class, or \\[ for a bracket");
+        return refuse("a [ is never closed", "add ] after the class, or write \\[ for a bracket");
     }
 
     Result<void> group() {
@@ -247,7 +248,7 @@ class Translator {
         const auto rest = in_.substr(at_);
         if (!rest.starts_with("(?")) {
             if (rest.starts_with("(*")) {
-                return refuse("a '*' repeats nothing", "write \\* for a star");
+                return refuse("a '*' has nothing to repeat", "write \\* for an asterisk");
             }
             out_.groups.emplace_back();
             out_.boost += '(';
@@ -269,15 +270,16 @@ class Translator {
         const auto name = rest.substr(3, end == std::string_view::npos ? 0 : end - 3);
         for (const char c : name) {
             if (!is_letter(c) && !is_digit(c)) {
-                return refuse("a group's name has letters and digits only", "write (?<name>...)");
+                return refuse("a group name may contain only letters and digits",
+                              "write (?<name>...)");
             }
         }
         if (name.empty() || is_digit(name.front())) {
-            return refuse("a group's name begins with a letter", "write (?<name>...)");
+            return refuse("a group name must begin with a letter", "write (?<name>...)");
         }
         for (const auto& group : out_.groups) {
             if (group.name == name) {
-                return refuse(fmt::format("two groups are named {}", name), "name one otherwise");
+                return refuse(fmt::format("two groups are named {}", name), "rename one of them");
             }
         }
         out_.groups.push_back({std::string(name)});
@@ -289,8 +291,8 @@ class Translator {
     Result<void> flags(std::string_view rest) {
         const auto end = rest.find_first_not_of("imsx-", 2);
         if (end == std::string_view::npos || end == 2 || (rest[end] != ')' && rest[end] != ':')) {
-            return refuse("this (? is not taken",
-                          "known are (?: (?= (?! (?> (?<= (?<! (?<name> and the flags i m s x");
+            return refuse("this (? construct is not supported",
+                          "use (?: (?= (?! (?> (?<= (?<! (?<name> or the flags i m s x");
         }
         out_.boost += rest.substr(0, end + 1);
         at_ += end + 1;
@@ -302,8 +304,9 @@ class Translator {
 
 Result<JavaPattern> translate(std::string_view java) {
     if (java.size() > kMostPatternBytes) {
-        return fail(ErrorKind::invalid, fmt::format("a pattern has at most {} bytes, this one {}",
-                                                    kMostPatternBytes, java.size()));
+        return fail(ErrorKind::invalid,
+                    fmt::format("a pattern may have at most {} bytes, but this one has {}",
+                                kMostPatternBytes, java.size()));
     }
     return Translator(java).run();
 }

@@ -56,7 +56,7 @@ std::size_t end_of_value(std::string_view text, std::size_t at) {
 }
 
 std::unexpected<Error> bad(std::string_view text, std::string_view why) {
-    return fail(ErrorKind::invalid, fmt::format("'{}' is no ObjectName: {}", text, why));
+    return fail(ErrorKind::invalid, fmt::format("'{}' is not a valid ObjectName: {}", text, why));
 }
 
 }  // namespace
@@ -67,14 +67,14 @@ Result<ObjectNamePattern> ObjectNamePattern::parse(std::string_view text) {
     const std::string_view name = out.text_;
     const auto colon = name.find(':');
     if (colon == std::string_view::npos || colon + 1 == name.size()) {
-        return bad(text, "write domain:key=value,..., with * for what may be anything");
+        return bad(text, "write domain:key=value,..., with * as a wildcard");
     }
     out.domain_ = name.substr(0, colon);
     for (auto at = colon + 1;;) {
         std::size_t end = 0;
         if (name.substr(at, 2) == "*," || name.substr(at) == "*") {
             if (out.takes_more_) {
-                return bad(text, "more than one * stands among the properties");
+                return bad(text, "the properties contain more than one *");
             }
             out.takes_more_ = true;
             end = at + 1;
@@ -83,11 +83,11 @@ Result<ObjectNamePattern> ObjectNamePattern::parse(std::string_view text) {
             const auto key = name.substr(at, equals - at);
             if (equals == std::string_view::npos || key.empty() ||
                 key.find_first_of(",:*?\"\n") != std::string_view::npos) {
-                return bad(text, "after the ':' stand key=value pairs with ',' between them");
+                return bad(text, "the ':' must be followed by comma-separated key=value pairs");
             }
             if (std::ranges::find(out.properties_, key, &jmx::KeyProperty::key) !=
                 out.properties_.end()) {
-                return bad(text, fmt::format("the key '{}' stands twice", key));
+                return bad(text, fmt::format("the key '{}' appears twice", key));
             }
             end = end_of_value(name, equals + 1);
             const auto value = end == std::string_view::npos
@@ -97,7 +97,8 @@ Result<ObjectNamePattern> ObjectNamePattern::parse(std::string_view text) {
             if (end == std::string_view::npos || (end < name.size() && name[end] != ',') ||
                 value.contains('\n') ||
                 (!quoted && value.find_first_of("=:\"") != std::string_view::npos)) {
-                return bad(text, fmt::format("the value of '{}' needs quotes or breaks off", key));
+                return bad(text,
+                           fmt::format("the value of '{}' needs quotes or is incomplete", key));
             }
             out.properties_.push_back({std::string(key), std::string(value)});
         }

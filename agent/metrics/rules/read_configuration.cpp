@@ -33,7 +33,7 @@ void read_delay(const yaml::Node& node, const std::string& key, Configuration& o
     }
     const auto seconds = parse_integer(*text);
     if (!seconds || *seconds < 0 || *seconds > std::numeric_limits<int>::max()) {
-        values.refuse(node.position, key, fmt::format("{} is no number of seconds", *text),
+        values.refuse(node.position, key, fmt::format("{} is not a number of seconds", *text),
                       "write a whole number, 0 or more");
         return;
     }
@@ -47,7 +47,7 @@ auto parse_name(const yaml::Node& node, const std::string& key, const std::strin
     auto name = parse(text);
     if (!name) {
         values.refuse(node.position, key, name.error().message,
-                      "write it as the JVM does, such as kafka.server:type=KafkaServer,*");
+                      "use the JVM's syntax, such as kafka.server:type=KafkaServer,*");
     }
     return name;
 }
@@ -79,11 +79,12 @@ void read_attributes(const yaml::Node& node, const std::string& key,
         if (name) {
             out.emplace_back(name->canonical, std::move(attributes));
         } else if (ObjectNamePattern::parse(entry.key)) {
-            values.warn(entry.position, path, "a pattern names no bean here: this has no effect",
-                        "write the whole ObjectName of each bean");
+            values.warn(entry.position, path,
+                        "patterns are not supported here, so this has no effect",
+                        "write the full ObjectName of each MBean");
         } else {
             values.refuse(entry.position, path, name.error().message,
-                          "write the whole ObjectName of a bean");
+                          "write the full ObjectName of an MBean");
         }
     }
 }
@@ -107,7 +108,7 @@ constexpr TopKey kTopKeys[] = {
     {"startDelaySeconds", read_delay},
     {"scrapeTimeoutSeconds",
      [](const yaml::Node& node, const std::string& key, Configuration&, YamlValues& values) {
-         values.warn(node.position, key, "has no effect here", "leave it out");
+         values.warn(node.position, key, "has no effect in Ballast", "remove it");
      }},
     {"hostPort", read_elsewhere},
     {"jmxUrl", read_elsewhere},
@@ -158,8 +159,8 @@ constexpr TopKey kTopKeys[] = {
                       YamlValues& values) { read_http_server(node, out, values); }},
     {"openTelemetry",
      [](const yaml::Node& node, const std::string& key, Configuration&, YamlValues& values) {
-         values.refuse(node.position, key, "Ballast sends nothing to OpenTelemetry",
-                       "leave it out, and let a collector scrape /metrics");
+         values.refuse(node.position, key, "Ballast does not export to OpenTelemetry",
+                       "remove it, and let a collector scrape /metrics");
      }},
 };
 
@@ -172,7 +173,7 @@ void read_names(const yaml::Node& root, std::string_view key, std::string_view o
         read_patterns(*node, std::string(key), out, values);
         if (old_node != nullptr) {
             values.warn(old_node->position, std::string(old_key),
-                        fmt::format("has no effect beside {}", key), "leave it out");
+                        fmt::format("has no effect when {} is set", key), "remove it");
         }
     } else if (old_node != nullptr) {
         read_patterns(*old_node, std::string(old_key), out, values);
@@ -203,7 +204,7 @@ void warn_of_repeated(const yaml::Node& node, const std::string& path, YamlValue
         const auto key = path + entry.key;
         if (entry.replaced_line != 0) {
             values.warn(entry.position, key,
-                        fmt::format("stands twice (first at line {}): the last one counts",
+                        fmt::format("appears twice (first at line {}); the last one is used",
                                     entry.replaced_line),
                         "keep one of the two");
         }
@@ -222,7 +223,7 @@ void warn_of_unknown(const yaml::Entry& entry, const std::string& path,
     const auto near = nearest(entry.key, known);
     values.warn(entry.position, path + entry.key, "unknown key: it has no effect",
                 near ? fmt::format("did you mean {}?", *near)
-                     : fmt::format("here are known: {}", join(known, ", ")));
+                     : fmt::format("valid keys are: {}", join(known, ", ")));
 }
 
 std::expected<Configuration, std::vector<document::Problem>> read_configuration(
@@ -230,9 +231,9 @@ std::expected<Configuration, std::vector<document::Problem>> read_configuration(
     YamlValues values(file);
     const auto root = yaml::parse(text, {.last_value_wins = true, .references = true});
     if (!root) {
-        values.refuse(
-            root.error().position, "", root.error().message,
-            root.error().hint.empty() ? "write YAML, as jmx_exporter reads it" : root.error().hint);
+        values.refuse(root.error().position, "", root.error().message,
+                      root.error().hint.empty() ? "write YAML in the format of jmx_exporter"
+                                                : root.error().hint);
         return std::unexpected(std::move(values.errors()));
     }
     warn_of_repeated(*root, "", values);

@@ -9,7 +9,7 @@ namespace ballast::agent::metrics {
 namespace {
 
 constexpr std::string_view kUseWebYml =
-    "leave it out here and write it into web.yml (Prometheus' exporter toolkit)";
+    "remove it here and configure it in web.yml (Prometheus exporter toolkit)";
 
 // "${NAME}" alone is the environment's value; anything else, "${}" too, is what it says
 // (jmx_exporter's VariableResolver).
@@ -31,10 +31,10 @@ std::optional<std::string> resolve(const yaml::Node& node, const std::string& ke
     std::string trimmed(value ? trim(*value) : std::string_view());
     if (trimmed.empty()) {
         values.refuse(node.position, key,
-                      name.empty() ? "${ } names no environment variable"
+                      name.empty() ? "${ } does not name an environment variable"
                                    : fmt::format("the environment variable {} is {}", name,
                                                  value ? "empty" : "not set"),
-                      "set it for the agent, or write the value itself");
+                      "set it in the agent's environment, or write the value directly");
         return std::nullopt;
     }
     return trimmed;
@@ -99,11 +99,11 @@ void read_authentication(const yaml::Node& node, YamlValues& values) {
     }
     if (const auto* const plugin = node.find("plugin")) {
         values.refuse(plugin->position, path + ".plugin",
-                      "a Java class cannot be loaded: there is no Java in Ballast",
+                      "Ballast's exporter does not run in a JVM and cannot load a Java class",
                       std::string(kUseWebYml));
     }
     if (const auto* const basic = node.find("basic")) {
-        values.refuse(basic->position, path + ".basic", "logins are not read from this file",
+        values.refuse(basic->position, path + ".basic", "credentials are not read from this file",
                       std::string(kUseWebYml));
     }
 }
@@ -116,7 +116,8 @@ void read_connection(const yaml::Node& root, const Environment& environment, Con
     const auto* const host_port = root.find("hostPort");
     const auto* const url = root.find("jmxUrl");
     if (host_port != nullptr && url != nullptr) {
-        values.refuse(url->position, "jmxUrl", "stands beside hostPort", "write one of them");
+        values.refuse(url->position, "jmxUrl", "cannot be combined with hostPort",
+                      "keep only one of them");
     }
     if (host_port != nullptr) {
         if (const auto text = values.scalar(*host_port, "hostPort")) {
@@ -145,11 +146,11 @@ void read_http_server(const yaml::Node& map, Configuration& out, YamlValues& val
         if (entry.key == "authentication") {
             read_authentication(entry.value, values);
         } else if (entry.key == "ssl") {
-            values.refuse(entry.position, "httpServer.ssl", "TLS is not set up by this file",
+            values.refuse(entry.position, "httpServer.ssl", "TLS is not configured in this file",
                           std::string(kUseWebYml));
         } else if (entry.key == "threads") {
-            values.warn(entry.position, "httpServer.threads", "has no effect here",
-                        "leave it out: scrapes share one collection");
+            values.warn(entry.position, "httpServer.threads", "has no effect in Ballast",
+                        "remove it; concurrent scrapes share one collection");
         } else if (entry.key == "metrics" && entry.value.kind == yaml::Kind::map) {
             if (const auto* const path = entry.value.find("path")) {
                 out.metrics_path =

@@ -32,7 +32,8 @@ void read_filter(const yaml::Node& node, const std::string& path, Customizer& ou
     }
     const auto* const domain = node.find("domain");
     if (domain == nullptr) {
-        values.refuse(node.position, path + ".domain", "is missing", "write the beans' domain");
+        values.refuse(node.position, path + ".domain", "is missing",
+                      "specify the domain of the MBeans");
     } else {
         out.domain = values.text(*domain, path + ".domain").value_or("");
     }
@@ -56,12 +57,12 @@ void read_extra(const yaml::Node& node, const std::string& path, Customizer& out
     const auto* const name = node.find("name");
     const auto* const value = node.find("value");
     if (name == nullptr || value == nullptr) {
-        values.refuse(node.position, path, "name or value is missing", "write both");
+        values.refuse(node.position, path, "name or value is missing", "specify both");
         return;
     }
     attribute.name = values.text(*name, path + ".name").value_or("");
     if (value->kind != yaml::Kind::scalar) {
-        values.refuse(value->position, path + ".value", "is no number, boolean or text",
+        values.refuse(value->position, path + ".value", "is not a number, boolean or string",
                       "write a number");
         return;
     }
@@ -82,13 +83,13 @@ void read_customizer(const yaml::Node& node, const std::string& path, Configurat
         read_filter(*filter, path + ".mbeanFilter", customizer, values);
     } else {
         values.refuse(node.position, path + ".mbeanFilter", "is missing",
-                      "write mbeanFilter with the beans' domain");
+                      "add mbeanFilter with the domain of the MBeans");
     }
     const auto* const labels = node.find("attributesAsLabels");
     const auto* const extra = node.find("extraMetrics");
     if (labels == nullptr && extra == nullptr) {
-        values.refuse(node.position, path, "adds nothing",
-                      "write attributesAsLabels or extraMetrics");
+        values.refuse(node.position, path, "has no effect",
+                      "add attributesAsLabels or extraMetrics");
     }
     if (labels != nullptr) {
         customizer.attributes_as_labels = values.texts(*labels, path + ".attributesAsLabels");

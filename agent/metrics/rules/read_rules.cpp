@@ -54,7 +54,7 @@ class RuleReader {
             rule_.regex = *std::move(regex);
         } else {
             values_.refuse(node->position, path_ + "pattern", regex.error().message,
-                           "write a regular expression of Java");
+                           "write a Java regular expression");
         }
     }
 
@@ -64,7 +64,7 @@ class RuleReader {
         // A pattern that was refused leaves no groups to speak of.
         if (!replacement && (rule_.regex || node_.find("pattern") == nullptr)) {
             values_.warn(node.position, path_ + key, replacement.error().message,
-                         "no attribute that the rule matches gives a sample until this is right");
+                         "the rule produces no samples until this is fixed");
         }
         return replacement;
     }
@@ -90,7 +90,7 @@ class RuleReader {
         }
         if (node->entries.size() > kMostLabels) {
             values_.refuse(node->position, path_ + "labels",
-                           fmt::format("more than {} labels", kMostLabels), "write fewer");
+                           fmt::format("more than {} labels", kMostLabels), "use fewer labels");
             return;
         }
         for (const auto& entry : node->entries) {
@@ -118,8 +118,8 @@ class RuleReader {
             rule_.type = Type::counter;
         } else if (*text != "UNTYPED" && *text != "UNKNOWN") {
             values_.warn(node->position, path_ + "type",
-                         fmt::format("{} is no type: the metric is untyped", *text),
-                         "write GAUGE, COUNTER or UNTYPED, in capitals");
+                         fmt::format("{} is not a valid type, so the metric is untyped", *text),
+                         "write GAUGE, COUNTER or UNTYPED, in uppercase");
         }
     }
 
@@ -140,12 +140,13 @@ class RuleReader {
         }
         const auto has = [this](std::string_view key) { return node_.find(key) != nullptr; };
         if ((has("labels") || has("help")) && !has("name")) {
-            values_.refuse(node_.position, path_ + "name", "is missing beside labels or help",
-                           "write a name, or leave labels and help out");
+            values_.refuse(node_.position, path_ + "name", "is required when labels or help is set",
+                           "add a name, or remove labels and help");
         }
         if ((has("name") || has("value")) && !has("pattern")) {
-            values_.refuse(node_.position, path_ + "pattern", "is missing beside name or value",
-                           "write a pattern; .* matches everything");
+            values_.refuse(node_.position, path_ + "pattern",
+                           "is required when name or value is set",
+                           "add a pattern; .* matches everything");
         }
     }
 };
@@ -158,7 +159,7 @@ void read_rules(const yaml::Node& list, Configuration& out, YamlValues& values) 
     }
     if (list.items.size() > kMostRules) {
         values.refuse(list.position, "rules", fmt::format("more than {} rules", kMostRules),
-                      "write fewer");
+                      "use fewer rules");
         return;
     }
     for (std::size_t i = 0; i < list.items.size(); ++i) {

@@ -25,7 +25,7 @@ std::unexpected<Error> no_group(std::string_view text, std::string_view group,
 Result<std::size_t> named_group(std::string_view text, std::size_t& at, const Groups& groups) {
     const auto end = text.find('}', at);
     if (end == std::string_view::npos) {
-        return bad_replacement(text, "a ${ has no }; write \\$ for a dollar");
+        return bad_replacement(text, "a ${ is never closed by }; write \\$ for a dollar sign");
     }
     const auto name = text.substr(at + 1, end - at - 1);
     const auto group = std::ranges::find(groups, name, &JavaPattern::Group::name);
@@ -64,7 +64,7 @@ Result<Replacement> Replacement::parse(std::string_view text, const Groups& grou
         }
         if (at == text.size()) {
             return bad_replacement(
-                text, c == '$' ? "ends with a lone $; write \\$ for a dollar"
+                text, c == '$' ? "ends with a lone $; write \\$ for a dollar sign"
                                : "ends with a lone backslash; write \\\\ for a backslash");
         }
         if (c == '\\') {
@@ -73,7 +73,8 @@ Result<Replacement> Replacement::parse(std::string_view text, const Groups& grou
         }
         if (text[at] != '{' && !is_digit(text[at])) {
             return bad_replacement(
-                text, "behind $ stands a group's number or {name}; write \\$ for a dollar");
+                text,
+                "$ must be followed by a group number or {name}; write \\$ for a dollar sign");
         }
         TRY(const auto group,
             text[at] == '{' ? named_group(text, at, groups) : numbered_group(text, at, groups));

@@ -306,8 +306,8 @@ Collected RuleEngine::finish() {
     }
     for (const auto& name : with_losses) {
         problems.push_back(fmt::format(
-            "{}: samples with equal labels, or of a counter below 0, are left out; let the rule "
-            "make labels of what tells its beans apart, or a GAUGE",
+            "{}: samples with duplicate labels or a negative counter value are dropped; add labels "
+            "to the rule that distinguish its MBeans, or use the type GAUGE",
             name));
     }
     cache_.end();

@@ -73,10 +73,11 @@ Result<bool> RuleRegex::match(std::string_view input, Captures& captures) const 
         // Its text has line breaks and advice on how to build programs.
         const std::string_view text = error.what();
         const bool memory = text.contains("emory");
-        return fail(ErrorKind::refused,
-                    fmt::format("the pattern takes too {} to match; make its groups exclude what "
-                                "stands behind them ([^,>]+ for .+) and nest no repeats",
-                                memory ? "much memory" : "many steps"));
+        return fail(
+            ErrorKind::refused,
+            fmt::format("the pattern takes too {} to match; make its groups exclude the character "
+                        "that follows them ([^,>]+ instead of .+), and do not nest quantifiers",
+                        memory ? "much memory" : "many steps"));
     }
     captures.clear();
     for (std::size_t i = 0; i < found.size(); ++i) {

@@ -108,13 +108,14 @@ std::optional<bool> YamlValues::boolean(const yaml::Node& node, const std::strin
 
 std::optional<std::string> YamlValues::text(const yaml::Node& node, const std::string& key) {
     if (node.kind != yaml::Kind::scalar) {
-        refuse(node.position, key, node.kind == yaml::Kind::null ? "has no value" : "is no text",
-               "write a text");
+        refuse(node.position, key,
+               node.kind == yaml::Kind::null ? "has no value" : "is not a string",
+               "write a string");
         return std::nullopt;
     }
     if (!node.quoted && (plain_boolean(node.text) || plain_number(node.text))) {
         refuse(node.position, key,
-               fmt::format("{} is a {} in YAML; a text is wanted here", node.text,
+               fmt::format("{} is a {} in YAML, but a string is expected here", node.text,
                            plain_boolean(node.text) ? "boolean" : "number"),
                fmt::format("write \"{}\", with quotes", node.text));
         return std::nullopt;
@@ -125,8 +126,8 @@ std::optional<std::string> YamlValues::text(const yaml::Node& node, const std::s
 std::optional<std::string> YamlValues::scalar(const yaml::Node& node, const std::string& key) {
     if (node.kind != yaml::Kind::scalar) {
         refuse(node.position, key,
-               node.kind == yaml::Kind::null ? "has no value" : "is no text and no number",
-               "write a text or a number");
+               node.kind == yaml::Kind::null ? "has no value" : "is not a string or a number",
+               "write a string or a number");
         return std::nullopt;
     }
     if (!node.quoted) {
@@ -147,7 +148,7 @@ std::optional<double> YamlValues::number(const yaml::Node& node, const std::stri
     }
     auto value = parse_java_double(*text);
     if (!value) {
-        refuse(node.position, key, fmt::format("{} is no number", *text),
+        refuse(node.position, key, fmt::format("{} is not a number", *text),
                "write a number, such as 0.001");
     }
     return value;
@@ -169,8 +170,8 @@ bool YamlValues::is_list(const yaml::Node& node, const std::string& key) {
     if (node.kind == yaml::Kind::sequence) {
         return true;
     }
-    refuse(node.position, key, node.kind == yaml::Kind::null ? "has no value" : "is no list",
-           "write a list: each entry behind a '-', or [] for none");
+    refuse(node.position, key, node.kind == yaml::Kind::null ? "has no value" : "is not a list",
+           "write a list with a '-' before each entry, or [] for an empty list");
     return false;
 }
 
@@ -178,8 +179,8 @@ bool YamlValues::is_map(const yaml::Node& node, const std::string& key) {
     if (node.kind == yaml::Kind::map) {
         return true;
     }
-    refuse(node.position, key, node.kind == yaml::Kind::null ? "has no value" : "is no map",
-           "write key: value below it, or {} for none");
+    refuse(node.position, key, node.kind == yaml::Kind::null ? "has no value" : "is not a map",
+           "write key: value pairs below it, or {} for an empty map");
     return false;
 }
 

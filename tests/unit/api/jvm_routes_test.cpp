@@ -37,10 +37,11 @@ TEST(JmxQuery, TakesAPatternAndAPage) {
 TEST(JmxQuery, SaysWhatIsWrong) {
     const std::pair<std::map<std::string, std::string>, const char*> cases[] = {
         {{{"pattern", "kafka.server"}}, "write domain:key=value"},
-        {{{"pattern", "a:b=c,b=d"}}, "stands twice"},
+        {{{"pattern", "a:b=c,b=d"}}, "appears twice"},
         {{{"limit", "0"}}, "limit: must be a number from 1 to 10000"},
         {{{"limit", "many"}}, "limit"},
-        {{{"patern", "x:*"}}, "patern: known are pattern, attribute, after and limit"},
+        {{{"patern", "x:*"}},
+         "patern: unknown parameter; valid parameters are pattern, attribute, after and limit"},
     };
     for (const auto& [query, message] : cases) {
         const auto asked = question(query);
@@ -88,13 +89,13 @@ TEST(JmxJson, HidesSecretsOfTheJvmsCommandLine) {
                             {"key"},
                             {{{{"key", text("x.password")}, {"value", text("a")}}},
                              {{{"key", text("os.name")}, {"value", text("Linux")}}}}}}},
-                       {"Gone", {}, {}, fail(ErrorKind::refused, "it can only be written")}}};
+                       {"Gone", {}, {}, fail(ErrorKind::refused, "the attribute is write-only")}}};
     const auto json = to_json_value(jmx::BeanPage{.matching = 1, .beans = {runtime}, .next = {}});
     const auto& attributes = json["beans"][0]["attributes"];
     EXPECT_EQ(to_json(attributes[0]["value"]), R"(["-Xmx1g","-Dx.password=***"])");
     EXPECT_EQ(to_json(attributes[1]["value"]),
               R"([{"key":"x.password","value":"***"},{"key":"os.name","value":"Linux"}])");
-    EXPECT_EQ(attributes[2]["error"], "it can only be written");
+    EXPECT_EQ(attributes[2]["error"], "the attribute is write-only");
     EXPECT_TRUE(json["next"].isNull());
 }
 

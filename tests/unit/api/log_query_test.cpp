@@ -82,7 +82,7 @@ TEST(LogQuery, ErrorsNameTheMember) {
         EXPECT_THAT(query.error().message, StartsWith(std::string(name) + ": ")) << value;
     }
     EXPECT_EQ(parse_log_query({{"nice", "1"}}, kNow).error().message,
-              "nice: known are since, grep, level, tail and follow");
+              "nice: unknown parameter; valid parameters are since, grep, level, tail and follow");
 }
 
 }  // namespace

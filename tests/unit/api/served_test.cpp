@@ -112,7 +112,7 @@ TEST_F(ServedApi, SendsKeptEventsAndThenNewOnesAsTheyCome) {
     for (std::size_t i = 0; i <= LogFollower::kMaxEntries; ++i) {
         api_.events().append(event("more"));
     }
-    run_until([&] { return seen.contains("1 entries were left out"); });
+    run_until([&] { return seen.contains("1 entries were skipped"); });
 
     server_.reset();
     run_until([&] { return end.has_value(); });

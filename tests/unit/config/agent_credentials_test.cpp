@@ -100,7 +100,7 @@ TEST_F(AgentCredentials, MayLieDirectlyBelowAVolumesTop) {
     folder_ = "/dev/shm";
     const auto made = make_secrets_folder(folder_);
     ASSERT_FALSE(made);
-    EXPECT_NE(made.error().message.find("name one inside of this volume"), std::string::npos);
+    EXPECT_NE(made.error().message.find("use a subdirectory of this volume"), std::string::npos);
 }
 
 TEST_F(AgentCredentials, ALinkInThePathIsRefused) {
@@ -149,12 +149,12 @@ TEST_F(AgentCredentials, AreWrittenAnewWhereTheyAreGone) {
     kept.remember();
     EXPECT_EQ(kept.restore(), "") << "nothing is gone";
     std::filesystem::remove_all(folder_.parent_path());
-    EXPECT_THAT(kept.restore(), HasSubstr("written anew"));
+    EXPECT_THAT(kept.restore(), HasSubstr("have been restored"));
     EXPECT_EQ(*read_file(folder_ / "agent.password"), password);
     EXPECT_EQ(*read_file(folder_ / "agent.jaas"), jaas);
     EXPECT_EQ(mode_of(folder_ / "agent.password"), 0400U);
     std::filesystem::remove(folder_ / "agent.password");
-    EXPECT_THAT(kept.restore(), HasSubstr("written anew"));
+    EXPECT_THAT(kept.restore(), HasSubstr("have been restored"));
     EXPECT_EQ(*read_file(folder_ / "agent.password"), password);
 }
 
@@ -166,7 +166,7 @@ TEST_F(AgentCredentials, ThoseOfTheNextJvmAreItsOwn) {
     const auto password = *read_file(folder_ / "agent.password");
     kept.remember();
     std::filesystem::remove_all(folder_);
-    EXPECT_THAT(kept.restore(), HasSubstr("written anew"));
+    EXPECT_THAT(kept.restore(), HasSubstr("have been restored"));
     EXPECT_EQ(*read_file(folder_ / "agent.password"), password);
 }
 
@@ -176,11 +176,11 @@ TEST_F(AgentCredentials, WhatCannotBeWrittenAnewIsToldOnce) {
     kept.remember();
     std::filesystem::remove_all(folder_);
     ASSERT_EQ(::chmod(root_->path().c_str(), 0770), 0);  // somebody may have planted a folder there
-    EXPECT_THAT(kept.restore(), HasSubstr("cannot be written anew"));
+    EXPECT_THAT(kept.restore(), HasSubstr("cannot restore the node's missing secrets"));
     EXPECT_EQ(kept.restore(), "");
     EXPECT_FALSE(std::filesystem::exists(folder_ / "agent.password"));
     ASSERT_EQ(::chmod(root_->path().c_str(), 0700), 0);
-    EXPECT_THAT(kept.restore(), HasSubstr("written anew"));
+    EXPECT_THAT(kept.restore(), HasSubstr("have been restored"));
 }
 
 }  // namespace

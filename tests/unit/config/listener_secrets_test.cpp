@@ -130,13 +130,13 @@ TEST_F(ListenerSecrets, NeedAKeyOfTheNameThatClientsUse) {
     };
     EXPECT_THAT(why(), HasSubstr("keytab"));
     give(keytab, "nonsense");
-    EXPECT_THAT(why(), HasSubstr("is no keytab"));
+    EXPECT_THAT(why(), HasSubstr("is not a keytab"));
     give(keytab, kKeytabText);
     EXPECT_EQ(why(), "");
     EXPECT_EQ(read_file(identity_.secrets_dir / "kerberos.keytab").value(),
               from_base64(kKeytabText).value());
     document_.kafka.listeners.front().advertised = "broker-{id}.example.org:9104";
-    EXPECT_THAT(why(), HasSubstr("no key of kafka/broker-0.example.org@EXAMPLE.ORG"));
+    EXPECT_THAT(why(), HasSubstr("no key for kafka/broker-0.example.org@EXAMPLE.ORG"));
 }
 
 }  // namespace

@@ -217,22 +217,23 @@ const std::vector<Wrong> kWrong{
      "tls.crt"},
 
     {"no keytab", [](Given& g) { g.files.erase("keytab"); }, "keytab"},
-    {"an empty keytab", [](Given& g) { g.files["keytab"] = ""; }, "is no keytab"},
-    {"a password", [](Given& g) { g.files["keytab"] = "secret"; }, "is no keytab"},
+    {"an empty keytab", [](Given& g) { g.files["keytab"] = ""; }, "is not a keytab"},
+    {"a password", [](Given& g) { g.files["keytab"] = "secret"; }, "is not a keytab"},
     {"a certificate for a keytab", [](Given& g) { g.files["keytab"] = g.files["ca.crt"]; },
-     "is no keytab"},
-    {"a cache of tickets", [](Given& g) { g.files["keytab"] = "\x05\x04tickets"; }, "is no keytab"},
+     "is not a keytab"},
+    {"a cache of tickets", [](Given& g) { g.files["keytab"] = "\x05\x04tickets"; },
+     "is not a keytab"},
     {"a keytab of the first form", [](Given& g) { g.files["keytab"] = "\x05\x01tickets"; },
-     "is no keytab"},
+     "is not a keytab"},
     {"a keytab cut short", [](Given& g) { g.files["keytab"] = g.keytab().substr(0, 50); },
-     "cut short"},
+     "damaged or truncated"},
     {"a keytab without keys", [](Given& g) { g.files["keytab"] = "\x05\x02"; },
-     "no key of kafka/localhost@EXAMPLE.ORG"},
+     "no key for kafka/localhost@EXAMPLE.ORG"},
     {"a keytab of another realm", [](Given& g) { g.document.security.realm = "example.org"; },
-     "no key of kafka/localhost@example.org"},
+     "no key for kafka/localhost@example.org"},
     {"a keytab of another host",
      [](Given& g) { g.document.kafka.listeners.back().advertised = "broker-{id}.example:9104"; },
-     "no key of kafka/broker-0.example@EXAMPLE.ORG"},
+     "no key for kafka/broker-0.example@EXAMPLE.ORG"},
     {"a keytab with an old kind of key",
      [](Given& g) {
          auto old = g.keytab();
@@ -240,7 +241,7 @@ const std::vector<Wrong> kWrong{
          old.at(type + 1) = 0x17;  // arcfour-hmac
          g.files["keytab"] = old;
      },
-     "only old kinds of keys"},
+     "only keys of old encryption types"},
 };
 
 class WrongSecrets : public ::testing::TestWithParam<Wrong> {

@@ -28,16 +28,18 @@ TEST(RecentDeaths, AreToldForAnHour) {
         {{}, WallTime{}, ""},
         {{1, kNoon},
          kNoon + minutes{59},
-         "its agent ended by itself once, last at 1970-01-01T12:00:00Z; the JVM was not touched"},
+         "the node's agent exited unexpectedly once, most recently at 1970-01-01T12:00:00Z; the "
+         "JVM was not affected"},
         {{3, kNoon},
          kNoon,
-         "its agent ended by itself 3 times, last at 1970-01-01T12:00:00Z; the JVM was not "
-         "touched"},
+         "the node's agent exited unexpectedly 3 times, most recently at 1970-01-01T12:00:00Z; the "
+         "JVM was not affected"},
         {{3, kNoon}, kNoon + minutes{60}, ""},
         // A clock that was set back, by little and by much.
         {{1, kNoon},
          kNoon - minutes{5},
-         "its agent ended by itself once, last at 1970-01-01T12:00:00Z; the JVM was not touched"},
+         "the node's agent exited unexpectedly once, most recently at 1970-01-01T12:00:00Z; the "
+         "JVM was not affected"},
         {{1, kNoon}, kNoon - minutes{60}, ""},
     };
     for (const auto& row : rows) {

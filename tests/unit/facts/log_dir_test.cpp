@@ -110,7 +110,7 @@ TEST_F(LogDirTest, MetaPropertiesThatCannotBeReadIsNotTakenForNone) {
         put("meta.properties", std::string("cluster.id=x\nbroker.id=") + id + "\n");
         const auto facts = look();
         EXPECT_FALSE(facts.meta) << id;
-        EXPECT_THAT(facts.meta_error, HasSubstr("which is no id")) << id;
+        EXPECT_THAT(facts.meta_error, HasSubstr("which is not a valid ID")) << id;
     }
     std::filesystem::remove(dir_ / "meta.properties");
     std::filesystem::create_directory(dir_ / "meta.properties");

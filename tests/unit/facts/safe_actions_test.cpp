@@ -37,19 +37,20 @@ TEST_F(SafeActionsTest, SendsTermToTheVeryProcess) {
     test::Child orphan([] {});
     const auto identity = identify_process(orphan.pid());
     ASSERT_TRUE(identity);
-    EXPECT_EQ(done(StopOwnJvm{*identity}), "sent TERM to process " + std::to_string(orphan.pid()));
+    EXPECT_EQ(done(StopOwnJvm{*identity}),
+              "sent SIGTERM to process " + std::to_string(orphan.pid()));
     int status = 0;
     ASSERT_EQ(::waitpid(orphan.pid(), &status, 0), orphan.pid());
     EXPECT_TRUE(WIFSIGNALED(status));
     EXPECT_EQ(WTERMSIG(status), SIGTERM);
-    EXPECT_THAT(done(StopOwnJvm{*identity}), EndsWith("has ended already"));
+    EXPECT_THAT(done(StopOwnJvm{*identity}), EndsWith("has already exited"));
 }
 
 TEST_F(SafeActionsTest, NeverSignalsAnotherProcessUnderTheSamePid) {
     const test::Child other([] {});
     auto identity = *identify_process(other.pid());
     --identity.start_ticks;
-    EXPECT_THAT(done(StopOwnJvm{identity}), EndsWith("has ended already"));
+    EXPECT_THAT(done(StopOwnJvm{identity}), EndsWith("has already exited"));
     EXPECT_TRUE(identify_process(other.pid())) << "a TERM would have ended it";
     EXPECT_EQ(::waitpid(other.pid(), nullptr, WNOHANG), 0);
 }
@@ -69,9 +70,9 @@ TEST_F(SafeActionsTest, MovesAsideUnderATimeAndDeletesNothing) {
                 UnorderedElementsAre("version-2.quarantine-20260131T090807Z",
                                      "version-2.quarantine-20260131T090807Z-2"));
     EXPECT_EQ(read_file(data.string() + ".quarantine-20260131T090807Z/log.1"), "one");
-    EXPECT_THAT(done(MoveAside{.path = data}), EndsWith("is not there any more"));
+    EXPECT_THAT(done(MoveAside{.path = data}), EndsWith("no longer exists"));
     EXPECT_THAT(done(MoveAside{.path = paths_.volume / "no" / "such"}),
-                EndsWith("is not there any more"));
+                EndsWith("no longer exists"));
 }
 
 TEST_F(SafeActionsTest, MovesAsideIntoAnotherFolder) {
@@ -82,7 +83,7 @@ TEST_F(SafeActionsTest, MovesAsideIntoAnotherFolder) {
     EXPECT_EQ(done(action), "renamed " + action.path.string() + " to " + aside.string());
     EXPECT_TRUE(std::filesystem::exists(aside));
     EXPECT_THAT(names(data / "version-2"), UnorderedElementsAre());
-    EXPECT_THAT(done(action), EndsWith("is not there any more"));
+    EXPECT_THAT(done(action), EndsWith("no longer exists"));
 }
 
 TEST_F(SafeActionsTest, ACrashWhileItMovesAsideIsPutRight) {
@@ -97,7 +98,7 @@ TEST_F(SafeActionsTest, ACrashWhileItMovesAsideIsPutRight) {
             break;
         } catch (const test::Crash&) {
             EXPECT_THAT(done(MoveAside{.path = data}),
-                        EndsWith(step == 0 ? "20260131T090807Z" : "is not there any more"));
+                        EndsWith(step == 0 ? "20260131T090807Z" : "no longer exists"));
         }
         std::filesystem::remove_all(paths_.volume);
     }
@@ -122,7 +123,7 @@ TEST_F(SafeActionsTest, RemovesInitializeInBothPlaces) {
     EXPECT_EQ(done(RemoveInitialize{}), "removed " + (data / "initialize").string() + " and " +
                                             (paths_.volume / "initialize").string());
     EXPECT_THAT(names(data), UnorderedElementsAre("myid"));
-    EXPECT_EQ(done(RemoveInitialize{}), "there was no initialize any more");
+    EXPECT_EQ(done(RemoveInitialize{}), "the file 'initialize' was already removed");
 
     test::put(data / "initialize");
     test::ScriptedCalls calls;
@@ -133,15 +134,16 @@ TEST_F(SafeActionsTest, RemovesInitializeInBothPlaces) {
 TEST_F(SafeActionsTest, GivesAFullDiskItsOneStart) {
     test::put(paths_.volume / "state" / "reserve", std::string(3U << 20U, 'x'));
     const GiveBackReserve action{.keep_bytes = 1 << 20, .try_full_disk = true};
-    EXPECT_EQ(done(action), "gave back the reserve of 2Mi");
+    EXPECT_EQ(done(action), "released 2Mi of reserved disk space");
     EXPECT_EQ(full_disk(paths_.volume), FullDisk::tried);
-    EXPECT_EQ(done(action), "there was no reserve to give back") << "again, after a crash";
+    EXPECT_EQ(done(action), "there was no reserved disk space to release")
+        << "again, after a crash";
 }
 
 TEST_F(SafeActionsTest, GivesBackTheReserve) {
     test::put(paths_.volume / "state" / "reserve", std::string(1U << 20U, 'x'));
-    EXPECT_EQ(done(GiveBackReserve{}), "gave back the reserve of 1Mi");
-    EXPECT_EQ(done(GiveBackReserve{}), "there was no reserve to give back");
+    EXPECT_EQ(done(GiveBackReserve{}), "released 1Mi of reserved disk space");
+    EXPECT_EQ(done(GiveBackReserve{}), "there was no reserved disk space to release");
 }
 
 }  // namespace

@@ -96,10 +96,10 @@ TEST_F(ZooKeeperDirTest, AnEpochThatIsNoNumberIsSaid) {
     for (const auto& [content, words] : std::vector<std::pair<std::string, std::string>>{
              {"", "is empty"},
              {"\n4", "is empty"},
-             {"four", "says 'four', which is no epoch"},
-             {"4 ", "says '4 '"},
-             {"-1", "says '-1'"},
-             {std::string(3000, '9'), "says '99999999999999999999', "}}) {
+             {"four", "contains 'four', which is not a valid epoch"},
+             {"4 ", "contains '4 '"},
+             {"-1", "contains '-1'"},
+             {std::string(3000, '9'), "contains '99999999999999999999', "}}) {
         put("version-2/currentEpoch", content);
         const auto facts = data();
         EXPECT_FALSE(facts.current_epoch) << content;

@@ -29,7 +29,7 @@ TEST(BrokerFacts, DoNotCountWhileTheControllersHaveNoLeader) {
     quorum.leader = -1;
     const auto leaderless = check_up_to_date(quorum, 1);
     ASSERT_FALSE(leaderless);
-    EXPECT_EQ(leaderless.error().message, "the controllers have no leader");
+    EXPECT_EQ(leaderless.error().message, "the controller quorum has no leader");
     auto refused = broker_behind_by(0);
     refused.error = 41;
     const auto told = check_up_to_date(refused, 1);

@@ -86,10 +86,10 @@ TEST_F(InitJvmTest, DeathsBySignalAreKeptAndSignalsAreDelivered) {
 TEST_F(InitJvmTest, SignalsForAnotherProcessAreRefused) {
     auto agent = ready();
     agent.send(Signal{{static_cast<std::uint32_t>(getpid()), 1}, SIGKILL});
-    EXPECT_THAT(agent.expect<Refused>().message, HasSubstr("does not run"));
+    EXPECT_THAT(agent.expect<Refused>().message, HasSubstr("is not running"));
     const auto started = agent.start("exec sleep 1000");
     agent.send(Signal{{started.jvm.pid, started.jvm.start_ticks + 1}, SIGKILL});
-    EXPECT_THAT(agent.expect<Refused>().message, HasSubstr("does not run"));
+    EXPECT_THAT(agent.expect<Refused>().message, HasSubstr("is not running"));
     agent.send(Signal{started.jvm, 0xFFFFFFFF});
     EXPECT_THAT(agent.expect<Refused>().message, HasSubstr("signal"));
     agent.send(Signal{started.jvm, SIGKILL});
@@ -215,7 +215,7 @@ TEST_F(InitJvmTest, AnExitWhileNoAgentLivesIsKeptUntilItIsForgotten) {
         EXPECT_EQ(hello.wait_status, static_cast<std::uint32_t>(SIGTERM));
         EXPECT_GE(hello.exited_ms, hello.started_ms);
         next.send(shell("exit 0"));
-        EXPECT_THAT(next.expect<Refused>().message, HasSubstr("last exit"));
+        EXPECT_THAT(next.expect<Refused>().message, HasSubstr("last JVM exit"));
         if (i == 1) {
             next.send(ForgetExit{});
             next.start("exit 0");  // and the order was carried out
@@ -233,10 +233,10 @@ TEST_F(InitJvmTest, OneJvmAtATime) {
     auto agent = ready();
     const auto started = agent.start("exec sleep 1000");
     agent.send(shell("exit 0"));
-    EXPECT_THAT(agent.expect<Refused>().message, HasSubstr("runs already"));
+    EXPECT_THAT(agent.expect<Refused>().message, HasSubstr("is already running"));
     agent.send(ForgetExit{});  // there is none yet
     agent.send(Leave{});
-    EXPECT_THAT(agent.expect<Refused>().message, HasSubstr("a JVM runs"));
+    EXPECT_THAT(agent.expect<Refused>().message, HasSubstr("a JVM is still running"));
     EXPECT_TRUE(process_exists(static_cast<pid_t>(started.jvm.pid)));
     kill_jvm(started.jvm);
     agent.expect<Exited>();
@@ -273,7 +273,7 @@ TEST_F(InitJvmTest, AnAgentThatSpeaksNonsenseIsReplaced) {
     EXPECT_EQ(next.expect<Hello>().jvm, started.jvm);
     EXPECT_FALSE(process_exists(agent.pid()));
     next.send(Stopping{});
-    EXPECT_THAT(next.expect<Refused>().message, HasSubstr("init's to send"));
+    EXPECT_THAT(next.expect<Refused>().message, HasSubstr("only ballast-init may send"));
     kill_jvm(started.jvm);
 }
 

@@ -144,7 +144,7 @@ TEST_F(InitReplaceTest, TheOldOneIsBackWhenTheCandidateIsNotUpInTime) {
     old.send(ReplaceAgent{make_candidate()});
     Hello hello;
     auto candidate = next_agent(hello);
-    auto back = back_at_the_old_one("was not up within 1\\.5 s");
+    auto back = back_at_the_old_one("it did not start within 1\\.5 s");
     EXPECT_FALSE(process_exists(candidate.pid()));
     take_lines(old);
     take_lines(candidate);
@@ -210,7 +210,7 @@ TEST_F(InitReplaceTest, WhatIsNoProgramIsRefused) {
         agent.send(ReplaceAgent{path});
         EXPECT_THAT(
             agent.expect<Refused>().message,
-            testing::AllOf(testing::StartsWith("cannot replace the agent by " + path + ": "),
+            testing::AllOf(testing::StartsWith("cannot replace the agent with " + path + ": "),
                            testing::EndsWith(why)));
     }
     EXPECT_TRUE(process_exists(agent.pid()));
@@ -224,7 +224,7 @@ TEST_F(InitReplaceTest, OneReplacementAtATime) {
     Hello hello;
     auto candidate = next_agent(hello);
     candidate.send(ReplaceAgent{FAKE_AGENT});
-    EXPECT_THAT(candidate.expect<Refused>().message, HasSubstr("on trial"));
+    EXPECT_THAT(candidate.expect<Refused>().message, HasSubstr("not yet confirmed its own start"));
     candidate.send(AgentUp{});
     candidate.send(ReplaceAgent{FAKE_AGENT});
     auto third = next_agent(hello);
@@ -247,7 +247,7 @@ TEST_F(InitReplaceTest, AStopMeanwhileIsTheCandidatesToTake) {
     take_lines(old);
     candidate.send(StopTaken{});
     candidate.send(ReplaceAgent{FAKE_AGENT});
-    EXPECT_THAT(candidate.expect<Refused>().message, HasSubstr("told to stop"));
+    EXPECT_THAT(candidate.expect<Refused>().message, HasSubstr("received a stop signal"));
     // It drains for longer than it had to be up: nothing comes of that.
     std::this_thread::sleep_for(std::chrono::milliseconds(2000));
     EXPECT_EQ(program_of(candidate), dir_ + "/candidate");

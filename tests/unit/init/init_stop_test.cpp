@@ -87,7 +87,7 @@ TEST_F(InitStopTest, WithoutAnAnswerTheJvmGetsOneTerm) {
     agent.send(Signal{jvm, 0});  // an order is no answer: it may have been on its way
     EXPECT_EQ(code(agent.expect<Exited>()), 143);
     expect_clean_end(agent);
-    EXPECT_THAT(read_text(dir_ + "/init.log"), HasSubstr("TERM to the JVM"));
+    EXPECT_THAT(read_text(dir_ + "/init.log"), HasSubstr("SIGTERM to the JVM"));
 }
 
 TEST_F(InitStopTest, AStopOutlivesItsAgent) {
@@ -166,7 +166,7 @@ TEST_F(InitStopTest, ASecondInitSaysWhoKeepsTheNode) {
     auto agent = ready();
     const auto [exit_code, text] = run_second();
     EXPECT_EQ(exit_code, 4);
-    EXPECT_THAT(text, HasSubstr("another ballast-init keeps " + dir_));
+    EXPECT_THAT(text, HasSubstr("another ballast-init is using " + dir_));
     EXPECT_THAT(text, HasSubstr("\"pid\":" + std::to_string(init_)));
     EXPECT_TRUE(std::filesystem::exists(dir_ + "/run/init.json"));
     agent.send(Leave{});

@@ -126,29 +126,30 @@ TEST(JavaReader, DoesNotGuessAtFormsThatOnlyTheirClassesKnow) {
 TEST(JavaReader, RefusesWhatIsNoStream) {
     const std::string header = bytes_of({0xac, 0xed, 0, 5});
     const std::pair<std::string, const char*> cases[] = {
-        {"HTTP/1.1 400", "no stream of objects"},
-        {header, "ends too soon"},
-        {header + bytes_of({0x71, 0, 0x7e, 0, 0}), "a reference to what was not sent"},
-        {header + bytes_of({0x71, 0, 0, 0, 0}), "a reference to what was not sent"},
+        {"HTTP/1.1 400", "not an object stream"},
+        {header, "is truncated"},
+        {header + bytes_of({0x71, 0, 0x7e, 0, 0}), "a reference to an object that was not sent"},
+        {header + bytes_of({0x71, 0, 0, 0, 0}), "a reference to an object that was not sent"},
         {header + bytes_of({0x73, 0x70}), "an object without a class"},
         {header + bytes_of({0x20}), "an unknown tag 0x20"},
         {header + bytes_of({0x78}), "an unknown tag 0x78"},
-        {header + bytes_of({0x73, 0x74, 0, 0}), "something else where a class is wanted"},
+        {header + bytes_of({0x73, 0x74, 0, 0}), "expected a class descriptor"},
         // A class that extends itself.
         {header + bytes_of({0x72, 0, 1, 'A', 0,    0,    0, 0,    0, 0, 0,
                             0,    2, 0, 0,   0x78, 0x71, 0, 0x7e, 0, 0}),
-         "a reference to no class"},
+         "expected a reference to a class descriptor"},
         // An array of a class that is none.
         {header + bytes_of({0x75, 0x72, 0, 1, 'A', 0, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0x78, 0x70}),
-         "an array of no known kind"},
+         "an array of an unknown type"},
     };
     for (const auto& [stream, said] : cases) {
         EXPECT_THAT(error_of(stream), HasSubstr(said));
     }
     JavaGraph graph;
-    EXPECT_THAT(read_return("HTTP/1.1 400", {}, graph).error().message, HasSubstr("no answer"));
+    EXPECT_THAT(read_return("HTTP/1.1 400", {}, graph).error().message,
+                HasSubstr("not an RMI response"));
     EXPECT_THAT(read_return(return_of("").replace(7, 1, "\x07"), {}, graph).error().message,
-                HasSubstr("neither result nor exception"));
+                HasSubstr("neither a result nor an exception"));
 }
 
 TEST(JavaReader, AllocatesNothingByDeclaredSizes) {
@@ -157,7 +158,7 @@ TEST(JavaReader, AllocatesNothingByDeclaredSizes) {
     const auto array =
         header + bytes_of({0x75, 0x72, 0, 2, '[', 'L',  0,    0,    0,    0,    0,   0,
                            0,    0,    2, 0, 0,   0x78, 0x70, 0x7f, 0xff, 0xff, 0xff});
-    EXPECT_THAT(error_of(array), HasSubstr("ends too soon"));
+    EXPECT_THAT(error_of(array), HasSubstr("is truncated"));
     const auto text = header + bytes_of({0x7c, 0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0});
     EXPECT_THAT(error_of(text), HasSubstr("TOO_LARGE"));
 }

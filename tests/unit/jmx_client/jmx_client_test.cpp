@@ -175,7 +175,7 @@ void shows_beans(net::io_context& io, JmxClient& client) {
                    {.pattern = "test:type=Trouble", .attributes = {"Befor"}, .after = {}}, kLong));
     ASSERT_FALSE(typo);
     EXPECT_EQ(typo.error().kind, ErrorKind::not_found);
-    EXPECT_THAT(typo.error().message, HasSubstr("it has: "));
+    EXPECT_THAT(typo.error().message, HasSubstr("its attributes are: "));
 }
 
 void logs_in_at_the_port(net::io_context& io, const PerfCounters& counters) {

@@ -229,7 +229,7 @@ TEST(JrmpConnection, RefusesAnswersToNoCall) {
     const auto out = run(io, jvm, 1);
     EXPECT_EQ(out.end.answered, 1U);
     ASSERT_TRUE(out.end.error);
-    EXPECT_THAT(out.end.error->message, HasSubstr("nobody asked"));
+    EXPECT_THAT(out.end.error->message, HasSubstr("unexpected response"));
 }
 
 TEST(JrmpConnection, ALongAnswerInManyPieces) {

@@ -64,8 +64,8 @@ std::string refusal(std::string_view bytes) {
 TEST(PerfData, RefusesWhatIsNone) {
     const auto good = file(number("n", 1), 1);
     ASSERT_EQ(refusal(good), "");
-    EXPECT_THAT(refusal(""), HasSubstr("begins otherwise"));
-    EXPECT_THAT(refusal("\xAC\xED" + good.substr(2)), HasSubstr("begins otherwise"));
+    EXPECT_THAT(refusal(""), HasSubstr("header is invalid"));
+    EXPECT_THAT(refusal("\xAC\xED" + good.substr(2)), HasSubstr("header is invalid"));
     auto changed = good;
     changed[4] = 0;
     EXPECT_THAT(refusal(changed), HasSubstr("byte order"));
@@ -75,16 +75,16 @@ TEST(PerfData, RefusesWhatIsNone) {
 }
 
 TEST(PerfData, RefusesCountersThatPointElsewhere) {
-    EXPECT_THAT(refusal(file(number("n", 1), 2)), HasSubstr("too soon"));
+    EXPECT_THAT(refusal(file(number("n", 1), 2)), HasSubstr("it is truncated"));
     EXPECT_THAT(refusal(file("", 5000)), HasSubstr("5000 counters"));
     const auto with = [](std::size_t at, std::uint64_t value) {
         return refusal(file(number("n", 1).replace(at, 4, little_endian(value, 4)), 1));
     };
-    EXPECT_THAT(with(0, 0), HasSubstr("impossible size"));
-    EXPECT_THAT(with(0, 1000), HasSubstr("impossible size"));
-    EXPECT_THAT(with(4, 1000), HasSubstr("out of itself"));
-    EXPECT_THAT(with(16, 0xFFFFFFFF), HasSubstr("out of itself"));
-    EXPECT_THAT(with(16, 38), HasSubstr("cut off"));
+    EXPECT_THAT(with(0, 0), HasSubstr("invalid size"));
+    EXPECT_THAT(with(0, 1000), HasSubstr("invalid size"));
+    EXPECT_THAT(with(4, 1000), HasSubstr("outside its entry"));
+    EXPECT_THAT(with(16, 0xFFFFFFFF), HasSubstr("outside its entry"));
+    EXPECT_THAT(with(16, 38), HasSubstr("' is truncated"));
     EXPECT_THAT(with(20, 0x61616161), ::testing::IsEmpty());
 }
 

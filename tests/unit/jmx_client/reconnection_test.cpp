@@ -88,7 +88,7 @@ TEST_F(Reconnection, TlsIsRefusedInWords) {
     const auto connected = run(io_, client_.connect(2s));
     ASSERT_FALSE(connected);
     EXPECT_EQ(connected.error().code, "TLS_REQUIRED");
-    EXPECT_THAT(connected.error().message, HasSubstr("process id"));
+    EXPECT_THAT(connected.error().message, HasSubstr("process ID"));
 }
 
 }  // namespace

@@ -65,8 +65,8 @@ TEST(RmiStub, RefusesWhatIsNone) {
     EXPECT_THAT(message("\x73" + test::class_desc("a.B", 2)), HasSubstr("a.B"));
     EXPECT_THAT(message(test::stub(test::block(test::utf("ActivatableRef")))),
                 HasSubstr("ActivatableRef"));
-    EXPECT_THAT(message(test::stub("")), HasSubstr("unknown kind ''"));
-    EXPECT_THAT(message(test::stub(test::unicast_ref(1, "short"))), HasSubstr("too soon"));
+    EXPECT_THAT(message(test::stub("")), HasSubstr("unknown type ''"));
+    EXPECT_THAT(message(test::stub(test::unicast_ref(1, "short"))), HasSubstr("is truncated"));
     EXPECT_THAT(message(test::stub(test::unicast_ref(0, kStubObject))), HasSubstr("port 0"));
 }
 

@@ -110,7 +110,7 @@ void outlives_a_hung_jvm(net::io_context& io, Collector& collector, const JvmId&
         EXPECT_EQ(value_of(hung, "reads"), value_of(before, "reads")) << "the last good ones";
         EXPECT_EQ(value_of(hung, "jmx_scrape_error"), 1);
         EXPECT_GE(value_of(hung, "ballast_jmx_age_seconds"), 0.1);
-        EXPECT_THAT(hung.problems, Contains(HasSubstr("does not answer in time")));
+        EXPECT_THAT(hung.problems, Contains(HasSubstr("did not respond in time")));
     }
     // Nothing is known of another one.
     const auto other = run(io, collector.collect({jvm.pid, "another"}, 100ms));

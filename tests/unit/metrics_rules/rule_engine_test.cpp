@@ -101,7 +101,8 @@ TEST(RuleEngine, WhatCannotBeExportedIsSaidAndNothingElseIsLost) {
         {"rules: [{pattern: type=bad, name: x, labels: {a: $1}}, {}]", "no group 1"},
         {"rules: [{pattern: type=(bad), name: x, labels: {a-b: y, a_b: z}}, {}]",
          "two labels are named a_b"},
-        {"rules: [{pattern: type=bad, name: x, value: -1, type: COUNTER}, {}]", "counter below 0"},
+        {"rules: [{pattern: type=bad, name: x, value: -1, type: COUNTER}, {}]",
+         "negative counter value"},
     };
     for (const auto& [rules, wanted] : cases) {
         metrics::RuleEngine engine(configuration(rules));

@@ -159,7 +159,7 @@ TEST_F(ShortProcessTest, FailedStartsSayWhy) {
         return started ? std::string("started") : started.error().message;
     };
     EXPECT_THAT(start_of({"/no/such/program"}), HasSubstr("/no/such/program"));
-    EXPECT_THAT(start_of({}), HasSubstr("nothing"));
+    EXPECT_THAT(start_of({}), HasSubstr("empty command"));
     EXPECT_THAT(start_of({"/tmp"}), HasSubstr("/tmp"));
     std::ofstream(dir_ / "script") << "#!/no/such/interpreter\n";
     std::filesystem::permissions(dir_ / "script", std::filesystem::perms::owner_all);

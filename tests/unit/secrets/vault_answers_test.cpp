@@ -22,22 +22,26 @@ TEST(VaultAnswers, SayWhatToDo) {
          kVaultDenied, "1 error occurred: * permission denied"},
         {400, R"({"errors":["invalid role or secret ID"]})", ErrorKind::refused, "",
          "invalid role or secret ID"},
-        {404, R"({"errors":[]})", ErrorKind::not_found, "", "nothing is there"},
+        {404, R"({"errors":[]})", ErrorKind::not_found, "", "the path does not exist"},
         {404, R"({"data":{"data":null,"metadata":{"deletion_time":"2026-12-22T05:04:41Z"}}})",
-         ErrorKind::not_found, "", "it was deleted there"},
+         ErrorKind::not_found, "", "the secret was deleted in Vault"},
         {404, R"({"data":null,"warnings":["Invalid path"]})", ErrorKind::not_found, "",
-         "nothing is there"},
+         "the path does not exist"},
         {503, R"({"errors":["Vault is sealed"]})", ErrorKind::unreachable, "", "Vault is sealed"},
         {503, "<html>no upstream</html>", ErrorKind::unreachable, "",
-         "it is sealed, or in maintenance"},
-        {429, "", ErrorKind::unreachable, "", "it is asked too much, or a standby"},
+         "Vault is sealed or under maintenance"},
+        {429, "", ErrorKind::unreachable, "",
+         "Vault is rate limiting requests, or this server is a standby"},
         {307, "", ErrorKind::unreachable, "",
-         "it is a standby that does not forward: name the active one"},
-        {500, R"({"errors":null,"warnings":""})", ErrorKind::unreachable, "", "it failed"},
-        {200, "<html>welcome</html>", ErrorKind::invalid, "", "that is no answer of Vault"},
-        {200, "[]", ErrorKind::invalid, "", "that is no answer of Vault"},
-        {200, R"({"data":)", ErrorKind::invalid, "", "that is no answer of Vault"},
-        {418, "{}", ErrorKind::invalid, "", "that is no answer of Vault: HTTP 418"},
+         "this Vault server is a standby that does not forward requests; use the address of the "
+         "active server"},
+        {500, R"({"errors":null,"warnings":""})", ErrorKind::unreachable, "",
+         "Vault had an internal error"},
+        {200, "<html>welcome</html>", ErrorKind::invalid, "",
+         "the response is not a valid Vault response"},
+        {200, "[]", ErrorKind::invalid, "", "the response is not a valid Vault response"},
+        {200, R"({"data":)", ErrorKind::invalid, "", "the response is not a valid Vault response"},
+        {418, "{}", ErrorKind::invalid, "", "the response is not a valid Vault response: HTTP 418"},
     };
     for (const auto& row : kRows) {
         const auto answer = read_vault_answer(row.status, row.body);
@@ -87,7 +91,8 @@ TEST(VaultAnswers, TellTheEngine) {
               VaultEngine::kv1);
     EXPECT_EQ(engine(R"({"path":"a/","type":"generic","options":null})")->engine, VaultEngine::kv1);
     EXPECT_EQ(engine(R"({"path":"pki/","type":"pki","options":null})")->engine, VaultEngine::pki);
-    EXPECT_THAT(engine(R"({"path":"t/","type":"transit"})").error().message, HasSubstr("neither"));
+    EXPECT_THAT(engine(R"({"path":"t/","type":"transit"})").error().message,
+                HasSubstr("not in a KV or PKI"));
     EXPECT_FALSE(engine("null"));
 }
 
@@ -98,7 +103,7 @@ TEST(VaultAnswers, HaveSecrets) {
     const auto first = good(R"({"data":{"key":"BQI=","other":"hidden"},"lease_duration":2764800})");
     EXPECT_EQ(read_vault_secret(first, VaultEngine::kv1, keytab)->content.at("keytab"), "BQI=");
     const auto certificates = read_vault_secret(first, VaultEngine::kv1, {});
-    EXPECT_EQ(certificates.error().message, "the secret has no text tls.crt");
+    EXPECT_EQ(certificates.error().message, "the secret has no string field tls.crt");
     const auto whole = read_vault_secret(
         good(R"({"data":{"tls.crt":"a","tls.key":"b","ca.crt":"c","x":1}})"), VaultEngine::kv1, {});
     EXPECT_EQ(whole->content.size(), 3U);

@@ -148,7 +148,7 @@ TEST_F(VaultStoreTest, GoesOnWithALoginThatStillDoes) {
     clock_.advance(seconds{3000});
     EXPECT_EQ(why(), "");
     clock_.advance(seconds{600});
-    EXPECT_EQ(why(), "the login by approle failed: invalid role or secret ID");
+    EXPECT_EQ(why(), "the login with method approle failed: invalid role or secret ID");
 }
 
 TEST_F(VaultStoreTest, SaysWhyThereIsNothing) {
@@ -157,9 +157,9 @@ TEST_F(VaultStoreTest, SaysWhyThereIsNothing) {
                              {200, std::string(std::size_t{2} << 20U, ' ')},
                              {307, ""}};
     EXPECT_EQ(why(), "Vault is sealed");
-    EXPECT_EQ(why(), "that is no answer of Vault");
+    EXPECT_EQ(why(), "the response is not a valid Vault response");
     EXPECT_THAT(why(), HasSubstr("larger than it may be"));
-    EXPECT_THAT(why(), HasSubstr("name the active one"));
+    EXPECT_THAT(why(), HasSubstr("use the address of the active server"));
     settings_.address = "http://127.0.0.1:1";
     store_.reset();
     EXPECT_THAT(why(), HasSubstr("127.0.0.1:1"));

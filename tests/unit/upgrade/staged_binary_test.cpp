@@ -112,8 +112,8 @@ TEST_F(StagedBinary, ADamagedCopyIsMadeAnew) {
 
 TEST_F(StagedBinary, RefusesWhatIsNotThere) {
     expect_refusal(root_ / "none", sum(), "BINARY_NOT_FOUND", "No such file");
-    expect_refusal("ballast-agent", sum(), "BINARY_NOT_FOUND", "full path");
-    expect_refusal("https://example.com/ballast-agent", sum(), "BINARY_NOT_FOUND", "full path");
+    expect_refusal("ballast-agent", sum(), "BINARY_NOT_FOUND", "absolute path");
+    expect_refusal("https://example.com/ballast-agent", sum(), "BINARY_NOT_FOUND", "absolute path");
 }
 
 TEST_F(StagedBinary, RefusesAnotherSumAndNamesBoth) {
