@@ -120,45 +120,49 @@ const std::vector<Wrong> kWrong{
     {"no key", [](Given& g) { g.files.erase("tls.key"); }, "tls.key"},
     {"no certificate", [](Given& g) { g.files.erase("tls.crt"); }, "tls.crt"},
     {"no authority", [](Given& g) { g.files.erase("ca.crt"); }, "ca.crt"},
-    {"an empty key", [](Given& g) { g.files["tls.key"] = ""; }, "tls.key has no private key"},
-    {"an empty certificate", [](Given& g) { g.files["tls.crt"] = ""; }, "tls.crt has no certif"},
-    {"an empty authority", [](Given& g) { g.files["ca.crt"] = "\n"; }, "ca.crt has no certificate"},
-    {"half a key", [](Given& g) { g.files["tls.key"].resize(60); }, "tls.key has no private key"},
-    {"half a certificate", [](Given& g) { g.files["tls.crt"].resize(200); }, "no certificate"},
-    {"half an authority", [](Given& g) { g.files["ca.crt"].resize(200); }, "no certificate"},
+    {"an empty key", [](Given& g) { g.files["tls.key"] = ""; },
+     "tls.key contains no PEM private key"},
+    {"an empty certificate", [](Given& g) { g.files["tls.crt"] = ""; },
+     "tls.crt contains no PEM certif"},
+    {"an empty authority", [](Given& g) { g.files["ca.crt"] = "\n"; },
+     "ca.crt contains no PEM certificate"},
+    {"half a key", [](Given& g) { g.files["tls.key"].resize(60); },
+     "tls.key contains no PEM private key"},
+    {"half a certificate", [](Given& g) { g.files["tls.crt"].resize(200); }, "no PEM certificate"},
+    {"half an authority", [](Given& g) { g.files["ca.crt"].resize(200); }, "no PEM certificate"},
     {"a key still in Base64",
      [](Given& g) { g.files["tls.key"] = "LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0t"; },
-     "no private key in PEM"},
+     "no PEM private key"},
     {"a certificate still in Base64",
      [](Given& g) { g.files["tls.crt"] = "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t"; },
-     "no certificate in PEM"},
+     "no PEM certificate"},
     {"a key store of Java", [](Given& g) { g.files["tls.crt"] = "\xFE\xED\xFE\xED"; },
-     "no certificate in PEM"},
+     "no PEM certificate"},
     {"a key with a pass phrase",
      [](Given& g) {
          const Wanted wanted;
          g.show(wanted);
          g.files["tls.key"] = to_pem(wanted.key, "word");
      },
-     "has a pass phrase"},
+     "is protected by a passphrase"},
     {"the key of another certificate",
      [](Given& g) { g.files["tls.key"] = to_pem(Key(EVP_EC_gen("P-256"))); },
-     "key of another certificate"},
+     "does not match the first certificate"},
     {"key and certificate in each other's place",
      [](Given& g) { std::swap(g.files["tls.key"], g.files["tls.crt"]); },
-     "tls.crt has no certificate"},
+     "tls.crt contains no PEM certificate"},
     {"the authority in the certificate's place",
      [](Given& g) { std::swap(g.files["ca.crt"], g.files["tls.crt"]); },
-     "key of another certificate"},
+     "does not match the first certificate"},
     {"the authority before the certificate",
      [](Given& g) { g.files["tls.crt"].insert(0, g.files["ca.crt"]); },
-     "key of another certificate than the first one"},
+     "does not match the first certificate in"},
     {"an authority that did not sign it",
      [](Given& g) { g.files["ca.crt"] = to_pem(make(an_authority("other"))); },
-     "not of an authority in ca.crt"},
+     "not signed by a CA in ca.crt"},
     {"a new authority by the same name",
      [](Given& g) { g.files["ca.crt"] = to_pem(make(an_authority("root"))); },
-     "convinces no client"},
+     "would be rejected by clients"},
     {"a certificate without the one between",
      [](Given& g) {
          const auto between = an_authority("between");
@@ -167,7 +171,7 @@ const std::vector<Wrong> kWrong{
              to_pem(make(leaf, make(between, g.authority, g.root.key), between.key));
          g.files["tls.key"] = to_pem(leaf.key);
      },
-     "lacks the certificates between"},
+     "lacks the intermediate certificates"},
     {"one signed by no authority",
      [](Given& g) {
          const Wanted between;
@@ -176,32 +180,32 @@ const std::vector<Wrong> kWrong{
          g.files["tls.crt"] = to_pem(make(leaf, signer, between.key)) + to_pem(signer);
          g.files["tls.key"] = to_pem(leaf.key);
      },
-     "convinces no client"},
+     "would be rejected by clients"},
     {"one that signed itself",
      [](Given& g) {
          const Wanted wanted;
          g.files["tls.crt"] = to_pem(make(wanted));
          g.files["tls.key"] = to_pem(wanted.key);
      },
-     "convinces no client"},
+     "would be rejected by clients"},
     {"one that has ended", [](Given& g) { g.show(with([](Wanted& w) { w.ends = -60; })); },
      "expired"},
     {"one that has not begun", [](Given& g) { g.show(with([](Wanted& w) { w.begins = 3600; })); },
      "not yet valid"},
     {"one that names no host", [](Given& g) { g.show(with([](Wanted& w) { w.hosts = nullptr; })); },
-     "names no host"},
+     "has no host name"},
     {"one for clients alone",
      [](Given& g) { g.show(with([](Wanted& w) { w.use = "clientAuth"; })); },
-     "convinces no client"},
+     "would be rejected by clients"},
     {"a short RSA key",
      [](Given& g) { g.show(with([](Wanted& w) { w.key.reset(EVP_RSA_gen(1024)); })); },
-     "less than 2048 bits"},
+     "fewer than 2048 bits"},
     {"a key of Ed25519",
      [](Given& g) {
          g.show(
              with([](Wanted& w) { w.key.reset(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519")); }));
      },
-     "make an RSA or EC key"},
+     "use an RSA or EC key"},
     {"an authority that has ended",
      [](Given& g) {
          auto old = an_authority("old");

@@ -203,7 +203,7 @@ TEST_F(ClusterFactsTest, NobodyThereIsSaid) {
     const auto facts = gather(true);
     EXPECT_FALSE(facts.known);
     EXPECT_THAT(facts.unknown_because,
-                AllOf(HasSubstr("nothing listens"), HasSubstr(own_address(3))));
+                AllOf(HasSubstr("nothing is listening"), HasSubstr(own_address(3))));
     identity_.zookeepers.clear();
     EXPECT_FALSE(gather(true).known);
 }

@@ -128,12 +128,12 @@ TEST(Protocol, PayloadsThatDoNotFitTheirTypeAreRefused) {
     for (const auto& message : all_messages()) {
         const auto payload = encode(message).substr(4);
         for (std::size_t size = 1; size < payload.size(); ++size) {
-            EXPECT_THAT(error_of(frame(payload.substr(0, size))), HasSubstr("bad frame"))
+            EXPECT_THAT(error_of(frame(payload.substr(0, size))), HasSubstr("malformed frame"))
                 << "type " << message.index() << " cut to " << size;
         }
         const auto* hello = std::get_if<Hello>(&message);
         if (hello == nullptr || hello->version <= kProtocolVersion) {
-            EXPECT_THAT(error_of(frame(payload + "x")), HasSubstr("bad frame"));
+            EXPECT_THAT(error_of(frame(payload + "x")), HasSubstr("malformed frame"));
         }
     }
 }

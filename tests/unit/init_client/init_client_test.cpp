@@ -184,7 +184,7 @@ TEST_F(InitClientTest, OrdersThatInitDoesNotTakeAreBounded) {
         client_->send(large);
         loop_.poll();
     }
-    EXPECT_THAT(closed_, ElementsAre(HasSubstr("no more orders")));
+    EXPECT_THAT(closed_, ElementsAre(HasSubstr("stopped reading commands")));
 }
 
 TEST_F(InitClientTest, MayBeDestroyedByItsOwnCallback) {

@@ -160,7 +160,7 @@ TEST_F(FetchedSecretsTest, StayWhereTheNextOnesAreNoGood) {
     EXPECT_EQ(served(), first);
     ASSERT_EQ(fetched_->warnings().size(), 1U);
     EXPECT_THAT(fetched_->warnings().front().reason,
-                HasSubstr("kafka-0): tls.key is the key of another certificate"));
+                HasSubstr("kafka-0): tls.key does not match the first certificate"));
 }
 
 TEST_F(FetchedSecretsTest, OutliveTheAgentAndALogout) {

@@ -158,7 +158,7 @@ TEST_F(VaultStoreTest, SaysWhyThereIsNothing) {
                              {307, ""}};
     EXPECT_EQ(why(), "Vault is sealed");
     EXPECT_EQ(why(), "the response is not a valid Vault response");
-    EXPECT_THAT(why(), HasSubstr("larger than it may be"));
+    EXPECT_THAT(why(), HasSubstr("exceeds the size limit"));
     EXPECT_THAT(why(), HasSubstr("use the address of the active server"));
     settings_.address = "http://127.0.0.1:1";
     store_.reset();
