@@ -3,8 +3,8 @@
 // The cluster's document: what another one would change, and the button that applies it. Uses what page.js and roll.js
 // define.
 
-const RESTARTS = { none: ["check", "nobody restarts"], kafka: ["half", "brokers restart, one first"],
-  zookeeper: ["half", "ZooKeeper servers restart"], all: ["half", "all nodes restart"], "": ["cross", "not while the cluster runs"] };
+const RESTARTS = { none: ["check", "no restart needed"], kafka: ["half", "brokers restart, starting with a single broker"],
+  zookeeper: ["half", "ZooKeeper servers restart"], all: ["half", "all nodes restart"], "": ["cross", "cannot be changed while the cluster is running"] };
 
 let against = 0; // the revision that is being changed; 0: nobody counts them
 let wish = null; // what was asked about last, and is applied as it was
@@ -23,9 +23,9 @@ async function openDocument() {
     byId("revisions").replaceChildren(...revisions.map(revisionItem));
     byId("document").hidden = false;
     forgetWish();
-    markAsked(byId("document-note"));
+    byId("document-note").textContent = "Nothing changes until you preview and apply your edits.";
   } catch (error) {
-    byId("document-note").textContent = `Not to be had: ${error.message}`;
+    byId("document-note").textContent = `The configuration could not be loaded: ${error.message}`;
   }
 }
 
@@ -40,8 +40,8 @@ function changeItem({ what, restarts, may_lose_records, less_secure, cuts_off })
   const [drawn, words] = RESTARTS[restarts];
   return element("li", {}, shape(drawn), ` ${what} `, element("span", { class: "quiet" }, words),
     may_lose_records ? element("strong", { class: "bad" }, " records may be lost") : "",
-    less_secure ? element("strong", { class: "bad" }, " less secure: ballast apply --allow-less-security") : "",
-    cuts_off?.length ? element("strong", { class: "bad" }, ` clients that come by ${cuts_off.join(", ")} as now are cut off`) : "");
+    less_secure ? element("strong", { class: "bad" }, " weakens security, so it requires ballast apply --allow-less-security") : "",
+    cuts_off?.length ? element("strong", { class: "bad" }, ` clients of ${cuts_off.join(", ")} will be disconnected until they are reconfigured`) : "");
 }
 
 async function askDiff() {
@@ -50,34 +50,33 @@ async function askDiff() {
   try {
     const { changes, refused, nodes, steps = [] } = await order("/v1/diff", asked);
     byId("diff").replaceChildren(element("ul", {}, ...changes.map(changeItem), ...refused.map((why) =>
-      element("li", {}, shape("cross"), ` Refused: ${why}`))), changes.length ? "" : "Nothing differs.",
+      element("li", {}, shape("cross"), ` Refused: ${why}`))), changes.length ? "" : "There are no changes.",
       steps.length ? element("ol", {}, ...steps.map((what) => element("li", {}, what))) : "");
     if (!changes.length || refused.length) return;
     const loses = changes.some((change) => change.may_lose_records);
     const restarting = changes.some((change) => change.restarts !== "none");
     wish = { ...asked, accept_loss: loses, key: newKey() };
     byId("apply-words").textContent = `${plural(changes.length, "change")}: ` +
-      `${restarting ? `${plural(nodes.length, "node")} restart, a few at a time` : "nobody restarts"}.` +
-      `${loses ? " Records may be lost." : ""} It can be rolled back.`;
+      `${restarting ? `${plural(nodes.length, "node")} will restart, a few at a time` : "no restart needed"}.` +
+      `${loses ? " Records may be lost." : ""} You can roll the configuration back.`;
     byId("apply-button").hidden = false;
   } catch (error) {
-    byId("diff").textContent = `Not like that: ${error.message}`;
+    byId("diff").textContent = `The changes could not be previewed: ${error.message}`;
   }
 }
 
 async function applyDocument() {
   const { key, ...document } = wish;
   try {
-    const operation = await order("/v1/operations", { kind: "apply", reason: "asked for on the page", ...document },
+    const operation = await order("/v1/operations", { kind: "apply", reason: "requested from the dashboard", ...document },
       { "Idempotency-Key": key });
     byId("document").hidden = true;
-    byId("document-note").removeAttribute("data-asked-at");
-    byId("document-note").textContent = `${operation.id} has begun.`;
+    byId("document-note").textContent = `${operation.id} has started.`;
     showOperation(operation);
     if (!operation.ended) byId("present").focus();
   } catch (error) {
-    byId("diff").textContent = error.refused ? `Not begun: ${error.message}`
-      : `It is not known whether it has begun: ${error.message}. If it has, it is shown with the restarts.`;
+    byId("diff").textContent = error.refused ? `The change was refused: ${error.message}`
+      : `The change may or may not have started: ${error.message}. If it did, it appears at the top, or under "Rolling restart" once it has ended.`;
   }
 }
 

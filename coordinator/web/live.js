@@ -11,16 +11,16 @@ const LOGIN_MS = 30000; // another tab may have logged in
 
 function showLight(isLive, old, age) {
   const name = !isLive ? "triangle" : old ? "diamond" : "check";
-  const word = !isLive ? "Not live, reconnecting" : old ? "Live, but old" : "Live";
+  const word = !isLive ? "Disconnected, reconnecting" : old ? "Live, but stale" : "Live";
   byId("age").className = SHAPES[name].tone;
   byId("age").dataset.live = isLive ? (old ? "old" : "yes") : "no";
-  byId("age").replaceChildren(shape(name), age === null ? `${word}: nothing is known yet` : `${word}: as of ${seconds(age)} ago`);
+  byId("age").replaceChildren(shape(name), age === null ? `${word}: no data yet` : `${word}: updated ${seconds(age)} ago`);
 }
 
 function whyOld(isHeard, passed) {
-  if (!isHeard) return `The coordinator is not heard for ${seconds(passed)}.`;
+  if (!isHeard) return `The coordinator has not responded for ${seconds(passed)}.`;
   const { failure } = latest.snapshot.cluster.snapshot;
-  return failure ? `No newer metadata: ${failure}.` : "";
+  return failure ? `The metadata could not be refreshed: ${failure}.` : "";
 }
 
 // An operation that is not over, in the title and for who listens: one that halted needs a person.
@@ -42,12 +42,12 @@ function showAge() {
   showLight(connected && passed < SILENT_MS / 1000, old, age);
   byId("stale").hidden = !old;
   byId("stale").textContent = old
-    ? `STALE: ${age === null ? "nothing is known yet" : `what is shown may be ${seconds(age)} old`}. ${whyOld(isHeard, passed)}` : "";
+    ? `STALE: ${age === null ? "there is no data yet" : `the data shown may be ${seconds(age)} old`}. ${whyOld(isHeard, passed)}` : "";
   byId("verdict-age").textContent = old && age !== null ? `${seconds(age)} ago` : "";
   document.body.classList.toggle("old", old);
   document.title = `${old ? "STALE " : ""}${verdict}${operationWords()} \u2013 ${cluster} \u2013 Ballast`;
   showMap(latest.snapshot.nodes);
-  announce(`${verdict}${operationWords()}${old ? ", and the facts are stale" : ""}`);
+  announce(`${verdict}${operationWords()}${old ? ", and the data is stale" : ""}`);
 }
 
 /* ---- the stream ---- */
@@ -121,7 +121,7 @@ async function findOut() {
   const isStranger = response !== null && (response.status === 401 || response.status === 403);
   if (isStranger) showLogin();
   byId("refusal").hidden = isStranger || !refusal;
-  byId("refusal").textContent = refusal && refusal.error ? `The coordinator refuses to tell more: ${refusal.error.message}.` : "";
+  byId("refusal").textContent = refusal && refusal.error ? `The coordinator refused to send updates: ${refusal.error.message}.` : "";
   retry = setTimeout(connect, isStranger ? LOGIN_MS : RETRY_MS);
 }
 

@@ -6,20 +6,20 @@ const SLEPT_MS = 2000;
 
 // tone: the colour; path: the shape, drawn in 16 x 16; words: what it means.
 const SHAPES = {
-  check: { tone: "good", path: "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1zm-1.2 10L3.6 7.8 5 6.4l1.8 1.8L11 4l1.4 1.4z", words: "serves, or all is well" },
-  half: { tone: "busy", path: "M8 1a7 7 0 1 0 0 14V13A5 5 0 0 1 8 3zm0 0v14a7 7 0 0 0 0-14z", words: "on its way up: preparing, starting, recovering" },
-  down: { tone: "busy", path: "M6 1h4v6h4l-6 8-6-8h4z", words: "on its way down: draining" },
-  square: { tone: "unknown", path: "M2 2h12v12H2zm2 2v8h8V4z", words: "stopped" },
-  triangle: { tone: "warn", path: "M8 1l7 13H1zM7 6v4h2V6zm0 5v2h2v-2z", words: "a warning: not ready, or waits before its next start" },
-  octagon: { tone: "bad", path: "M5 1h6l4 4v6l-4 4H5l-4-4V5zm0 4v6h2V5zm4 0v6h2V5z", words: "held or frozen: not before its cause is gone" },
-  cross: { tone: "bad", path: "M3 1l5 5 5-5 2 2-5 5 5 5-2 2-5-5-5 5-2-2 5-5-5-5z", words: "unsafe: data cannot be written or read, or the next failure may lose some" },
-  diamond: { tone: "unknown", path: "M8 0l8 8-8 8-8-8zM7 11v2h2v-2zM6 5v1h1.5a.7.7 0 1 1 1 .8L7 8v2h2V8.600a2.500 2.500 0 1 0-3-3.600z", words: "not known: never heard, or not for a while" },
-  dot: { tone: "busy", path: "M7 2h2v2H7zM6 6h3v6h2v2H5v-2h2V8H6z", words: "for your information" },
+  check: { tone: "good", path: "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1zm-1.2 10L3.6 7.8 5 6.4l1.8 1.8L11 4l1.4 1.4z", words: "Serving or healthy" },
+  half: { tone: "busy", path: "M8 1a7 7 0 1 0 0 14V13A5 5 0 0 1 8 3zm0 0v14a7 7 0 0 0 0-14z", words: "Preparing, starting or recovering" },
+  down: { tone: "busy", path: "M6 1h4v6h4l-6 8-6-8h4z", words: "Draining before a shutdown" },
+  square: { tone: "unknown", path: "M2 2h12v12H2zm2 2v8h8V4z", words: "Stopped" },
+  triangle: { tone: "warn", path: "M8 1l7 13H1zM7 6v4h2V6zm0 5v2h2v-2z", words: "Warning: not ready, or waiting before the next start attempt" },
+  octagon: { tone: "bad", path: "M5 1h6l4 4v6l-4 4H5l-4-4V5zm0 4v6h2V5zm4 0v6h2V5z", words: "Start blocked (HELD) or frozen until the cause is fixed" },
+  cross: { tone: "bad", path: "M3 1l5 5 5-5 2 2-5 5 5 5-2 2-5-5-5 5-2-2 5-5-5-5z", words: "Unsafe: data cannot be written or read, or the next failure may lose data" },
+  diamond: { tone: "unknown", path: "M8 0l8 8-8 8-8-8zM7 11v2h2v-2zM6 5v1h1.5a.7.7 0 1 1 1 .8L7 8v2h2V8.600a2.500 2.500 0 1 0-3-3.600z", words: "Unknown: never seen, or not seen recently" },
+  dot: { tone: "busy", path: "M7 2h2v2H7zM6 6h3v6h2v2H5v-2h2V8H6z", words: "Information" },
 };
 const STATES = { SERVING: "check", PREPARING: "half", STARTING: "half", RECOVERING: "half", DRAINING: "down",
   STOPPED: "square", BACKOFF: "triangle", HELD: "octagon", FROZEN: "octagon" };
 const VERDICTS = { OK: "check", DEGRADED: "triangle", UNSAFE: "cross", UNKNOWN: "diamond" };
-const ANSWERS = { yes: ["check", "Yes"], no: ["cross", "No"], unknown: ["diamond", "Not known, so no"] };
+const ANSWERS = { yes: ["check", "Yes"], no: ["cross", "No"], unknown: ["diamond", "Unknown, so treat it as unsafe"] };
 const SEVERITIES = { info: "dot", unknown: "diamond", warning: "triangle", critical: "cross" };
 
 const byId = (id) => document.getElementById(id);
@@ -53,12 +53,16 @@ function seconds(value) {
   if (value < 120) return `${Math.round(value)} s`;
   return value < 7200 ? `${Math.round(value / 60)} min` : `${Math.round(value / 3600)} h`;
 }
-const size = (bytes) => (bytes < 2 ** 30 ? `${Math.round(bytes / 2 ** 20)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`);
+// Rounds like rounded_size() in common/units.cpp, so that sizes agree with the coordinator's messages.
+function size(bytes) {
+  if (bytes < 2 ** 20) return `${Math.floor(bytes / 2 ** 10)} KiB`;
+  return bytes < 2 ** 30 ? `${Math.floor(bytes / 2 ** 20)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;
+}
 const plural = (count, one, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
 const terms = (rows) => rows.map(([term, value]) =>
   element("div", {}, element("dt", {}, term), element("dd", {}, value)));
 const blockerItem = ({ code, message }) => element("li", {}, element("span", { class: "code" }, code), ` ${message}`);
-const known = (value) => (value === null || value === undefined ? "not known" : String(value));
+const known = (value) => (value === null || value === undefined ? "unknown" : String(value));
 
 // The browser's clock that never jumps stands still while a laptop sleeps: what was missed is added.
 let slept = 0;
@@ -102,9 +106,9 @@ function pageSecret() {
 // As the plan of a roll has it.
 function restartWords({ restart_blockers }) {
   const nodes = [...new Set(restart_blockers.map((blocker) => blocker.node))];
-  if (!nodes.length) return "Each node may be restarted now, in turn.";
+  if (!nodes.length) return "All nodes can be restarted safely now, one after another.";
   const rest = nodes.length - 6;
-  return `Not to be restarted now: ${nodes.slice(0, 6).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}. The plan below says why.`;
+  return `Not safe to restart now: ${nodes.slice(0, 6).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}. To see why, select "Show the plan".`;
 }
 
 function showVerdict({ health, cluster }) {
@@ -115,14 +119,14 @@ function showVerdict({ health, cluster }) {
   byId("verdict-word").textContent = health.verdict;
   byId("restart").textContent = restartWords(health);
   const partitions = cluster.partitions;
-  const of = (key) => (partitions ? known(partitions[key]) : "not known");
+  const of = (key) => (partitions ? known(partitions[key]) : "unknown");
   const figures = [
     ["Brokers", `${known(cluster.brokers.registered)} of ${cluster.brokers.wanted} registered`],
-    ["Controller", known(cluster.controller)],
+    ["Active controller", known(cluster.controller)],
     ...(cluster.zookeeper.wanted
-      ? [["ZooKeeper", `${cluster.zookeeper.serving} of ${cluster.zookeeper.wanted} serve`],
-        ["Leader of ZooKeeper", known(cluster.zookeeper.leader)]]
-      : [["Controllers", `${cluster.controllers.serving} of ${cluster.controllers.wanted} vote`]]),
+      ? [["ZooKeeper", `${cluster.zookeeper.serving} of ${cluster.zookeeper.wanted} serving`],
+        ["ZooKeeper leader", known(cluster.zookeeper.leader)]]
+      : [["Controllers", `${cluster.controllers.serving} of ${cluster.controllers.wanted} voting`]]),
     ["Topics", known(cluster.topics)],
     ["Partitions", of("total")],
   ];
@@ -154,7 +158,7 @@ function findingItem(finding, open) {
         element("span", { class: "quiet" }, finding.severity), " ",
         finding.blocks_restart ? element("span", { class: "tag" }, "blocks restarts") : ""),
       element("p", {}, finding.message),
-      finding.next_step ? element("p", { class: "next" }, element("strong", {}, "Next: "), finding.next_step) : "",
+      finding.next_step ? element("p", { class: "next" }, element("strong", {}, "Next step: "), finding.next_step) : "",
       partitionList(finding, open)));
 }
 
@@ -182,7 +186,7 @@ async function ask(path, options) {
   const response = await fetch(path, { ...options, signal: AbortSignal.timeout(ANSWER_MS) });
   const body = await response.json();
   if (response.ok) return body;
-  const error = new Error(body.error ? [body.error.message, ...body.error.blockers].join("; ") : `status ${response.status}`);
+  const error = new Error(body.error ? [body.error.message, ...body.error.blockers].join("; ") : `HTTP status ${response.status}`);
   error.refused = response.status < 500;
   throw error;
 }
@@ -196,17 +200,18 @@ async function onlyOnce(button, work) {
 }
 
 // What was asked once does not follow the cluster: it says how long ago that was.
-function markAsked(note) {
+function markAsked(note, freshSeconds) {
   note.dataset.askedAt = now();
+  note.dataset.freshSeconds = freshSeconds;
   showAsked();
 }
 
 function showAsked() {
   for (const note of document.querySelectorAll("[data-asked-at]")) {
     const passed = (now() - Number(note.dataset.askedAt)) / 1000;
-    const old = passed > (latest.snapshot ? latest.snapshot.fresh_seconds : 0);
+    const old = passed > Number(note.dataset.freshSeconds);
     note.classList.toggle("warn", old);
-    note.textContent = `Asked ${Math.round(passed) < 120 ? `${Math.round(passed)} s` : seconds(passed)} ago${old ? ": ask again" : ""}`;
+    note.textContent = `Checked ${Math.round(passed) < 120 ? `${Math.round(passed)} s` : seconds(passed)} ago${old ? "; this may be out of date" : ""}`;
   }
 }
 
@@ -217,9 +222,9 @@ async function askMayStop(node, output, note) {
     const [drawn, words] = ANSWERS[answer.answer] || ANSWERS.unknown;
     output.replaceChildren(shape(drawn), element("strong", {}, ` ${words}`),
       element("ul", {}, ...answer.blockers.map(blockerItem)));
-    markAsked(note);
+    markAsked(note, latest.snapshot ? latest.snapshot.fresh_seconds : 0);
   } catch (error) {
-    output.textContent = `No answer: ${error.message}`;
+    output.textContent = `The check failed: ${error.message}`;
   }
 }
 
@@ -227,7 +232,7 @@ function makeCard(node) {
   const summary = element("summary");
   const more = element("div", { class: "more" });
   const output = element("div", { role: "status", class: "may-stop answer" });
-  const button = element("button", { type: "button" }, "May it stop now?");
+  const button = element("button", { type: "button" }, "Check if it is safe to stop");
   const note = element("span", { class: "quiet" });
   button.addEventListener("click", () => onlyOnce(button, () => askMayStop(node.name, output, note)));
   const item = element("li", { class: "node", "data-node": node.name },
@@ -245,16 +250,16 @@ const isSilent = (name) => {
 function nodeFacts(node) {
   const facts = [];
   if (node.kafka) {
-    facts.push([`${plural(node.kafka.partitions, "replica")}, leads ${node.kafka.leaders}`]);
+    facts.push([`${plural(node.kafka.partitions, "replica")}, leader of ${node.kafka.leaders}`]);
     if (!node.kafka.registered) facts.push(["not registered", true]);
     if (node.kafka.under_min_isr) facts.push([`${node.kafka.under_min_isr} under min ISR`, true]);
     if (node.kafka.at_min_isr) facts.push([`${node.kafka.at_min_isr} at min ISR`, true]);
     if (node.kafka.under_replicated) facts.push([`${node.kafka.under_replicated} under-replicated`, true]);
   }
   if (node.zookeeper && node.zookeeper.synced_followers !== null) {
-    facts.push([`${plural(node.zookeeper.synced_followers, "follower")} synced`]);
+    facts.push([`${plural(node.zookeeper.synced_followers, "follower")} in sync`]);
   }
-  if (node.disk_used_percent !== null) facts.push([`disk ${node.disk_used_percent} % full`]);
+  if (node.disk_used_percent !== null) facts.push([`disk ${node.disk_used_percent}% full`]);
   return facts.flatMap(([text, trouble], index) => [index ? " \u00b7 " : "",
     element("span", { class: trouble ? "trouble" : null }, text)]);
 }
@@ -267,8 +272,8 @@ function fillCard(card, node) {
   const drawn = notReady ? "triangle" : name;
   const heard = latest.ages.heard[node.name];
   const word = silent
-    ? (heard === null || heard === undefined ? "never heard"
-      : `silent, was ${node.state} ${seconds(heard + (now() - latest.at) / 1000)} ago`)
+    ? (heard === null || heard === undefined ? "never seen"
+      : `not responding, was ${node.state} ${seconds(heard + (now() - latest.at) / 1000)} ago`)
     : node.state + (notReady ? ", not ready" : "");
   const shown = JSON.stringify([node, word, drawn]);
   if (shown === card.shown) return;
@@ -278,14 +283,14 @@ function fillCard(card, node) {
   const tags = [];
   if (node.kafka && node.kafka.controller) tags.push("controller");
   if (node.zookeeper && node.zookeeper.mode) tags.push(node.zookeeper.mode);
-  if (node.on_hold) tags.push("on hold");
+  if (node.on_hold) tags.push("maintenance hold");
   summary.replaceChildren(shape(drawn),
     element("span", { class: "head" }, element("span", { class: "name" }, node.name), " ",
       ...tags.map((tag) => element("span", { class: "tag" }, tag))),
     element("span", { class: "state" }, word), " ",
     element("span", { class: "facts" }, ...nodeFacts(node)));
-  const rows = [["Why", node.code ? `${node.code}: ${node.reason}` : node.reason], ["Next", node.next_step],
-    ["Last answer", node.silence], ["Address", node.address], ["Version", node.version],
+  const rows = [["Reason", node.code ? `${node.code}: ${node.reason}` : node.reason], ["Next step", node.next_step],
+    ["Last error", node.silence], ["Address", node.address], ["Version", node.version],
     ["Restarts", node.restarts ? String(node.restarts) : ""]];
   more.replaceChildren(element("dl", {}, ...rows.filter((row) => row[1]).flatMap(([term, value]) =>
     [element("dt", {}, term), element("dd", {}, value)])));
@@ -336,8 +341,8 @@ function showTopics(topics, more, isKnown) {
     ["under_replicated", "Under-replicated"], ["partitions", "Partitions"]];
   byId("topics").hidden = topics.length === 0;
   byId("no-topics").textContent = topics.length ? ""
-    : isKnown ? "None is offline, out of sync or without a replica to spare that it should have."
-      : "Not known: there is no recent snapshot of Kafka's metadata.";
+    : isKnown ? "No partition is offline, under-replicated or unexpectedly at min ISR."
+      : "The partition state is unknown because there is no recent snapshot of Kafka's metadata.";
   byId("topics").tBodies[0].replaceChildren(...topics.map((topic) => element("tr", { "data-topic": topic.name },
     element("th", { scope: "row" }, topic.name),
     ...columns.map(([key, label]) => element("td", { "data-label": label, class: cellClass(key, topic[key]) },

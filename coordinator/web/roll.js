@@ -6,6 +6,11 @@ const OPERATION_STATES = { RUNNING: "half", PAUSING: "down", PAUSED: "octagon", 
   CANCELLED: "square", DONE: "check" };
 const PHASES = { waiting: "square", stopping: "down", starting: "half", catching_up: "half", leading: "half", moving: "half",
   done: "check" };
+const OPERATION_TITLES = { roll: "Rolling restart", restart: "Restart", "agent-upgrade": "Agent upgrade",
+  apply: "Configuration change", settings: "Configuration change", rebalance: "Partition reassignment",
+  migrate: "KRaft migration", "add-votes": "Quorum change", "remove-votes": "Quorum change",
+  disks: "Log directory reassignment" };
+const PLAN_FRESH_SECONDS = 60; // long enough to read the plan; the coordinator plans again when the restart starts
 
 const order = (path, body, headers = {}) => ask(path, {
   method: "POST",
@@ -17,10 +22,10 @@ const when = (time) => element("time", { class: "quiet", datetime: time }, new D
 /* ---- the plan ---- */
 
 function planParts(plan) {
-  const parts = [element("p", {}, plan.batches.length ? `${planSize(plan)}:` : "No node may be restarted now.")];
+  const parts = [element("p", {}, plan.batches.length ? `${planSize(plan)}:` : "No node can be restarted safely now.")];
   parts.push(element("ol", {}, ...plan.batches.map((batch) =>
     element("li", {}, element("strong", {}, `${batch.number}. ${batch.nodes.join(", ")}`), ` ${batch.why}`))));
-  if (plan.last) parts.push(element("p", {}, `Last is ${plan.last.node}: ${plan.last.why}`));
+  if (plan.last) parts.push(element("p", {}, `The last node is ${plan.last.node}: ${plan.last.why}`));
   if (plan.refused.length) {
     parts.push(element("h3", {}, "Refused"), element("ul", {}, ...plan.refused.map((blocker) =>
       element("li", {}, shape("cross"), element("strong", {}, ` ${blocker.node} ${blocker.code}`), ` ${blocker.message}`))));
@@ -37,28 +42,28 @@ let planKey = ""; // the same plan begins once, however often that is asked for
 async function askPlan() {
   try {
     const plan = await order("/v1/plan", { kind: "roll" });
-    byId("sure-words").textContent = `${planSize(plan)}. Each waits until the one before is back; it can be paused and cancelled.`;
+    byId("sure-words").textContent = `${planSize(plan)}. Each batch waits until the previous one has recovered. You can pause or cancel the restart.`;
     planKey = newKey();
     byId("plan").replaceChildren(...planParts(plan));
     byId("begin-button").hidden = plan.batches.length === 0 || plan.refused.length > 0;
-    markAsked(byId("plan-note"));
+    markAsked(byId("plan-note"), PLAN_FRESH_SECONDS);
   } catch (error) {
     byId("begin-button").hidden = true;
-    byId("plan").textContent = `No plan: ${error.message}`;
+    byId("plan").textContent = `The restart could not be planned: ${error.message}`;
   }
 }
 
 async function begin() {
   try {
-    const operation = await order("/v1/operations", { kind: "roll", reason: "asked for on the page" },
+    const operation = await order("/v1/operations", { kind: "roll", reason: "requested from the dashboard" },
       { "Idempotency-Key": planKey });
-    byId("plan").textContent = operation.ended ? `This restart was ${operation.id}, which is over: show the plan again.` : "";
+    byId("plan").textContent = operation.ended ? `This restart already ran as ${operation.id}. Show the plan again to start a new one.` : "";
     byId("begin-button").hidden = true;
     showOperation(operation);
     if (!operation.ended) byId("present").focus();
   } catch (error) {
-    byId("plan").textContent = error.refused ? `Not begun: ${error.message}`
-      : `It is not known whether it has begun: ${error.message}. If it has, it is shown below; to ask again begins no second one.`;
+    byId("plan").textContent = error.refused ? `The restart was refused: ${error.message}`
+      : `The restart may or may not have started: ${error.message}. If it did, it appears at the top. Retrying does not start a second one.`;
   }
 }
 
@@ -70,7 +75,7 @@ async function steer(event) {
   try {
     showOperation(await order(`/v1/operations/${encodeURIComponent(id)}/${event}`, {}));
   } catch (error) {
-    byId("steering-answer").textContent = `${error.refused ? "Not done" : "Not known whether it is done"}: ${error.message}`;
+    byId("steering-answer").textContent = `${error.refused ? "The request was refused" : "The request may or may not have succeeded"}: ${error.message}`;
   }
 }
 
@@ -78,11 +83,11 @@ function operationFigures(operation) {
   const figures = [["Nodes", `${operation.nodes_done} of ${operation.nodes_total} done`]];
   const { moves } = operation;
   if (moves?.bytes) figures.push(["Copied", `${size(moves.bytes_done)} of ${size(moves.bytes)}`]);
-  if (moves?.rate) figures.push(["Now", `${size(moves.rate)} a second`]);
-  if (operation.eta_seconds !== null) figures.push(["Left", `about ${seconds(operation.eta_seconds)}`]);
+  if (moves?.rate) figures.push(["Rate", `${size(moves.rate)}/s`]);
+  if (operation.eta_seconds !== null) figures.push(["Time left", `about ${seconds(operation.eta_seconds)}`]);
   if (operation.partitions_catching_up) figures.push(["Catching up", plural(operation.partitions_catching_up, "partition")]);
-  if (operation.leaders_to_return) figures.push(["To return", plural(operation.leaders_to_return, "leader")]);
-  figures.push(["Clients waited at most", seconds(operation.longest_wait_ms / 1000)]);
+  if (operation.leaders_to_return) figures.push(["Awaiting preferred leader", plural(operation.leaders_to_return, "partition")]);
+  figures.push(["Longest client stall", seconds(operation.longest_wait_ms / 1000)]);
   return figures;
 }
 
@@ -102,7 +107,7 @@ function nodeItem(node, moves) {
 
 // What it waited for when it halted is why; it is not looked at any more.
 function waitItems({ state, waits }) {
-  const heading = state === "HALTED" && waits.length ? [element("li", { class: "quiet" }, "When it halted:")] : [];
+  const heading = state === "HALTED" && waits.length ? [element("li", { class: "quiet" }, "When the operation halted, it was waiting for:")] : [];
   return [...heading, ...waits.map(blockerItem)];
 }
 
@@ -117,6 +122,7 @@ function showOperation(operation) {
   byId("operation").hidden = !operation;
   if (!operation) return;
   placeOperation(operation);
+  byId("present-title").textContent = `${OPERATION_TITLES[operation.kind] || "Operation"} in progress`;
   const drawn = OPERATION_STATES[operation.state] || "diamond";
   const { id, state } = byId("operation").dataset;
   if (id !== operation.id || state !== operation.state) byId("steering-answer").textContent = "";
@@ -125,7 +131,7 @@ function showOperation(operation) {
   byId("operation-head").replaceChildren(shape(drawn),
     element("strong", { class: SHAPES[drawn].tone }, ` ${operation.id} ${operation.state}`),
     ` by ${operation.by}${operation.reason ? `: ${operation.reason}` : ""} `,
-    element("span", { class: "quiet" }, operation.ended ? "ended " : "begun "), when(operation.ended || operation.created));
+    element("span", { class: "quiet" }, operation.ended ? "ended " : "started "), when(operation.ended || operation.created));
   byId("operation-message").textContent = operation.message;
   byId("operation-figures").replaceChildren(...terms(operationFigures(operation)));
   byId("operation-waits").replaceChildren(...waitItems(operation));

@@ -148,7 +148,7 @@ class Page(unittest.TestCase):
         self.assertEqual(self.browser.driver.current_url, f"{self.origin}/", "a secret is left in the address")
         self.check_console()
         self.browser.driver.get(self.link)
-        self.assertIn("This link does not work", self.text("main"))
+        self.assertIn("This login link is no longer valid", self.text("main"))
         self.check_console("403 (Forbidden)")
         self.browser.driver.get(self.origin + "/")
         self.browser.run("window.notReloaded = true")
@@ -156,11 +156,11 @@ class Page(unittest.TestCase):
     def test_3_shows_a_cluster_that_is_well(self):
         self.verdict("OK")
         self.live()
-        self.assertRegex(self.text("#age"), r"^Live: as of \d[\d.]* s ago$")
+        self.assertRegex(self.text("#age"), r"^Live: updated \d[\d.]* s ago$")
         self.assertEqual(self.text("#cluster"), NAME)
         self.assertTrue(self.browser.driver.title.startswith("OK"))
         self.assertFalse(self.is_shown("#why") or self.is_shown("#stale") or self.is_shown("#topics"))
-        self.assertIn("None", self.text("#no-topics"))
+        self.assertIn("No partition is offline", self.text("#no-topics"))
         cards = self.browser.run(CARDS)
         self.assertEqual({name: card["rack"] for name, card in cards.items()}, {
             "kafka-0": "Rack a", "kafka-1": "Rack b", "kafka-2": "Rack c",
@@ -180,12 +180,12 @@ class Page(unittest.TestCase):
                          "document.querySelector('[data-node=kafka-1] button').click();"
                          "document.getElementById('plan-button').click()")
         self.browser.wait("yes", "return document.querySelector('[data-node=kafka-1] .answer').textContent.includes('Yes')")
-        self.assertRegex(self.text("[data-node=kafka-1] .asking"), r"Asked \d+ s ago")
+        self.assertRegex(self.text("[data-node=kafka-1] .asking"), r"Checked \d+ s ago")
         batches = self.browser.wait("a plan", "return [...document.querySelectorAll('#plan ol strong')]"
                                     ".map((batch) => batch.textContent)")
         self.assertEqual(sorted(batch.split()[1] for batch in batches),
                          ["kafka-0", "kafka-1", "kafka-2", "zookeeper-1", "zookeeper-2", "zookeeper-3"])
-        self.assertIn("Last is", self.text("#plan"))
+        self.assertIn("The last node is", self.text("#plan"))
         self.check_looks("asked")
 
     def test_5_follows_a_broker_that_stops_and_comes_back(self):
@@ -202,7 +202,7 @@ class Page(unittest.TestCase):
         self.assertEqual((card["words"], card["shape"]), ("STOPPED", "square"))
         self.assertEqual(self.browser.run("return document.querySelector('#verdict svg').dataset.shape"), "triangle")
         self.assertEqual(self.text("#verdict-word"), "DEGRADED")
-        self.assertRegex(self.text("#restart"), "^Not to be restarted now: .*kafka-0")
+        self.assertRegex(self.text("#restart"), "^Not safe to restart now: .*kafka-0")
         self.assertIn("ballast node start kafka-1", self.text("[data-code=NODE_NOT_READY]"))
         self.assertIn("kept-0", self.text("[data-code=UNDER_REPLICATED] details"))
         self.assertEqual(self.browser.run(TROUBLE), {"kept": {
@@ -244,14 +244,14 @@ class Page(unittest.TestCase):
         try:
             self.live("no", limit=10)
             self.browser.wait("that it is stale", "return !document.getElementById('stale').hidden", limit=15)
-            self.assertRegex(self.text("#stale"), r"^STALE: what is shown may be \d.* old. The coordinator is not heard for \d")
+            self.assertRegex(self.text("#stale"), r"^STALE: the data shown may be \d.* old. The coordinator has not responded for \d")
             self.assertRegex(self.text("#verdict"), r"OK\s+\d.* ago")
             self.assertTrue(self.browser.driver.title.startswith("STALE OK"))
             self.browser.wait("that no node is heard",
                               "return document.querySelectorAll('.node:not([data-state=SILENT])').length === 0", limit=10)
             cards = self.browser.run(CARDS)
             self.assertEqual({card["shape"] for card in cards.values()}, {"diamond"})
-            self.assertRegex(cards["kafka-0"]["words"], r"silent, was SERVING \d.* ago")
+            self.assertRegex(cards["kafka-0"]["words"], r"not responding, was SERVING \d.* ago")
             self.check_looks("stale")
         finally:
             os.kill(frozen, signal.SIGCONT)
@@ -286,7 +286,8 @@ class Page(unittest.TestCase):
         self.operation("RUNNING")
         self.assertEqual(self.browser.run("return document.querySelector('#live > section').contains(document.activeElement) && "
                                           "document.getElementById('operation').parentElement.id"), "present")
-        self.assertIn("asked for on the page", self.text("#operation-head"))
+        self.assertEqual(self.text("#present-title"), "Rolling restart in progress")
+        self.assertIn("requested from the dashboard", self.text("#operation-head"))
         self.browser.wait("that it is told", "return document.title.includes('RUNNING') && "
                           "document.getElementById('announcement').textContent.includes('RUNNING')", limit=10)
         self.browser.wait("a node in hand", "return document.querySelector('#operation-nodes [data-phase=starting], "
@@ -324,11 +325,11 @@ class Page(unittest.TestCase):
         ask("replicas: 3", "replica: 3", "did you mean")
         ask("replica: 3", "replicas: 5", "Refused")
         self.assertFalse(self.is_shown("#apply-button"))
-        ask("replicas: 5", "replicas: 3", "Nothing differs")
-        ask("config: {}", "config: {num.io.threads: 9}", "nobody restarts")
+        ask("replicas: 5", "replicas: 3", "There are no changes")
+        ask("config: {}", "config: {num.io.threads: 9}", "no restart needed")
         self.check_looks("document")
         self.browser.run("document.getElementById('apply-button').click()")
-        self.assertIn("1 change: nobody restarts", self.text("#apply-sure"))
+        self.assertIn("1 change: no restart needed", self.text("#apply-sure"))
         self.browser.run("document.getElementById('apply-sure-button').click()")
         self.browser.wait("that it is done", "const { id, state } = document.getElementById('operation').dataset;"
                           "return id.startsWith('settings') && state === 'DONE'", limit=30)
