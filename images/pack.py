@@ -34,7 +34,7 @@ def settings(dockerfile):
         elif word == "ENTRYPOINT":
             config["Entrypoint"] = json.loads(rest)
         elif word not in ("COPY", "", "#"):
-            sys.exit(f"{dockerfile}: {word} is not known here")
+            sys.exit(f"{dockerfile}: the instruction {word} is not supported")
     return config
 
 

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: ballast
-description: Apache Kafka with ZooKeeper, kept steady by an agent beside every node and one coordinator
+description: Apache Kafka in KRaft or ZooKeeper mode, operated safely by an agent in every pod and one coordinator
 type: application
 version: 0.1.0
 appVersion: 0.1.0

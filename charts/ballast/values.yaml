@@ -1,32 +1,32 @@
-# All that can be set. `kafka`, `zookeeper`, `controllers` and `logging` are the cluster's document,
-# with keys of their pods among them.
+# All values and their defaults. `kafka`, `zookeeper`, `controllers` and `logging` hold the cluster
+# configuration (cluster.yaml) together with the pod settings. README.md describes each value.
 
 kafka:
-  version: 3.9.2               # 4.4.0: without ZooKeeper
+  version: 3.9.2               # Kafka 4, e.g. 4.4.0, runs in KRaft mode
   replicas: 3
-  racks: []                    # [a, b, c]: dealt out to the brokers in turn; or
-  rack: {topologyKey: ""}      # topology.kubernetes.io/zone: the label of its machine is a broker's rack
+  racks: []                    # e.g. [a, b, c], assigned to the brokers round-robin
+  rack: {topologyKey: ""}      # instead of racks: a Kubernetes node label, e.g. topology.kubernetes.io/zone
   config: {}                   # server.properties keys
-  # listeners: []              # for clients outside, see README.md
-  # plugins: []                # jars in an image of your own, or folders of jars
-  # secrets: []                # Secrets that brokers find as /secrets/NAME: certificates, keytabs
-  jvm: {options: []}           # heap: 2Gi; else half of the memory limit
+  # listeners: []              # additional listeners, e.g. for external clients
+  # plugins: []                # paths of jars, or of directories of jars, in your own image
+  # secrets: []                # Secrets to mount at /secrets/NAME, e.g. certificates or keytabs
+  jvm: {options: []}           # add e.g. heap: 2Gi; the default heap is half of the memory limit
   storage:
-    size: 10Gi                 # of each broker's volume
-    # firstSize: 10Gi          # once `size` was raised: what it was at first
-    class: ""                  # the StorageClass; empty: the namespace's default
+    size: 10Gi                 # size of each broker's volume
+    # firstSize: 10Gi          # when you increase `size`, set this to the size at installation
+    class: ""                  # StorageClass; empty uses the default class
   resources:
     requests: {cpu: 100m, memory: 1Gi}
     limits: {memory: 1Gi}
-  image: ""                    # a whole name, where it is not that of `image`
+  image: ""                    # full image name; overrides the top-level `image`
   priorityClassName: ""
   nodeSelector: {}
   tolerations: []
-  affinity: {}                 # instead of: rather on different machines
-  topologySpreadConstraints: []  # instead of: rather in different zones
+  affinity: {}                 # replaces the default, which prefers different Kubernetes nodes
+  topologySpreadConstraints: []  # replaces the default, which prefers different zones
 
 zookeeper:
-  replicas: 3                  # 1, 3, 5, 7 or 9; 0: none, as with Kafka 4
+  replicas: 3                  # 1, 3, 5, 7 or 9; 0 selects KRaft mode; Kafka 4 ignores it
   config: {}                   # zoo.cfg keys
   jvm: {options: []}
   storage: {size: 5Gi, class: ""}
@@ -41,7 +41,7 @@ zookeeper:
   topologySpreadConstraints: []
 
 controllers:
-  replicas: 0                  # in pods of their own; 0 without ZooKeeper: the first brokers
+  replicas: 0                  # dedicated KRaft controllers; with 0, KRaft runs in combined mode
   jvm: {options: []}
   storage: {size: 5Gi, class: ""}
   resources:
@@ -54,7 +54,7 @@ controllers:
   affinity: {}
   topologySpreadConstraints: []
 
-logging: {level: INFO, format: text}  # or json
+logging: {level: INFO, format: text}  # format is text or json
 
 # authorization: {superUsers: [], allowEveryoneIfNoAclFound: false}
 # secrets: {vault: {address: "", ca: "", login: kubernetes, role: ""}}
@@ -62,7 +62,7 @@ logging: {level: INFO, format: text}  # or json
 # kerberos: {realm: "", kdc: [], keytab: /secrets/my-keytab/keytab}
 # oauth: {issuer: "", keys: "", audience: ""}
 
-operations: {window: ""}       # "Sat 02:00-05:00", in UTC: when changes of these values begin
+operations: {window: ""}       # maintenance window for changed values, in UTC, e.g. "Sat 02:00-05:00"
 
 coordinator:
   resources:
@@ -74,27 +74,27 @@ coordinator:
   tolerations: []
   affinity: {}
 
-# REPOSITORY/node:TAG-kafka-VERSION and REPOSITORY/coordinator:TAG
+# The images are REPOSITORY/node:TAG-kafka-VERSION and REPOSITORY/coordinator:TAG
 image:
-  repository: ballast          # as registry.example.com/ballast; this one is no registry's
-  tag: ""                      # empty: the chart's appVersion
-  pullPolicy: ""               # empty: IfNotPresent, and Never for ballast/..., which are imported
-  pullSecrets: []              # [{name: my-registry}]
+  repository: ballast          # e.g. registry.example.com/ballast; the default is not in any registry
+  tag: ""                      # empty uses the chart's appVersion
+  pullPolicy: ""               # empty uses Never for imported ballast/... images, otherwise IfNotPresent
+  pullSecrets: []              # e.g. [{name: my-registry}]
 
-pdb: {create: true}            # one of the nodes' pods may be evicted at a time
+pdb: {create: true}            # allow only one broker, controller or ZooKeeper pod to be evicted at a time
 
 networkPolicy:
   enabled: false
-  clients: []                  # NetworkPolicyPeers that reach the brokers; empty: all
+  clients: []                  # NetworkPolicyPeers that may connect to the brokers; empty allows all
 
-metrics:                       # for Prometheus' operator, and Grafana's sidecar
+metrics:                       # for the Prometheus Operator and the Grafana dashboard sidecar
   serviceMonitor: {enabled: false, labels: {}}
-  prometheusRule: {enabled: false, labels: {}}  # once for all clusters of a Prometheus
+  prometheusRule: {enabled: false, labels: {}}  # enable in only one release per Prometheus
   dashboards: {enabled: false, labels: {grafana_dashboard: "1"}}
 
 clusterDomain: cluster.local
-clusterId: ""                  # without ZooKeeper, at the birth; empty: made of name and namespace
-fullnameOverride: ""           # the cluster's name; empty: the release's
+clusterId: ""                  # KRaft cluster ID, used only at creation; empty derives it from name and namespace
+fullnameOverride: ""           # cluster name; empty uses the release name
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

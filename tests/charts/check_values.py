@@ -19,7 +19,7 @@ REFUSED = [
     ("kafka.jvm.home=/opt/java", "'/kafka/jvm': additional properties 'home' not allowed"),
     ("kafka.listeners[0].nodePort=1", "'/kafka/listeners/0'"),
     ("kafka.listeners[0].name=a,kafka.listeners[0].port=9094,kafka.listeners[0].type=nodeport", "missing property 'advertised'"),
-    ("kafka.racks={a,b},kafka.rack.topologyKey=topology.kubernetes.io/zone", "kafka.racks and kafka.rack.topologyKey both say"),
+    ("kafka.racks={a,b},kafka.rack.topologyKey=topology.kubernetes.io/zone", "kafka.racks and kafka.rack.topologyKey cannot both be set"),
     ("kafka.rack.topologykey=zone", "'/kafka/rack': additional properties 'topologykey' not allowed"),
     ("kafka.rack.topologyKey=a b", "'/kafka/rack/topologyKey'"),
     ("kafka.replicas=0", "'/kafka/replicas'"),
@@ -33,8 +33,8 @@ REFUSED = [
     ("image.pullPolicy=Sometimes", "'/image/pullPolicy'"),
     ("image.tag=a b", "'/image/tag'"),
     ("metrics.serviceMonitor.enable=true", "'/metrics/serviceMonitor'"),
-    ("fullnameOverride=Demo", "'Demo' is no name for a cluster: write 1 to 40 of a-z"),
-    ("fullnameOverride=" + "a" * 41, "is no name for a cluster"),
+    ("fullnameOverride=Demo", "'Demo' is not a valid cluster name: the release name or fullnameOverride must have 1 to 40"),
+    ("fullnameOverride=" + "a" * 41, "is not a valid cluster name"),
 ]
 
 

@@ -15,7 +15,7 @@ NODE = JOB + ',instance=~"$instance"'
 # A panel: title, unit, what it shows as {legend: expression}, and for a single figure its limits
 # {from: colour}.
 CLUSTER = [
-    ("How it is", [
+    ("Overview", [
         ("Brokers", "none", {"": f"sum(kafka_server_replicamanager_leadercount{{{JOB}}} >= bool 0)"}, {0: "text"}),
         ("Active controllers", "none",
          {"": f"sum(kafka_controller_kafkacontroller_activecontrollercount{{{JOB}}})"}, {0: "red", 1: "green", 2: "red"}),
@@ -52,18 +52,18 @@ CLUSTER = [
 ]
 BROKER = [
     ("Requests", [
-        ("Time of Produce requests, 99 of 100", "ms", {"{{instance}}": f"kafka_network_requestmetrics_totaltimems{{{NODE},request=\"Produce\",quantile=\"0.99\"}}"}),
-        ("Time of consumers' Fetch requests, 99 of 100", "ms", {"{{instance}}": f"kafka_network_requestmetrics_totaltimems{{{NODE},request=\"FetchConsumer\",quantile=\"0.99\"}}"}),
+        ("Produce request time, p99", "ms", {"{{instance}}": f"kafka_network_requestmetrics_totaltimems{{{NODE},request=\"Produce\",quantile=\"0.99\"}}"}),
+        ("Consumer fetch request time, p99", "ms", {"{{instance}}": f"kafka_network_requestmetrics_totaltimems{{{NODE},request=\"FetchConsumer\",quantile=\"0.99\"}}"}),
         ("Request handlers idle", "percentunit", {"{{instance}}": f"kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{{{NODE}}}"}),
         ("Network processors idle", "percentunit", {"{{instance}}": f"kafka_network_socketserver_networkprocessoravgidle_percent{{{NODE}}}"}),
         ("Connections", "none", {"{{instance}} {{listener}}": f"sum by (instance, listener) (kafka_server_socket_server_metrics_connection_count{{{NODE}}})"}),
         ("Request queue", "none", {"{{instance}}": f"kafka_network_requestchannel_requestqueuesize{{{NODE}}}"}),
     ]),
     ("Disks", [
-        ("Free", "bytes", {"{{instance}} {{path}}": f"ballast_disk_free_bytes{{{NODE}}}"}),
-        ("Logs", "bytes", {"{{instance}}": f"sum by (instance) (kafka_log_log_size{{{NODE}}})"}),
-        ("Read", "Bps", {"{{instance}}": f"rate(kafka_server_kafkaserver_linux_disk_read_bytes{{{NODE}}}[$__rate_interval])"}),
-        ("Written", "Bps", {"{{instance}}": f"rate(kafka_server_kafkaserver_linux_disk_write_bytes{{{NODE}}}[$__rate_interval])"}),
+        ("Free disk space", "bytes", {"{{instance}} {{path}}": f"ballast_disk_free_bytes{{{NODE}}}"}),
+        ("Log size", "bytes", {"{{instance}}": f"sum by (instance) (kafka_log_log_size{{{NODE}}})"}),
+        ("Disk reads", "Bps", {"{{instance}}": f"rate(kafka_server_kafkaserver_linux_disk_read_bytes{{{NODE}}}[$__rate_interval])"}),
+        ("Disk writes", "Bps", {"{{instance}}": f"rate(kafka_server_kafkaserver_linux_disk_write_bytes{{{NODE}}}[$__rate_interval])"}),
     ]),
     ("JVM", [
         ("Heap", "bytes", {"{{instance}}": f"jvm_memory_used_bytes{{{NODE},area=\"heap\"}}"}),
@@ -75,27 +75,27 @@ BROKER = [
     ]),
     ("Agent", [
         ("Ready", "none", {"{{instance}}": f"ballast_node_ready{{{NODE}}}"}),
-        ("Ends of the JVM", "none", {"{{instance}} {{condition}}": f"increase(ballast_jvm_exits_total{{{NODE}}}[$__rate_interval])"}),
+        ("JVM exits", "none", {"{{instance}} {{condition}}": f"increase(ballast_jvm_exits_total{{{NODE}}}[$__rate_interval])"}),
         ("Log entries", "ops", {"{{instance}} {{level}}": f"rate(ballast_log_entries_total{{{NODE},level=~\"WARN|ERROR|FATAL\"}}[$__rate_interval])"}),
-        ("Time of a collection", "s", {"{{instance}}": f"jmx_scrape_duration_seconds{{{NODE}}}"}),
+        ("Metrics collection time", "s", {"{{instance}}": f"jmx_scrape_duration_seconds{{{NODE}}}"}),
     ]),
 ]
 ZOOKEEPER = [
-    ("How it is", [
-        ("Servers that tell", "none", {"": f"count(zookeeper_numaliveconnections{{{JOB}}})"}, {0: "text"}),
+    ("Overview", [
+        ("Servers reporting", "none", {"": f"count(zookeeper_numaliveconnections{{{JOB}}})"}, {0: "text"}),
         ("Leaders", "none", {"": f"count(zookeeper_numaliveconnections{{{JOB},member_type=~\"Leader|Standalone\"}})"}, {0: "red", 1: "green", 2: "red"}),
         ("Quorum size", "none", {"": f"max(zookeeper_quorumsize{{{JOB}}})"}, {0: "text"}),
     ]),
     ("Load", [
         ("Request latency, average", "ms", {"{{instance}}": f"zookeeper_avgrequestlatency{{{NODE}}}"}),
-        ("Request latency, greatest", "ms", {"{{instance}}": f"zookeeper_maxrequestlatency{{{NODE}}}"}),
+        ("Request latency, maximum", "ms", {"{{instance}}": f"zookeeper_maxrequestlatency{{{NODE}}}"}),
         ("Outstanding requests", "none", {"{{instance}}": f"zookeeper_outstandingrequests{{{NODE}}}"}),
         ("Connections", "none", {"{{instance}}": f"zookeeper_numaliveconnections{{{NODE}}}"}),
         ("Packets received", "pps", {"{{instance}}": f"rate(zookeeper_packetsreceived_total{{{NODE}}}[$__rate_interval])"}),
-        ("Syncs slower than a second", "none", {"{{instance}}": f"increase(zookeeper_fsyncthresholdexceedcount_total{{{NODE}}}[$__rate_interval])"}),
+        ("Fsyncs slower than one second", "none", {"{{instance}}": f"increase(zookeeper_fsyncthresholdexceedcount_total{{{NODE}}}[$__rate_interval])"}),
     ]),
     ("Data", [
-        ("Nodes", "none", {"{{instance}}": f"zookeeper_nodecount{{{NODE}}}"}),
+        ("Znodes", "none", {"{{instance}}": f"zookeeper_nodecount{{{NODE}}}"}),
         ("Watches", "none", {"{{instance}}": f"zookeeper_watchcount{{{NODE}}}"}),
         ("Transaction log", "bytes", {"{{instance}}": f"zookeeper_logdirsize{{{NODE}}}"}),
         ("Snapshots", "bytes", {"{{instance}}": f"zookeeper_datadirsize{{{NODE}}}"}),
@@ -106,45 +106,45 @@ ZOOKEEPER = [
     ]),
 ]
 CONTROLLERS = [
-    ("How it is", [
+    ("Overview", [
         ("Leaders", "none", {"": f"sum(kafka_controller_kafkacontroller_activecontrollercount{{{JOB}}})"}, {0: "red", 1: "green", 2: "red"}),
-        ("Id of the leader", "none", {"": f"max(kafka_server_raftmetrics_current_leader{{{JOB}}})"}, {0: "text"}),
+        ("Leader ID", "none", {"": f"max(kafka_server_raftmetrics_current_leader{{{JOB}}})"}, {0: "text"}),
         ("Fenced brokers", "none", {"": f"max(kafka_controller_kafkacontroller_fencedbrokercount{{{JOB}}})"}, {0: "green", 1: "orange"}),
         ("Metadata errors", "none", {"": f"sum(kafka_controller_kafkacontroller_metadataerrorcount{{{JOB}}})"}, {0: "green", 1: "red"}),
     ]),
     ("Metadata log", [
-        ("Epoch, one more with each election", "none", {"{{instance}}": f"kafka_server_raftmetrics_current_epoch{{{JOB}}}"}),
+        ("Leader epoch (increases with each election)", "none", {"{{instance}}": f"kafka_server_raftmetrics_current_epoch{{{JOB}}}"}),
         ("Committed offset", "none", {"{{instance}}": f"kafka_server_raftmetrics_high_watermark{{{JOB}}}"}),
         ("Commit latency, average", "ms", {"{{instance}}": f"kafka_server_raftmetrics_commit_latency_avg{{{JOB}}}"}),
-        ("Age of a controller's metadata", "ms", {"{{instance}}": f"kafka_controller_kafkacontroller_lastappliedrecordlagms{{{JOB}}}"}),
-        ("Age of a broker's metadata", "ms", {"{{instance}}": f"kafka_server_brokermetadatametrics_last_applied_record_lag_ms{{{JOB}}}"}),
-        ("Heartbeats of brokers that timed out", "none", {"{{instance}}": f"kafka_controller_kafkacontroller_timedoutbrokerheartbeatcount{{{JOB}}}"}),
+        ("Controller metadata lag", "ms", {"{{instance}}": f"kafka_controller_kafkacontroller_lastappliedrecordlagms{{{JOB}}}"}),
+        ("Broker metadata lag", "ms", {"{{instance}}": f"kafka_server_brokermetadatametrics_last_applied_record_lag_ms{{{JOB}}}"}),
+        ("Timed-out broker heartbeats", "none", {"{{instance}}": f"kafka_controller_kafkacontroller_timedoutbrokerheartbeatcount{{{JOB}}}"}),
     ]),
 ]
 COORDINATOR = [
-    ("Verdict", [
+    ("Cluster health", [
         ("UNSAFE", "none", {"": f"max(ballast_cluster_verdict{{{JOB},verdict=\"UNSAFE\"}})"}, {0: "green", 1: "red"}),
         ("DEGRADED", "none", {"": f"max(ballast_cluster_verdict{{{JOB},verdict=\"DEGRADED\"}})"}, {0: "green", 1: "orange"}),
         ("UNKNOWN", "none", {"": f"max(ballast_cluster_verdict{{{JOB},verdict=\"UNKNOWN\"}})"}, {0: "green", 1: "orange"}),
         ("Restarts blocked", "none", {"": f"max(ballast_cluster_restart_blocked{{{JOB}}})"}, {0: "green", 1: "orange"}),
     ]),
-    ("What it sees", [
+    ("Cluster state", [
         ("Findings", "none", {"{{code}}": f"ballast_cluster_findings{{{JOB}}}"}),
         ("Nodes", "none", {"{{role}} {{state}}": f"ballast_cluster_nodes{{{JOB}}}"}),
-        ("Partitions in trouble", "none", {"{{state}}": f"ballast_cluster_partitions{{{JOB},state!=\"all\"}}"}),
-        ("Age of the view", "s", {"": f"ballast_coordinator_view_age_seconds{{{JOB}}}"}),
-        ("Agents, heard so long ago", "s", {"{{node}}": f"ballast_coordinator_heard_seconds{{{JOB}}}"}),
+        ("Unhealthy partitions", "none", {"{{state}}": f"ballast_cluster_partitions{{{JOB},state!=\"all\"}}"}),
+        ("Age of the cluster state", "s", {"": f"ballast_coordinator_view_age_seconds{{{JOB}}}"}),
+        ("Time since each agent was last seen", "s", {"{{node}}": f"ballast_coordinator_heard_seconds{{{JOB}}}"}),
     ]),
     ("Rolling operations", [
-        ("Not over, by state", "none", {"{{state}}": f"ballast_operations{{{JOB},state!~\"DONE|CANCELLED\"}}"}),
+        ("Unfinished operations by state", "none", {"{{state}}": f"ballast_operations{{{JOB},state!~\"DONE|CANCELLED\"}}"}),
         ("Nodes by phase", "none", {"{{phase}}": f"ballast_operation_nodes{{{JOB}}}"}),
-        ("What it waits for", "none", {"{{code}}": f"ballast_operation_waits{{{JOB}}}"}),
-        ("Clients waited at most", "s", {"{{operation}}": f"ballast_operation_longest_client_wait_seconds{{{JOB}}}"}),
+        ("Wait reasons", "none", {"{{code}}": f"ballast_operation_waits{{{JOB}}}"}),
+        ("Longest client stall", "s", {"{{operation}}": f"ballast_operation_longest_client_wait_seconds{{{JOB}}}"}),
     ]),
-    ("Itself", [
-        ("Answers", "reqps", {"{{route}} {{status}}": f"sum by (route, status) (rate(ballast_coordinator_requests_total{{{JOB}}}[$__rate_interval]))"}),
+    ("Coordinator process", [
+        ("API requests", "reqps", {"{{route}} {{status}}": f"sum by (route, status) (rate(ballast_coordinator_requests_total{{{JOB}}}[$__rate_interval]))"}),
         ("Resident memory", "bytes", {"": f"ballast_coordinator_resident_bytes{{{JOB}}}"}),
-        ("Pages that watch", "none", {"": f"ballast_coordinator_event_subscribers{{{JOB}}}"}),
+        ("Connected dashboards", "none", {"": f"ballast_coordinator_event_subscribers{{{JOB}}}"}),
     ]),
 ]
 DASHBOARDS = {

@@ -2,7 +2,7 @@
 {{- define "ballast.name" -}}
 {{- $name := .Values.fullnameOverride | default .Release.Name -}}
 {{- if not (regexMatch "^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$" $name) -}}
-{{- fail (printf "'%s' is no name for a cluster: write 1 to 40 of a-z, 0-9 and -, a letter first, as the release's name or as fullnameOverride" $name) -}}
+{{- fail (printf "'%s' is not a valid cluster name: the release name or fullnameOverride must have 1 to 40 characters from a-z, 0-9 and -, start with a letter and not end with -" $name) -}}
 {{- end -}}
 {{- $name -}}
 {{- end }}

@@ -17,7 +17,7 @@
 {{- $quorum = printf "\"cluster_id\": %q, \"voting_brokers\": %d, " $id $voting -}}
 {{- end -}}
 {{- if and .Values.kafka.racks (include "ballast.rack_label" .) -}}
-{{- fail "kafka.racks and kafka.rack.topologyKey both say the brokers' racks: give the list, or the label of the machines, not both" -}}
+{{- fail "kafka.racks and kafka.rack.topologyKey cannot both be set: use either a list of racks or a label of the Kubernetes nodes" -}}
 {{- end -}}
 {{- range $role, $first_id := $roles -}}
 {{- $values := index $.Values (include "ballast.section" $role) -}}

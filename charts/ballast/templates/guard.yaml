@@ -3,10 +3,10 @@
 {{- $present := dig "data" "cluster.yaml" "" $mark | fromYaml -}}
 {{- $roles := include "ballast.roles" . | fromYaml -}}
 {{- $phase := dig "controllers" "migration" "" $present -}}
-{{- $anew := .Release.IsInstall | ternary (printf "; for a new cluster delete the old one's volumes and the ConfigMap %s-born" (include "ballast.name" .)) "" -}}
+{{- $anew := .Release.IsInstall | ternary (printf "; to create a new cluster instead, delete the old cluster's volumes and the ConfigMap %s-born" (include "ballast.name" .)) "" -}}
 {{- if and (dig "zookeeper" "replicas" 0 $present) (not $roles.zookeeper) (ne $phase "finalized") -}}
-{{- fail (print "this cluster keeps its metadata in ZooKeeper, which these values would delete: stay on Kafka 3.9, set controllers.replicas=3, then `ballast migrate kraft` and `ballast migrate finalize`" $anew) -}}
+{{- fail (print "this cluster keeps its metadata in ZooKeeper, and these values would delete the ZooKeeper pods: to migrate to KRaft first, stay on Kafka 3.9, set controllers.replicas=3, then run `ballast migrate kraft` and `ballast migrate finalize`" $anew) -}}
 {{- end -}}
 {{- if and (dig "controllers" "replicas" 0 $present) (not $roles.controller) (ne $phase "reverted") -}}
-{{- fail (print "this cluster needs its controllers, which these values would delete: keep controllers.replicas; a migration is taken back by `ballast migrate revert`" $anew) -}}
+{{- fail (print "this cluster needs its controllers, and these values would delete their pods: keep controllers.replicas as it is; to roll back a KRaft migration, run `ballast migrate revert`" $anew) -}}
 {{- end -}}
