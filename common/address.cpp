@@ -48,10 +48,9 @@ Result<void> check_address(const std::string& address) {
     if (is_ip(address) || is_host_name(address)) {
         return {};
     }
-    return fail(ErrorKind::invalid,
-                fmt::format("'{}' is neither an IP address, as 10.0.0.7 is one, nor a host name, "
-                            "as kafka-0.example.com is one",
-                            address));
+    return fail(ErrorKind::invalid, fmt::format("'{}' is neither an IP address (like 10.0.0.7) nor "
+                                                "a host name (like kafka-0.example.com)",
+                                                address));
 }
 
 Result<std::string> address_in(const JsonView& object) {

@@ -26,7 +26,7 @@ std::string sha256(std::string_view bytes) {
     unsigned length = 0;
     if (EVP_Digest(bytes.data(), bytes.size(), digest.data(), &length, EVP_sha256(), nullptr) !=
         1) {
-        throw std::runtime_error("OpenSSL has no SHA-256");
+        throw std::runtime_error("OpenSSL does not provide SHA-256");
     }
     return {reinterpret_cast<const char*>(digest.data()), length};
 }
@@ -38,7 +38,7 @@ std::string sha256_hex(std::string_view bytes) {
 std::string random_bytes(std::size_t count) {
     std::string raw(count, '\0');
     if (RAND_bytes(reinterpret_cast<unsigned char*>(raw.data()), static_cast<int>(count)) != 1) {
-        throw std::runtime_error("OpenSSL has no random bytes");
+        throw std::runtime_error("OpenSSL cannot generate random bytes");
     }
     return raw;
 }

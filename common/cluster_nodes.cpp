@@ -19,7 +19,7 @@ Result<std::uint16_t> port_in(const JsonView& view, const char* name) {
     TRY(const auto port, view.integer(name));
     return port > 0 && port <= UINT16_MAX
                ? Result<std::uint16_t>(static_cast<std::uint16_t>(port))
-               : fail(ErrorKind::invalid, fmt::format("{} is no port: {}", name, port));
+               : fail(ErrorKind::invalid, fmt::format("{} is not a valid port: {}", name, port));
 }
 
 Result<ClusterNode> parse_node(const JsonView& view) {
@@ -98,7 +98,7 @@ Result<std::vector<ClusterNode>> nodes_in(const JsonView& object) {
     for (const auto& entry : entries) {
         TRY(auto node, parse_node(entry));
         if (!names.insert(node.name).second || !ids.emplace(node.role, node.id).second) {
-            return fail(ErrorKind::invalid, fmt::format("/nodes: {}, {} {}, is there twice",
+            return fail(ErrorKind::invalid, fmt::format("/nodes: {} ({} {}) appears twice",
                                                         node.name, to_string(node.role), node.id));
         }
         nodes.push_back(std::move(node));
@@ -111,9 +111,9 @@ Result<ClusterNodes> parse_cluster_nodes(std::string_view json) {
     const JsonView view(root);
     TRY(const auto schema, view.integer("schema"));
     if (schema != kSchema) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("/schema: this Ballast reads {}, not {}; a later one may", kSchema,
-                                schema));
+        return fail(ErrorKind::invalid, fmt::format("/schema: this version of Ballast reads schema "
+                                                    "{}, not {}; a newer version may be required",
+                                                    kSchema, schema));
     }
     TRY_VOID(view.only({"schema", "cluster", "coordinator", "nodes", "born_together", "cluster_id",
                         "voting_brokers"}));
@@ -127,12 +127,12 @@ Result<ClusterNodes> parse_cluster_nodes(std::string_view json) {
     TRY(cluster.nodes, nodes_in(view));
     TRY(cluster.cluster_id, view.string_or("cluster_id", ""));
     if (view.has("cluster_id") && !is_cluster_id(cluster.cluster_id)) {
-        return fail(ErrorKind::invalid, "/cluster_id: letters, digits, - and _ are wanted");
+        return fail(ErrorKind::invalid, "/cluster_id: expected letters, digits, - and _");
     }
     if (view.has("voting_brokers")) {
         TRY(const auto voting, view.integer("voting_brokers"));
         if (voting < 0 || voting > std::ssize(cluster.of_role(Role::kafka))) {
-            return fail(ErrorKind::invalid, "/voting_brokers: there are not so many brokers");
+            return fail(ErrorKind::invalid, "/voting_brokers: expected 0 to the number of brokers");
         }
         cluster.voting_brokers = static_cast<int>(voting);
     }

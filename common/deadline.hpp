@@ -26,7 +26,7 @@ boost::asio::awaitable<Result<T>> with_deadline(boost::asio::awaitable<Result<T>
     if (first.index() == 0) {
         co_return std::get<0>(std::move(first));
     }
-    co_return fail(ErrorKind::timed_out, "the deadline passed");
+    co_return fail(ErrorKind::timed_out, "the request timed out");
 }
 
 // Compiled once, in deadline.cpp: each instance costs more than a second of compile time.

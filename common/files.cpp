@@ -181,12 +181,12 @@ Result<void> make_folders(const std::filesystem::path& folder, mode_t mode) {
         }
         if (::mkdir(path.c_str(), mode) != 0 && errno != EEXIST) {
             return std::unexpected(
-                system_error("cannot create the folder " + path.string(), errno));
+                system_error("cannot create the directory " + path.string(), errno));
         }
     }
     std::error_code ignored;
     if (!std::filesystem::is_directory(folder, ignored)) {
-        return fail(ErrorKind::io, folder.string() + " is not a folder");
+        return fail(ErrorKind::io, folder.string() + " is not a directory");
     }
     return {};
 }

@@ -4,6 +4,8 @@
 #include <json/json.h>
 
 #include <algorithm>
+#include <array>
+#include <utility>
 
 #include "common/text.hpp"
 #include "common/utf8.hpp"
@@ -13,7 +15,7 @@ namespace {
 
 // jsoncpp's strict mode still takes a comment before a key or a closing brace, and raw control
 // characters in strings.
-bool has_comment_or_control(std::string_view text) {
+std::size_t find_comment_or_control(std::string_view text) {
     bool in_string = false;
     for (std::size_t i = 0; i < text.size(); ++i) {
         const char c = text[i];
@@ -22,20 +24,67 @@ bool has_comment_or_control(std::string_view text) {
         } else if (c == '"') {
             in_string = !in_string;
         } else if (in_string ? static_cast<unsigned char>(c) < 0x20 : c == '/') {
-            return true;
+            return i;
         }
     }
-    return false;
+    return std::string_view::npos;
+}
+
+std::unexpected<Error> not_json(std::string_view why) {
+    return fail(ErrorKind::invalid, fmt::format("not JSON: {}", why));
+}
+
+std::unexpected<Error> json_syntax_error(std::int64_t line, std::int64_t column,
+                                         std::string_view why) {
+    return not_json(fmt::format("syntax error at line {}, column {}: {}", line, column, why));
+}
+
+// jsoncpp reports "* Line 1, Column 2\n  Missing '}' or object member name\n". Its text may quote
+// the input, which can be a secret.
+std::unexpected<Error> from_jsoncpp(std::string_view errors) {
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 9> kReasons{{
+        {"Duplicate key", "this key appears twice"},
+        {"is not a number", "this number is invalid or too large"},
+        {"Syntax error: value", "expected a value"},
+        {"Missing '}' or object member name", "expected a key in double quotes"},
+        {"Missing ':'", "expected ':' after the key"},
+        {"Missing ',' or '}'", "expected ',' or '}'"},
+        {"Missing ',' or ']'", "expected ',' or ']'"},
+        {"Extra non-whitespace", "unexpected text after the end of the JSON value"},
+        {"either an array or an object", "expected an object or an array"},
+    }};
+    const auto first = errors.substr(0, errors.find("\n* Line "));
+    const auto number_after = [&](std::string_view label) {
+        const auto rest = first.substr(std::min(first.find(label) + label.size(), first.size()));
+        return parse_integer(rest.substr(0, rest.find_first_of(",\n"))).value_or(1);
+    };
+    const auto* const reason = std::ranges::find_if(
+        kReasons, [&](const auto& known) { return first.contains(known.first); });
+    return json_syntax_error(
+        number_after("Line "), number_after("Column "),
+        reason == kReasons.end() ? "this string has an invalid escape sequence" : reason->second);
 }
 
 }  // namespace
 
 Result<Json::Value> parse_json(std::string_view text, JsonLimits limits) {
     if (text.size() > limits.bytes) {
-        return fail(ErrorKind::invalid, fmt::format("JSON larger than {} bytes", limits.bytes));
+        return fail(ErrorKind::invalid,
+                    fmt::format("the JSON input is larger than {} bytes", limits.bytes));
     }
-    if (!is_valid_utf8(text) || has_comment_or_control(text)) {
-        return fail(ErrorKind::invalid, "not JSON: bad UTF-8, a comment or a control character");
+    if (trim(text).empty()) {
+        return not_json("the input is empty");
+    }
+    if (!is_valid_utf8(text)) {
+        return not_json("the input is not valid UTF-8");
+    }
+    if (const auto at = find_comment_or_control(text); at != std::string_view::npos) {
+        const auto before = text.substr(0, at);
+        return json_syntax_error(std::ranges::count(before, '\n') + 1,
+                                 std::ssize(before.substr(before.rfind('\n') + 1)) + 1,
+                                 text[at] == '/'
+                                     ? "unexpected '/'; JSON has no comments"
+                                     : "a string is not closed, or contains a control character");
     }
     Json::CharReaderBuilder builder;
     Json::CharReaderBuilder::strictMode(&builder.settings_);
@@ -45,11 +94,10 @@ Result<Json::Value> parse_json(std::string_view text, JsonLimits limits) {
     std::string errors;
     try {
         if (!reader->parse(text.data(), text.data() + text.size(), &value, &errors)) {
-            std::ranges::replace(errors, '\n', ' ');
-            return fail(ErrorKind::invalid, "not JSON: " + std::string(trim(errors)));
+            return from_jsoncpp(errors);
         }
-    } catch (const Json::Exception& error) {
-        return fail(ErrorKind::invalid, std::string("not JSON: ") + error.what());
+    } catch (const Json::Exception&) {
+        return not_json(fmt::format("the input is nested more than {} levels deep", limits.depth));
     }
     return value;
 }
@@ -62,7 +110,7 @@ const Json::Value* JsonView::find(const char* key) const {
 }
 
 std::unexpected<Error> JsonView::bad(const char* key, std::string_view wanted) const {
-    return fail(ErrorKind::invalid, fmt::format("{}/{}: {} is wanted", pointer_, key, wanted));
+    return fail(ErrorKind::invalid, fmt::format("{}/{}: expected {}", pointer_, key, wanted));
 }
 
 bool JsonView::has(const char* key) const {
@@ -152,7 +200,7 @@ Result<std::vector<std::string>> JsonView::strings(const char* key) const {
 
 Result<void> JsonView::only(std::initializer_list<std::string_view> keys) const {
     if (!value_->isObject()) {
-        return fail(ErrorKind::invalid, pointer_ + ": an object is wanted");
+        return fail(ErrorKind::invalid, pointer_ + ": expected an object");
     }
     for (const auto& name : value_->getMemberNames()) {
         if (std::ranges::find(keys, name) == keys.end()) {

@@ -55,7 +55,7 @@ Result<Addresses> ask_system(const std::string& name) {
     const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owned(found, ::freeaddrinfo);
     if (failed != 0) {
         return fail(ErrorKind::unreachable,
-                    fmt::format("'{}' has no address: {}", name, ::gai_strerror(failed)),
+                    fmt::format("cannot resolve '{}': {}", name, ::gai_strerror(failed)),
                     kUnknownHost);
     }
     Addresses addresses;
@@ -95,8 +95,8 @@ class LookUps : public std::enable_shared_from_this<LookUps> {
     Result<void> start(const std::string& name) {
         if (waiting_.size() >= kMostAtATime) {
             return fail(ErrorKind::unreachable,
-                        fmt::format("'{}' was not looked up: {} other names still are", name,
-                                    waiting_.size()),
+                        fmt::format("cannot resolve '{}': {} other DNS lookups are still pending",
+                                    name, waiting_.size()),
                         kUnknownHost);
         }
         try {
@@ -104,8 +104,7 @@ class LookUps : public std::enable_shared_from_this<LookUps> {
                 all->finish(name, ask_system(name));
             }).detach();
         } catch (const std::system_error& error) {
-            return fail(ErrorKind::io,
-                        fmt::format("'{}' was not looked up: {}", name, error.what()));
+            return fail(ErrorKind::io, fmt::format("cannot resolve '{}': {}", name, error.what()));
         }
         return {};
     }
@@ -151,10 +150,10 @@ net::awaitable<Result<Addresses>> look_up(std::string name, std::chrono::millise
         (void)co_await waiter->timer.async_wait(net::as_tuple(net::use_awaitable));
     }
     if (!waiter->answer) {
-        co_return fail(
-            ErrorKind::unreachable,
-            fmt::format("nobody told the address of '{}' within {} ms", name, limit.count()),
-            kUnknownHost);
+        co_return fail(ErrorKind::unreachable,
+                       fmt::format("cannot resolve '{}' within {} ms: the DNS lookup timed out",
+                                   name, limit.count()),
+                       kUnknownHost);
     }
     co_return *std::move(waiter->answer);
 }

@@ -22,9 +22,8 @@ Result<Role> parse_role(std::string_view text) {
             return role;
         }
     }
-    return fail(
-        ErrorKind::invalid,
-        "'" + std::string(text) + "' is not a role: kafka, zookeeper or controller is wanted");
+    return fail(ErrorKind::invalid, "'" + std::string(text) +
+                                        "' is not a role: expected kafka, zookeeper or controller");
 }
 
 namespace {
@@ -137,7 +136,7 @@ Result<Peers> parse_peers(std::string_view json) {
     if (view.has("zookeepers")) {
         TRY(peers.zookeepers, parse_members(view, "zookeepers"));
         if (peers.zookeepers->empty()) {
-            return fail(ErrorKind::invalid, "/zookeepers: at least one server is wanted");
+            return fail(ErrorKind::invalid, "/zookeepers: expected at least one server");
         }
     }
     if (view.has("quorum")) {
@@ -145,7 +144,7 @@ Result<Peers> parse_peers(std::string_view json) {
         TRY(peers.quorum, parse_quorum(quorum));
         if (!is_cluster_id(peers.quorum->cluster_id) || peers.quorum->controllers.empty()) {
             return fail(ErrorKind::invalid,
-                        "/quorum: a cluster id and at least one controller are wanted");
+                        "/quorum: expected a cluster ID and at least one controller");
         }
     }
     return peers;

@@ -44,7 +44,7 @@ Result<std::vector<fs::path>> plugin_jars(const std::vector<std::string>& plugin
             return missing(plugin, error.message());
         }
         if (jars.empty()) {
-            return missing(plugin, "neither a jar nor a folder with jars in it");
+            return missing(plugin, "neither a JAR file nor a directory that contains JAR files");
         }
         for (const auto& jar : jars) {
             if (::access(jar.c_str(), R_OK) != 0) {

@@ -10,7 +10,7 @@ namespace net = boost::asio;
 
 Error transport_error(const boost::system::error_code& code, const std::string& where) {
     if (code == net::error::connection_refused) {
-        return {ErrorKind::unreachable, fmt::format("nothing listens on {}", where),
+        return {ErrorKind::unreachable, fmt::format("nothing is listening on {}", where),
                 "CONNECTION_REFUSED"};
     }
     if (code == net::error::eof || code == net::error::connection_reset ||

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <limits>
+#include <optional>
 
 #include "common/text.hpp"
 
@@ -54,17 +55,38 @@ std::string_view take_digits(std::string_view& text) {
     return digits;
 }
 
+// What the digits after the decimal point add, rounded up as in Kubernetes. Bytes have no fraction.
+std::optional<std::int64_t> fraction_in_bytes(std::string_view decimals, const Unit& unit) {
+    constexpr std::size_t kMaxDecimals = 6;  // more could overflow with Ti
+    const auto numerator = parse_integer(decimals);
+    if (!numerator || decimals.size() > kMaxDecimals || unit.factor == 1) {
+        return std::nullopt;
+    }
+    std::int64_t denominator = 1;
+    for (std::size_t i = 0; i < decimals.size(); ++i) {
+        denominator *= 10;
+    }
+    return (*numerator * unit.factor + denominator - 1) / denominator;
+}
+
 }  // namespace
 
 Result<std::int64_t> parse_size(std::string_view text) {
     auto rest = text;
     const auto number = parse_integer(take_digits(rest));
+    const bool has_point = rest.starts_with('.');
+    rest.remove_prefix(has_point ? 1 : 0);
+    const auto decimals = take_digits(rest);
     const auto* unit = find_unit(kSizes, rest);
-    if (!number || unit == nullptr ||
-        *number > std::numeric_limits<std::int64_t>::max() / unit->factor) {
-        return fail(ErrorKind::invalid, fmt::format("'{}' is not a size like 512Mi or 2Gi", text));
+    const auto fraction = !has_point        ? 0
+                          : unit == nullptr ? std::nullopt
+                                            : fraction_in_bytes(decimals, *unit);
+    if (!number || unit == nullptr || !fraction ||
+        *number > (std::numeric_limits<std::int64_t>::max() - *fraction) / unit->factor) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("'{}' is not a size like 512Mi or 1.5Gi", text));
     }
-    return *number * unit->factor;
+    return *number * unit->factor + *fraction;
 }
 
 std::string format_size(std::int64_t bytes) {

@@ -14,6 +14,7 @@ constexpr std::int64_t kMebi = std::int64_t{1} << 20U;
 constexpr std::int64_t kGibi = std::int64_t{1} << 30U;
 
 // "512Mi", "1Gi", "64k", "1048576": binary suffixes Ki Mi Gi Ti, Java's k m g t, decimal K M G T.
+// With a suffix there may be up to 6 decimals ("1.5Gi"); the result is rounded up to whole bytes.
 // Errors: invalid.
 Result<std::int64_t> parse_size(std::string_view text);
 // The largest binary unit that divides it: 536870912 gives "512Mi", 1000 gives "1000".

@@ -21,7 +21,8 @@ std::vector<Result<T>> ask_each(const Agents& agents, const std::vector<NodeIden
                                 Ask ask) {
     boost::asio::io_context io{1};  // outlives the connections
     std::vector<std::unique_ptr<Agent>> asked;
-    std::vector<Result<T>> answers(nodes.size(), fail(ErrorKind::internal, "asking it failed"));
+    std::vector<Result<T>> answers(nodes.size(),
+                                   fail(ErrorKind::internal, "the request to the agent failed"));
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         asked.push_back(agents(nodes[i]));
         boost::asio::co_spawn(io, ask(*asked.back(), i),

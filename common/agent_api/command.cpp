@@ -39,17 +39,17 @@ Result<void> parse_binary(const JsonView& view, Command& command) {
     if (command.verb != Verb::upgrade_agent) {
         if (view.has("binary") || view.has("sha256")) {
             return fail(ErrorKind::invalid,
-                        "/binary and /sha256: only the verb upgrade_agent takes them");
+                        "/binary and /sha256: allowed only with the verb upgrade_agent");
         }
         return {};
     }
     TRY(command.binary, view.string("binary"));
     if (!command.binary.starts_with('/') || !is_line(command.binary, kLongestPath)) {
-        return fail(ErrorKind::invalid, "/binary: an absolute path on the node's machine");
+        return fail(ErrorKind::invalid, "/binary: expected an absolute path on the node's host");
     }
     TRY(command.sha256, view.string("sha256"));
     if (!is_sha256(command.sha256)) {
-        return fail(ErrorKind::invalid, "/sha256: 64 of 0-9 and a-f");
+        return fail(ErrorKind::invalid, "/sha256: expected 64 lowercase hexadecimal digits");
     }
     return {};
 }
@@ -60,7 +60,7 @@ Result<void> parse_force_after(const JsonView& view, Command& command) {
     }
     TRY(const auto seconds, view.integer("force_after_seconds"));
     if (seconds < 1 || seconds > 86'400) {
-        return fail(ErrorKind::invalid, "/force_after_seconds: 1 to 86400");
+        return fail(ErrorKind::invalid, "/force_after_seconds: expected 1 to 86400");
     }
     command.force_after = std::chrono::seconds{seconds};
     return {};
@@ -119,7 +119,8 @@ Result<Command> parse_command(std::string_view json) {
     Command command;
     TRY(command.id, view.string("id"));
     if (!is_id(command.id)) {
-        return fail(ErrorKind::invalid, "/id: 1 to 64 of a-z, A-Z, 0-9, '-', '_' and '.'");
+        return fail(ErrorKind::invalid,
+                    "/id: expected 1 to 64 characters from a-z, A-Z, 0-9, '-', '_' and '.'");
     }
     TRY(const auto verb, view.string("verb"));
     TRY(command.verb, parse_verb(verb));
@@ -127,7 +128,7 @@ Result<Command> parse_command(std::string_view json) {
     // It becomes a part of a line of the agent's log.
     if (!is_line(command.reason, kLongestReason)) {
         return fail(ErrorKind::invalid,
-                    fmt::format("/reason: one line of at most {} bytes", kLongestReason));
+                    fmt::format("/reason: expected one line of at most {} bytes", kLongestReason));
     }
     if (view.has("expected_incarnation")) {
         TRY(command.expected_incarnation, view.string("expected_incarnation"));
@@ -135,7 +136,7 @@ Result<Command> parse_command(std::string_view json) {
     if (view.has("epoch")) {
         TRY(const auto epoch, view.integer("epoch"));
         if (epoch < 1) {
-            return fail(ErrorKind::invalid, "/epoch: 1 or more");
+            return fail(ErrorKind::invalid, "/epoch: expected 1 or more");
         }
         command.epoch = static_cast<std::uint64_t>(epoch);
     }
@@ -145,7 +146,7 @@ Result<Command> parse_command(std::string_view json) {
     }
     TRY(command.allow_unavailable, view.boolean_or("allow_unavailable", false));
     if (command.verb == Verb::claim && !command.epoch) {
-        return fail(ErrorKind::invalid, "/epoch: claim is a coordinator's, and gives its epoch");
+        return fail(ErrorKind::invalid, "/epoch: the verb claim requires the coordinator's epoch");
     }
     TRY_VOID(parse_force_after(view, command));
     TRY_VOID(parse_binary(view, command));

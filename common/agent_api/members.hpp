@@ -107,7 +107,7 @@ class MemberReader {
     MemberReader(const Json::Value& json, const JsonView& view) : json_(json), view_(view) {}
 
     static std::unexpected<Error> bad(const char* name, std::string_view wanted) {
-        return fail(ErrorKind::invalid, fmt::format("/{}: {} is wanted", name, wanted));
+        return fail(ErrorKind::invalid, fmt::format("/{}: expected {}", name, wanted));
     }
 
     template <class T>
@@ -124,7 +124,7 @@ class MemberReader {
         } else if constexpr (std::integral<T>) {
             TRY(const auto number, view_.integer(name));
             if (!std::in_range<T>(number)) {
-                return bad(name, "a number in its range");
+                return bad(name, "a number in the allowed range");
             }
             value = static_cast<T>(number);
         } else if constexpr (IsDuration<T>) {

@@ -208,8 +208,9 @@ Result<NodeReport> read_node_report(std::string_view json, const NodeIdentity& a
         report.role != to_string(asked.role) || report.id != asked.id) {
         return fail(
             ErrorKind::invalid,
-            fmt::format("{} was asked for {} of cluster '{}', and {} of cluster '{}' answers",
-                        asked.address, asked.name, asked.cluster, report.name, report.cluster),
+            fmt::format(
+                "the agent at {} should be {} of cluster '{}', but it is {} of cluster '{}'",
+                asked.address, asked.name, asked.cluster, report.name, report.cluster),
             "WRONG_NODE");
     }
     return report;

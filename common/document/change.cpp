@@ -145,40 +145,45 @@ std::vector<Problem> forbidden_changes(const Document& from, const Document& to,
         out.push_back({"", 0, 0, std::move(key), std::move(message), std::move(hint)});
     };
     if (from.name != to.name) {
-        refuse("name", fmt::format("the cluster in this folder is '{}'", from.name),
-               "take another --dir for a new cluster");
+        refuse("name",
+               fmt::format("the cluster in this directory is named '{}' and cannot be renamed",
+                           from.name),
+               "use a different --dir for a new cluster");
     }
     if (to.kafka.replicas < from.kafka.replicas) {
         refuse("kafka.replicas",
-               fmt::format("{} -> {} would leave the partitions of {} broker(s) behind",
+               fmt::format("{} -> {} would abandon the partitions on {} broker(s)",
                            from.kafka.replicas, to.kafka.replicas,
                            from.kafka.replicas - to.kafka.replicas),
-               fmt::format("write {} or more", from.kafka.replicas));
+               fmt::format("use {} or more, then scale in with `ballast scale kafka N`",
+                           from.kafka.replicas));
     }
     if (from.controllers.replicas != to.controllers.replicas) {
-        refuse("controllers.replicas",
-               fmt::format("{} -> {}: who votes on the metadata does not change with a document",
-                           from.controllers.replicas, to.controllers.replicas),
-               fmt::format("write {}; `ballast scale controllers N` changes it",
-                           from.controllers.replicas));
+        refuse(
+            "controllers.replicas",
+            fmt::format(
+                "{} -> {}: the KRaft quorum cannot be resized by editing the cluster configuration",
+                from.controllers.replicas, to.controllers.replicas),
+            fmt::format("use {}, then run `ballast scale controllers N`",
+                        from.controllers.replicas));
     }
     if (is_migrating(from) && from.kafka.version != to.kafka.version) {
-        refuse("kafka.version", "it stays as it is during a migration",
-               "first `ballast migrate finalize`, or `ballast migrate revert`");
+        refuse("kafka.version", "the version cannot change during a KRaft migration",
+               "run `ballast migrate finalize` or `ballast migrate revert` first");
     }
     if (has_zookeeper(from) != has_zookeeper(to)) {
         refuse("zookeeper.replicas",
-               has_zookeeper(from) ? "this cluster has its metadata in ZooKeeper, which "
-                                     "`ballast migrate kraft` moves"
-                                   : "this cluster keeps its metadata without ZooKeeper",
-               fmt::format("write {}{}", from.zookeeper.replicas,
-                           has_zookeeper(from) ? ", and a Kafka up to 3.9" : ""));
+               has_zookeeper(from) ? "this cluster stores its metadata in ZooKeeper, and only "
+                                     "`ballast migrate kraft` moves it to KRaft"
+                                   : "this cluster runs in KRaft mode and cannot use ZooKeeper",
+               fmt::format("use {}{}", from.zookeeper.replicas,
+                           has_zookeeper(from) ? " and Kafka 3.9 or earlier" : ""));
     } else if (from.zookeeper.replicas != to.zookeeper.replicas) {
         refuse("zookeeper.replicas",
-               fmt::format("{} -> {}: an ensemble that was born changes its members one by one, "
-                           "while it serves",
+               fmt::format("{} -> {}: an existing ensemble must be resized one server at a time "
+                           "while it is running",
                            from.zookeeper.replicas, to.zookeeper.replicas),
-               fmt::format("write {}, then: ballast scale zookeeper {}", from.zookeeper.replicas,
+               fmt::format("use {}, then run `ballast scale zookeeper {}`", from.zookeeper.replicas,
                            to.zookeeper.replicas));
     }
     for (const auto& dir : from.kafka.storage_dirs) {
@@ -190,11 +195,11 @@ std::vector<Problem> forbidden_changes(const Document& from, const Document& to,
     }
     if (from.kafka.version == to.kafka.version &&
         numbers_of(protocol_version(to)) < numbers_of(protocol_version(from))) {
-        refuse(
-            fmt::format("kafka.config.{}", kProtocolKey),
-            fmt::format("{} -> {}: what brokers have written by now an older protocol cannot read",
-                        protocol_version(from), protocol_version(to)),
-            fmt::format("write {}", protocol_version(from)));
+        refuse(fmt::format("kafka.config.{}", kProtocolKey),
+               fmt::format("{} -> {}: the protocol cannot be downgraded, because the older one "
+                           "cannot read what the brokers have written",
+                           protocol_version(from), protocol_version(to)),
+               fmt::format("use {}", protocol_version(from)));
     }
     // Until then a newer version writes nothing that an older one would not read.
     const auto speaks =
@@ -202,10 +207,10 @@ std::vector<Problem> forbidden_changes(const Document& from, const Document& to,
     if (is_finalized && numbers_of(to.kafka.version) < numbers_of(from.kafka.version) &&
         speaks > numbers_of(minor_version(to.kafka.version))) {
         refuse("kafka.version",
-               fmt::format("{} -> {} is a step back: brokers speak by {} already, which has no way "
-                           "back",
+               fmt::format("cannot downgrade from {} to {}: the brokers already use the protocol "
+                           "or metadata version of {}, which cannot be rolled back",
                            from.kafka.version, to.kafka.version, protocol_version(from)),
-               fmt::format("write {} or later", from.kafka.version));
+               fmt::format("use {} or later", from.kafka.version));
     }
     return out;
 }

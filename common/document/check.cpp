@@ -18,8 +18,8 @@ void check_name(const std::string& name, Findings& out) {
     const bool letters = std::ranges::all_of(
         name, [](char c) { return (c >= 'a' && c <= 'z') || is_digit(c) || c == '-'; });
     if (name.empty() || name.size() > 40 || !letters || name.front() == '-' || name.back() == '-') {
-        out.add("name", fmt::format("'{}' is no name for a cluster", name),
-                "write 1 to 40 of a-z, 0-9 and -, with a letter or digit at both ends");
+        out.add("name", fmt::format("'{}' is not a valid cluster name", name),
+                "use 1 to 40 characters from a-z, 0-9 and -, with a letter or digit at both ends");
     }
 }
 
@@ -29,9 +29,10 @@ void check_zookeeper_version(const std::string& version, Findings& out) {
     const bool is_version = parts.size() == 3 && parts[0] == "3" &&
                             (parts[1] == "8" || parts[1] == "9") && parse_integer(parts[2]);
     if (!version.empty() && !is_version) {
-        out.add("zookeeper.version",
-                fmt::format("'{}' is no ZooKeeper for Kafka 3.7 to 3.9", version),
-                "write one like 3.8.6, or leave it out");
+        out.add(
+            "zookeeper.version",
+            fmt::format("'{}' is not a supported ZooKeeper version for Kafka 3.7 to 3.9", version),
+            "use a 3.8 or 3.9 version like 3.8.6, or remove the key");
     }
 }
 
@@ -43,26 +44,27 @@ void check_version(const std::string& version, Findings& out) {
         });
     if (!numbers) {
         out.add("kafka.version", fmt::format("'{}' is not a version", version),
-                "write all three parts, like 3.9.2");
+                "use all three parts, like 3.9.2");
     } else if (parts[0] != "3" && parts[0] != "4") {
-        out.add("kafka.version", fmt::format("there is no Kafka {} that Ballast knows", version),
-                "write a version from 3.7.0 to 3.9.x, or 4.x");
+        out.add("kafka.version", fmt::format("Ballast does not support Kafka {}", version),
+                "use a version from 3.7.0 to 3.9.x, or 4.x");
     }
 }
 
 void check_sizes(int brokers, int servers, Findings& out) {
     if (brokers < 1 || brokers > 99) {
-        out.add("kafka.replicas", fmt::format("{} brokers cannot be", brokers),
-                "write 1 to 99; 3 is a good start");
+        out.add("kafka.replicas", fmt::format("a cluster cannot have {} brokers", brokers),
+                "use 1 to 99; 3 is a good start");
     }
     if (servers < 0 || servers > 9) {
-        out.add("zookeeper.replicas", fmt::format("{} servers cannot be", servers),
-                "write 1, 3, 5, 7 or 9");
+        out.add("zookeeper.replicas", fmt::format("an ensemble cannot have {} servers", servers),
+                "use 1, 3, 5, 7 or 9");
     } else if (servers != 0 && servers % 2 == 0) {
-        out.add("zookeeper.replicas",
-                fmt::format("{} is even: an ensemble of {} bears no more failures than one of {}",
-                            servers, servers, servers - 1),
-                fmt::format("write {} or {}", servers - 1, servers + 1));
+        out.add(
+            "zookeeper.replicas",
+            fmt::format("{} is even: an ensemble of {} tolerates no more failures than one of {}",
+                        servers, servers, servers - 1),
+            fmt::format("use {} or {}", servers - 1, servers + 1));
     }
 }
 
@@ -70,23 +72,25 @@ void check_racks(const std::vector<std::string>& racks, Findings& out) {
     for (std::size_t i = 0; i < racks.size(); ++i) {
         const auto key = fmt::format("kafka.racks[{}]", i);
         if (trim(racks[i]).empty()) {
-            out.add(key, "an empty rack", "name it, like a or eu-1");
+            out.add(key, "the rack name is empty", "use a name like a or eu-1");
         } else if (trim(racks[i]) != racks[i] || has_control_character(racks[i])) {
             // A broker trims its values: two racks could become one.
-            out.add(key, fmt::format("'{}' has blanks around it or control characters", racks[i]),
-                    "name it, like a or eu-1");
+            out.add(
+                key,
+                fmt::format("'{}' has leading or trailing spaces, or control characters", racks[i]),
+                "use a name like a or eu-1");
         }
     }
 }
 
 void check_logging(const Logging& logging, Findings& out) {
     if (std::ranges::find(kLevels, logging.level) == kLevels.end()) {
-        out.add("logging.level", fmt::format("'{}' is not a level", logging.level),
-                "write TRACE, DEBUG, INFO, WARN, ERROR, FATAL or OFF");
+        out.add("logging.level", fmt::format("'{}' is not a log level", logging.level),
+                "use TRACE, DEBUG, INFO, WARN, ERROR, FATAL or OFF");
     }
     if (logging.format != "text" && logging.format != "json") {
-        out.add("logging.format", fmt::format("'{}' is not a format", logging.format),
-                "write text or json");
+        out.add("logging.format", fmt::format("'{}' is not a log format", logging.format),
+                "use text or json");
     }
 }
 
@@ -102,11 +106,13 @@ void check_plugins(const std::vector<std::string>& plugins, Findings& out) {
         const auto& plugin = plugins[i];
         const auto key = fmt::format("kafka.plugins[{}]", i);
         if (!plugin.starts_with('/') || has_control_character(plugin)) {
-            out.add(key, fmt::format("'{}' is not an absolute path", plugin),
-                    "write the whole path of a jar, or of a folder with jars, from / on");
+            out.add(
+                key, fmt::format("'{}' is not an absolute path", plugin),
+                "use the full path of a JAR file or of a directory of JAR files, starting with /");
         } else if (plugin.contains(':') || plugin.ends_with('*')) {
-            out.add(key, fmt::format("'{}' cannot stand in a class path", plugin),
-                    "write one folder or jar, without ':' and '*'; of a folder all jars count");
+            out.add(key, fmt::format("'{}' cannot be used in a class path", plugin),
+                    "use one directory or JAR file, without ':' and '*'; all JAR files in a "
+                    "directory are loaded");
         }
     }
 }
@@ -116,13 +122,14 @@ void check_config(const std::string& path, Role role,
     for (const auto& [key, value] : config) {
         const auto full = fmt::format("{}.{}", path, key);
         if (key.empty() || trim(key) != key || has_control_character(key)) {
-            out.add(full, "an empty key, or one with blanks around it or control characters",
-                    "write the key's name");
+            out.add(full,
+                    "the key is empty, or has leading or trailing spaces or control characters",
+                    "correct the key's name");
         } else if (const auto owned = find_owned_key(role, key)) {
             out.add(full, fmt::format("Ballast sets this key: {}", owned->reason),
                     std::string(owned->instead));
         } else if (value.contains('\0')) {
-            out.add(full, "a NUL byte", "leave it out");
+            out.add(full, "the value contains a NUL byte", "remove it");
         }
     }
 }
@@ -145,7 +152,7 @@ bool has_control_character(std::string_view text) {
 void check_path(const std::string& key, const std::string& path, Findings& out) {
     if (!path.empty() && (path.front() != '/' || has_control_character(path))) {
         out.add(key, fmt::format("'{}' is not an absolute path", path),
-                "write the whole path on the nodes' machines, from / on");
+                "use the full path on the nodes' hosts, starting with /");
     }
 }
 

@@ -24,13 +24,13 @@ void check_name(const std::string& key, const std::vector<Listener>& all, std::s
     const auto is_first = [&](const Listener& other) { return other.name == name; };
     if (name.empty() || name.size() > 11 ||
         !std::ranges::all_of(name, [](char c) { return (c >= 'a' && c <= 'z') || is_digit(c); })) {
-        out.add(key, fmt::format("'{}' is no name for a listener", name),
-                "write 1 to 11 of a-z and 0-9, like external");
+        out.add(key, fmt::format("'{}' is not a valid listener name", name),
+                "use 1 to 11 characters from a-z and 0-9, like external");
     } else if (std::ranges::find(kOwnNames, name) != kOwnNames.end()) {
-        out.add(key, fmt::format("every broker has a listener '{}' of its own", name),
-                "take another name, like external");
+        out.add(key, fmt::format("the name '{}' is reserved for a built-in listener", name),
+                "use another name, like external");
     } else if (std::ranges::find_if(all, is_first) - all.begin() != static_cast<long>(at)) {
-        out.add(key, fmt::format("'{}' stands twice", name), "give each listener its own name");
+        out.add(key, fmt::format("'{}' appears twice", name), "give each listener its own name");
     }
 }
 
@@ -54,27 +54,28 @@ void check_port(const std::string& key, const std::vector<Listener>& all, std::s
     const int port = all[at].port;
     if (all[at].name == kClients) {
         if (port != ports::kBroker || all[at].type != kTypes.front()) {
-            out.add(key, "`clients` is the listener that every broker has on 9092",
-                    "write port: 9092 and type: internal, or another name");
+            out.add(key, "`clients` is the built-in internal listener on 9092",
+                    "set port: 9092 and type: internal, or use another name");
         }
     } else if (port < 1 || port > kHighestPort) {
-        out.add(key, fmt::format("{} is no port for a listener", port),
-                fmt::format("write 1 to {}, like 9094", kHighestPort));
+        out.add(key, fmt::format("{} is not a valid listener port", port),
+                fmt::format("use 1 to {}, like 9094", kHighestPort));
     } else if (const auto use = own_use(port); !use.empty()) {
-        out.add(key, fmt::format("{} is a port of Ballast's own ({})", port, use),
-                "take another one, like 9094");
+        out.add(key, fmt::format("port {} is reserved by Ballast ({})", port, use),
+                "use another port, like 9094");
     } else if (std::ranges::find(all, port, &Listener::port) - all.begin() !=
                static_cast<long>(at)) {
-        out.add(key, fmt::format("{} stands twice", port), "give each listener its own port");
+        out.add(key, fmt::format("port {} appears twice", port), "give each listener its own port");
     }
 }
 
 void check_authentication(const std::string& key, const Listener& listener, Findings& out) {
     if (std::ranges::find(kLogins, listener.authentication, &Login::word) == kLogins.end()) {
-        out.add(key, fmt::format("'{}' is no way to log in here", listener.authentication),
-                "write none, mtls, scram-sha-256, scram-sha-512, kerberos or oauthbearer");
+        out.add(key,
+                fmt::format("'{}' is not a supported authentication type", listener.authentication),
+                "use none, mtls, scram-sha-256, scram-sha-512, kerberos or oauthbearer");
     } else if (listener.authentication == "mtls" && !listener.tls) {
-        out.add(key, "a certificate can only be shown over TLS", "write tls: true, too");
+        out.add(key, "clients can present a certificate only over TLS", "add tls: true");
     }
 }
 
@@ -83,17 +84,17 @@ using Owners = std::map<std::string, int>;  // endpoint -> broker
 void check_advertised(const std::string& key, const Listener& listener, int brokers, Owners& owners,
                       Findings& out) {
     constexpr const char* kHint =
-        "write host:port as clients reach each broker, like \"broker-{id}.example.com:{port}\" or "
-        "\"node.example.com:32090+{id}\"";
+        "use the host:port at which clients reach each broker, like "
+        "\"broker-{id}.example.com:{port}\" or \"node.example.com:32090+{id}\"";
     if (listener.type == kTypes.front()) {
         if (!listener.advertised.empty()) {
-            out.add(key, "an internal listener is known by its node's own address",
-                    "leave it out, or write type: name");
+            out.add(key, "an internal listener always advertises its node's own address",
+                    "remove it, or set type: name");
         }
         return;
     }
     if (listener.advertised.empty()) {
-        out.add(key, "clients must be told where each broker is", kHint);
+        out.add(key, "this type of listener requires an advertised address", kHint);
         return;
     }
     for (int id = 0; id < brokers; ++id) {
@@ -107,9 +108,10 @@ void check_advertised(const std::string& key, const Listener& listener, int brok
         if (!is_new) {
             out.add(key,
                     owner->second == id
-                        ? fmt::format("{} is another listener's of broker {}, too", text, id)
-                        : fmt::format("{} would be broker {} and broker {}: clients of one would "
-                                      "reach the other",
+                        ? fmt::format("{} is already advertised by another listener of broker {}",
+                                      text, id)
+                        : fmt::format("{} would be advertised by both broker {} and broker {}, so "
+                                      "clients would reach the wrong broker",
                                       text, owner->second, id),
                     kHint);
             return;
@@ -123,7 +125,7 @@ void check_listeners(const Kafka& kafka, Findings& out) {
     constexpr std::size_t kMost = 20;
     if (kafka.listeners.size() > kMost) {
         out.add("kafka.listeners", fmt::format("{} listeners are too many", kafka.listeners.size()),
-                fmt::format("write at most {}", kMost));
+                fmt::format("use at most {}", kMost));
         return;
     }
     const int brokers = std::clamp(kafka.replicas + static_cast<int>(kafka.removed.size()), 1, 99);
@@ -135,8 +137,9 @@ void check_listeners(const Kafka& kafka, Findings& out) {
         check_port(key + ".port", kafka.listeners, i, out);
         check_authentication(key + ".authentication", listener, out);
         if (std::ranges::find(kTypes, listener.type) == kTypes.end()) {
-            out.add(key + ".type", fmt::format("'{}' is no type of listener", listener.type),
-                    "write " + join(std::vector<std::string>(kTypes.begin(), kTypes.end()), ", "));
+            out.add(
+                key + ".type", fmt::format("'{}' is not a valid listener type", listener.type),
+                "use one of " + join(std::vector<std::string>(kTypes.begin(), kTypes.end()), ", "));
         } else {
             check_advertised(key + ".advertised", listener, brokers, owners, out);
         }

@@ -25,8 +25,8 @@ void check_authorization(const Document& document, Findings& out) {
     }
     for (const auto key : kAuthorizerKeys) {
         if (document.kafka.config.contains(std::string(key))) {
-            out.add(fmt::format("kafka.config.{}", key), "`authorization:` sets this key, too",
-                    "leave one of them out");
+            out.add(fmt::format("kafka.config.{}", key), "`authorization:` also sets this key",
+                    "remove one of them");
         }
     }
     const auto& users = document.authorization.super_users;
@@ -34,7 +34,8 @@ void check_authorization(const Document& document, Findings& out) {
         // Kafka parts the list at each ';'.
         if (trim(users[i]).empty() || users[i].contains(';') || has_control_character(users[i])) {
             out.add(fmt::format("authorization.superUsers[{}]", i),
-                    fmt::format("'{}' is no user", users[i]), "write one like User:admin");
+                    fmt::format("'{}' is not a valid principal", users[i]),
+                    "use a principal like User:admin");
         }
     }
 }
@@ -49,16 +50,17 @@ bool is_plain(std::string_view text) {
 
 void check_kerberos(const Security& security, Findings& out) {
     if (!security.realm.empty() && !is_plain(security.realm)) {
-        out.add("kerberos.realm", fmt::format("'{}' is no realm", security.realm),
-                "write one like EXAMPLE.ORG");
+        out.add("kerberos.realm", fmt::format("'{}' is not a valid Kerberos realm", security.realm),
+                "use a realm like EXAMPLE.ORG");
     }
     for (std::size_t i = 0; i < security.kdcs.size(); ++i) {
         const auto& kdc = security.kdcs[i];
         const auto colon = kdc.find(':');
         const auto port = parse_integer(colon == std::string::npos ? "88" : kdc.substr(colon + 1));
         if (!is_plain(kdc.substr(0, colon)) || !port || *port < 1 || *port > UINT16_MAX) {
-            out.add(fmt::format("kerberos.kdc[{}]", i), fmt::format("'{}' is no server", kdc),
-                    "write host or host:port, like kdc.example.org");
+            out.add(fmt::format("kerberos.kdc[{}]", i),
+                    fmt::format("'{}' is not a valid KDC address", kdc),
+                    "use host or host:port, like kdc.example.org");
         }
     }
 }
@@ -67,8 +69,8 @@ void check_oauth(const Security& security, Findings& out) {
     const auto& keys = security.oauth_keys;
     if (!keys.empty() && !keys.starts_with("https://") && !keys.starts_with("http://") &&
         !keys.starts_with("file:///")) {
-        out.add("oauth.keys", fmt::format("'{}' is no URL", keys),
-                "write the one of the issuer's JWKS, like https://login.example.org/keys");
+        out.add("oauth.keys", fmt::format("'{}' is not a URL", keys),
+                "use the URL of the issuer's JWKS, like https://login.example.org/keys");
     }
 }
 
@@ -90,8 +92,8 @@ void refuse_keys(std::string_view role, const std::map<std::string, std::string>
     for (const auto& [key, value] : config) {
         if (std::ranges::any_of(beginnings,
                                 [&](std::string_view begin) { return key.starts_with(begin); })) {
-            out.add(fmt::format("{}.config.{}", role, key), "`tls.zookeeper` sets this, too",
-                    "leave one of them out");
+            out.add(fmt::format("{}.config.{}", role, key), "`tls.zookeeper` also sets this key",
+                    "remove one of them");
         }
     }
 }
@@ -109,12 +111,12 @@ void check_zookeeper_tls(const Document& document, Findings& out) {
     }
     if (!renews_certificates(document.zookeeper.version)) {
         out.add("zookeeper.version",
-                fmt::format("`tls.zookeeper` needs ZooKeeper 3.8.5 or later, which takes up new "
+                fmt::format("`tls.zookeeper` needs ZooKeeper 3.8.5 or later, which reloads "
                             "certificates without a restart; {}",
                             document.zookeeper.version.empty()
-                                ? "Kafka brings an older one"
+                                ? "the version bundled with Kafka is older"
                                 : document.zookeeper.version + " does not"),
-                "write 3.8.6, and run `./quickstart --zookeeper 3.8.6 --no-up` on each machine");
+                "use 3.8.6, and run `./quickstart --zookeeper 3.8.6 --no-up` on each host");
     }
     refuse_keys("zookeeper", document.zookeeper.config, kOfZooKeeperTls, out);
     refuse_keys("kafka", document.kafka.config, kOfItsClients, out);
@@ -130,12 +132,12 @@ void check_needs(const Document& document, Findings& out) {
     };
     if (asks_for("kerberos") && (security.realm.empty() || security.keytab.empty())) {
         out.add(security.realm.empty() ? "kerberos.realm" : "kerberos.keytab",
-                "is missing: a listener asks for Kerberos",
-                "write kerberos: {realm: EXAMPLE.ORG, keytab: \"/etc/kafka/{node}.keytab\"}");
+                "is missing, but a listener uses Kerberos authentication",
+                "add kerberos: {realm: EXAMPLE.ORG, keytab: \"/etc/kafka/{node}.keytab\"}");
     }
     if (asks_for("oauthbearer") && security.oauth_keys.empty()) {
-        out.add("oauth.keys", "is missing: a listener asks for tokens",
-                "write oauth: {keys: https://login.example.org/keys}");
+        out.add("oauth.keys", "is missing, but a listener uses OAuth authentication",
+                "add oauth: {keys: https://login.example.org/keys}");
     }
 }
 
@@ -144,8 +146,9 @@ void check_replication(const Document& document, Findings& out) {
     if (security.replication_port != ports::kReplication &&
         security.replication_port != ports::kReplicationMoved) {
         out.add("tls.replicationPort",
-                fmt::format("brokers do not meet on {}", security.replication_port),
-                "leave it out: Ballast writes it where a running cluster has moved");
+                fmt::format("{} is not a valid inter-broker port", security.replication_port),
+                "remove it; Ballast sets it when it switches a running cluster to or from "
+                "inter-broker TLS");
     }
 }
 

@@ -33,10 +33,10 @@ path normal_dir(const std::string& dir) {
 
 void check_storage(const std::vector<std::string>& dirs, Findings& out) {
     if (dirs.empty()) {
-        out.add("kafka.storage.dirs", "a broker needs a log directory", "write dirs: [data]");
+        out.add("kafka.storage.dirs", "a broker needs a log directory", "use dirs: [data]");
     } else if (dirs.size() > kMostDirs) {
         out.add("kafka.storage.dirs", fmt::format("{} log directories are too many", dirs.size()),
-                fmt::format("write at most {}, one for each disk", kMostDirs));
+                fmt::format("use at most {}, one for each disk", kMostDirs));
         return;
     }
     std::vector<path> seen;
@@ -49,17 +49,18 @@ void check_storage(const std::vector<std::string>& dirs, Findings& out) {
             return is_below(dir, other) || is_below(other, dir);
         };
         if (!can_be_listed(dirs[i]) || climbs || dir == "." || dir == "/") {
-            out.add(key, fmt::format("'{}' is no log directory", dirs[i]),
-                    "write a name on the volume like data, or an absolute path; no '..', no ','");
+            out.add(key, fmt::format("'{}' is not a valid log directory", dirs[i]),
+                    "use a path on the node's volume like data, or an absolute path, with no '..' "
+                    "and no ','");
         } else if (*dir.begin() == "state") {
-            out.add(key, "'state' is where the agent keeps what it must not forget",
-                    "take another name, like data");
+            out.add(key, "the directory 'state' is reserved for the agent's persistent state",
+                    "use another name, like data");
         } else if (std::ranges::find(seen, dir) != seen.end()) {
-            out.add(key, fmt::format("'{}' stands twice", dirs[i]), "leave one out");
+            out.add(key, fmt::format("'{}' appears twice", dirs[i]), "remove one of them");
         } else if (const auto at = std::ranges::find_if(seen, overlaps); at != seen.end()) {
-            out.add(key, fmt::format("'{}' and '{}' lie in each other", dirs[i], at->string()),
-                    "a broker takes every folder in a log directory for a partition: put them "
-                    "side by side");
+            out.add(key, fmt::format("'{}' and '{}' are nested", dirs[i], at->string()),
+                    "a broker treats every subdirectory of a log directory as a partition, so put "
+                    "them side by side");
         } else {
             seen.push_back(dir);
         }

@@ -135,14 +135,14 @@ std::optional<ValueProblem> whole_number_problem(const ConfigKey& key, std::stri
     const auto digits = value.starts_with('+') ? value.substr(1) : value;  // as Integer.parseInt
     const auto number = parse_integer(digits);
     const auto [least, most] = bounds_of_type(key.type);
-    const auto message = fmt::format("'{}' is not a whole number that this key takes", value);
+    const auto message = fmt::format("'{}' is not a valid integer for this key", value);
     if (number && *number > most) {
-        return ValueProblem{message, fmt::format("write at most {}", most)};
+        return ValueProblem{message, fmt::format("use at most {}", most)};
     }
     if (!number || *number < least || !is_allowed(*number, key.allowed)) {
         return ValueProblem{message, key.allowed.empty()
-                                         ? "write digits only, like 1000"
-                                         : fmt::format("write {}", in_words(key.allowed))};
+                                         ? "use digits only, like 1000"
+                                         : fmt::format("use {}", in_words(key.allowed))};
     }
     return std::nullopt;
 }
@@ -152,9 +152,9 @@ std::optional<ValueProblem> fraction_problem(const ConfigKey& key, std::string_v
     if (number && is_allowed(*number, key.allowed)) {
         return std::nullopt;
     }
-    return ValueProblem{
-        fmt::format("'{}' is not a number that this key takes", value),
-        key.allowed.empty() ? "write it like 0.5" : fmt::format("write {}", in_words(key.allowed))};
+    return ValueProblem{fmt::format("'{}' is not a valid number for this key", value),
+                        key.allowed.empty() ? "use a number like 0.5"
+                                            : fmt::format("use {}", in_words(key.allowed))};
 }
 
 std::optional<ValueProblem> word_problem(const ConfigKey& key, std::string_view value) {
@@ -165,9 +165,9 @@ std::optional<ValueProblem> word_problem(const ConfigKey& key, std::string_view 
     for (const auto word : given) {
         if (std::ranges::find(words, trim(word)) == words.end()) {
             return ValueProblem{
-                fmt::format("'{}' is not known to this key", trim(word)),
-                fmt::format("write {}", join(std::vector<std::string>(words.begin(), words.end()),
-                                             key.type == "list" ? " and/or " : " or "))};
+                fmt::format("'{}' is not a valid value for this key", trim(word)),
+                fmt::format("use {}", join(std::vector<std::string>(words.begin(), words.end()),
+                                           key.type == "list" ? " and/or " : " or "))};
         }
     }
     return std::nullopt;
@@ -186,8 +186,8 @@ std::optional<ValueProblem> version_problem(std::string_view minor, std::string_
     if (numbers(value) <= numbers(minor)) {
         return std::nullopt;
     }
-    return ValueProblem{fmt::format("'{}' is no version that Kafka {} knows", value, minor),
-                        fmt::format("write {} or an earlier one", minor)};
+    return ValueProblem{fmt::format("'{}' is not a version that Kafka {} supports", value, minor),
+                        fmt::format("use {} or an earlier version", minor)};
 }
 
 }  // namespace
@@ -258,7 +258,7 @@ std::optional<ValueProblem> ConfigKeys::problem_with(const ConfigKey& key,
                    ? std::nullopt
                    : std::optional(
                          ValueProblem{fmt::format("'{}' is neither true nor false", value),
-                                      "write true or false"});
+                                      "use true or false"});
     }
     if (key.type == "int" || key.type == "short" || key.type == "long") {
         return whole_number_problem(key, value);

@@ -109,16 +109,18 @@ class Review {
         if (value.contains(kSecretShown)) {
             refuse(key,
                    fmt::format("'{}' is what Ballast prints in place of a secret", kSecretShown),
-                   "write the secret itself, or ${dir:FOLDER:FILE} for one in a file", stands(key));
+                   "use the secret itself, or ${dir:DIRECTORY:FILE} to read it from a file",
+                   stands(key));
             return;
         }
         if (const auto provider = unknown_provider(value)) {
             refuse(key,
-                   fmt::format("nothing resolves ${{{}:...}}: it would be taken as it stands",
-                               *provider),
+                   fmt::format(
+                       "no config provider resolves ${{{}:...}}, so it would be used literally",
+                       *provider),
                    role_ == Role::kafka
-                       ? "write the value, or ${dir:FOLDER:FILE} for what is in a file"
-                       : "write the value",
+                       ? "use the value itself, or ${dir:DIRECTORY:FILE} to read it from a file"
+                       : "use the value itself",
                    stands(key));
             return;
         }
@@ -126,8 +128,8 @@ class Review {
         if (known == nullptr) {
             warn_of_unknown(key);
         } else if (known->type == "topic") {
-            warnings_.add(path(key), "only topics have a setting of this name",
-                          fmt::format("for the brokers write {}", known->allowed));
+            warnings_.add(path(key), "this is a topic configuration, not a broker configuration",
+                          fmt::format("for the broker default, use {}", known->allowed));
         } else if (!value.contains("${")) {
             if (auto problem = keys_.problem_with(*known, value)) {
                 refuse(key, std::move(problem->message), std::move(problem->hint), stands(key));
@@ -158,8 +160,8 @@ class Review {
         warnings_.add(path(key), fmt::format("{} has no such key and ignores it", program()),
                       near ? fmt::format("did you mean {}?", *near)
                       : role_ == Role::kafka
-                          ? "leave it out, unless a plug-in reads it"
-                          : "a property of the JVM stands in zookeeper.jvm.options, like "
+                          ? "remove it, unless a plugin reads it"
+                          : "a JVM system property belongs in zookeeper.jvm.options, like "
                             "-Djute.maxbuffer=4194304");
     }
 
@@ -171,7 +173,7 @@ class Review {
             }
             if (parse_integer(trim(at->second)) == 0) {
                 refuse(key, "a broker does not start with 0",
-                       "write 1 or more, or -1 to keep records for ever", stands(key));
+                       "use 1 or more, or -1 to keep records forever", stands(key));
             }
             return;
         }
@@ -192,8 +194,8 @@ class Review {
             refuse(told,
                    fmt::format("a broker does not start with {} {} above {} {}", pair.lower, *lower,
                                pair.upper, *upper),
-                   told == pair.upper ? fmt::format("write {} or more", *lower)
-                                      : fmt::format("write at most {}", *upper),
+                   told == pair.upper ? fmt::format("use {} or more", *lower)
+                                      : fmt::format("use at most {}", *upper),
                    stands(pair.lower) && stands(pair.upper));
         }
         return wrong;
@@ -230,12 +232,11 @@ void warn_of_min_isr(const Document& document, Findings& warnings) {
     const auto now = replication_of(document.kafka);
     const auto compare = [&](const std::string& key, int least, int factor) {
         if (document.kafka.config.contains(key) && least > factor) {
-            warnings.add(
-                "kafka.config." + key,
-                fmt::format("{} is more than the {} replica{}: Kafka takes {}, and whenever "
-                            "a broker stops, writes wait",
-                            least, factor, factor == 1 ? "" : "s", factor),
-                fmt::format("write {}", factor >= 3 ? factor - 1 : 1));
+            warnings.add("kafka.config." + key,
+                         fmt::format("{} is more than the {} replica{}: Kafka uses {}, and writes "
+                                     "stall whenever a broker stops",
+                                     least, factor, factor == 1 ? "" : "s", factor),
+                         fmt::format("use {}", factor >= 3 ? factor - 1 : 1));
         }
     };
     compare("min.insync.replicas", now.min_insync, now.factor);

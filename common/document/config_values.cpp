@@ -30,9 +30,9 @@ bool is_unknown(const Config& config, std::string_view key) {
 void check_factor(const Kafka& kafka, std::string_view key, int factor, Findings& out) {
     if (kafka.replicas > 0 && factor > kafka.replicas) {
         out.add("kafka.config." + std::string(key),
-                fmt::format("{} replicas do not fit on {} broker{}", factor, kafka.replicas,
-                            kafka.replicas == 1 ? "" : "s"),
-                fmt::format("write at most {}, or raise kafka.replicas", kafka.replicas));
+                fmt::format("a replication factor of {} is not possible with {} broker{}", factor,
+                            kafka.replicas, kafka.replicas == 1 ? "" : "s"),
+                fmt::format("use at most {}, or raise kafka.replicas", kafka.replicas));
     }
 }
 
@@ -60,7 +60,7 @@ void check_session_timeout(const Config& kafka, const Config& zookeeper, Finding
             fmt::format("the brokers' session timeout of {} ms is outside the {} to {} ms that "
                         "ZooKeeper grants with tickTime {}",
                         session, floor, ceiling, tick),
-            "write a session timeout of 2 to 20 ticks, within minSessionTimeout and "
+            "use a session timeout of 2 to 20 ticks, within minSessionTimeout and "
             "maxSessionTimeout");
 }
 

@@ -34,32 +34,33 @@ std::string_view text_of(const yaml::Node& root, std::string_view key) {
 
 std::optional<yaml::Failure> find_foreign_file(std::string_view text, const yaml::Node* root) {
     if (root == nullptr || root->kind != yaml::Kind::map) {
-        return is_properties(text)
-                   ? std::optional(yaml::Failure{{1, 1},
-                                                 "a properties file, not a cluster's document",
-                                                 "`ballast config import FILE` makes one of it"})
-                   : std::nullopt;
+        return is_properties(text) ? std::optional(yaml::Failure{
+                                         {1, 1},
+                                         "this is a properties file, not a cluster configuration",
+                                         "convert it with `ballast config import FILE`"})
+                                   : std::nullopt;
     }
     const auto version = text_of(*root, "apiVersion");
     const auto kind = text_of(*root, "kind");
     if (version.starts_with("kafka.strimzi.io/")) {
-        return yaml::Failure{{1, 1},
-                             fmt::format("a {} of Strimzi, not a cluster's document", kind),
-                             "begin a file with apiVersion: ballast/v1, and write what stands in "
-                             "spec.kafka.config under kafka.config"};
+        return yaml::Failure{
+            {1, 1},
+            fmt::format("this is a Strimzi {} resource, not a cluster configuration", kind),
+            "begin a file with apiVersion: ballast/v1, and copy the keys of spec.kafka.config to "
+            "kafka.config"};
     }
     if (!version.starts_with("ballast/") && !kind.empty()) {
-        return yaml::Failure{{1, 1},
-                             fmt::format("a {} of Kubernetes, not a cluster's document", kind),
-                             "begin a file with apiVersion: ballast/v1, name and kafka"};
+        return yaml::Failure{
+            {1, 1},
+            fmt::format("this is a Kubernetes {} resource, not a cluster configuration", kind),
+            "begin a file with apiVersion: ballast/v1, name and kafka"};
     }
     if (const auto* services = root->find("services");
         version.empty() && services != nullptr && services->kind == yaml::Kind::map) {
         return yaml::Failure{{1, 1},
-                             "a compose file, not a cluster's document",
-                             "begin a file with apiVersion: ballast/v1, and write "
-                             "KAFKA_LOG_RETENTION_MS and the like as log.retention.ms under "
-                             "kafka.config"};
+                             "this is a Compose file, not a cluster configuration",
+                             "begin a file with apiVersion: ballast/v1, and put variables like "
+                             "KAFKA_LOG_RETENTION_MS under kafka.config as log.retention.ms"};
     }
     return std::nullopt;
 }

@@ -66,14 +66,14 @@ Result<Endpoint> advertised_endpoint(const Listener& listener, const std::string
     }
     TRY_VOID(check_address(host));
     if (host == "0.0.0.0" || host == "::") {
-        return fail(ErrorKind::invalid, fmt::format("'{}' is where a server listens, and nowhere "
-                                                    "that a client can go",
-                                                    host));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("'{}' is a wildcard bind address, which clients cannot connect to", host));
     }
     const auto port = parse_port(std::string_view(text).substr(colon + 1));
     if (!port) {
         return fail(ErrorKind::invalid,
-                    fmt::format("'{}' is no port from 1 to 65535", text.substr(colon + 1)));
+                    fmt::format("'{}' is not a port from 1 to 65535", text.substr(colon + 1)));
     }
     return Endpoint{std::move(host), *port};
 }

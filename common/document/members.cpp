@@ -99,11 +99,13 @@ void check_removed(const Document& document, Findings& out) {
 
     if (kafka.replicas + std::ssize(kafka.removed) > kBrokerIds) {
         out.add("kafka.replicas",
-                fmt::format("with those removed they need more than {} ids", kBrokerIds),
-                "write fewer");
+                fmt::format(
+                    "together with the removed brokers, the cluster needs more than {} broker IDs",
+                    kBrokerIds),
+                "use fewer brokers");
     } else if (kafka.removed != gaps_of(document)) {
-        out.add("kafka.removed", "these are not brokers that could have left",
-                "leave it out: `ballast scale kafka N --remove NODE` writes it");
+        out.add("kafka.removed", "the list does not match the gaps in the broker IDs",
+                "remove it; `ballast scale kafka N --remove NODE` sets it");
     }
 }
 

@@ -18,17 +18,18 @@ struct MigrationPhase {
 };
 
 inline constexpr MigrationPhase kPrepared{"prepared", MetadataFrom::zookeeper, MetadataFrom::both,
-                                          "controllers start beside ZooKeeper"};
+                                          "KRaft controllers start alongside ZooKeeper"};
 inline constexpr MigrationPhase kCopying{
     "copying", MetadataFrom::both, MetadataFrom::both,
     "brokers register with ZooKeeper and with the controllers"};
-inline constexpr MigrationPhase kMoved{"moved", MetadataFrom::controllers, MetadataFrom::both,
-                                       "brokers leave ZooKeeper, which still gets every change"};
-inline constexpr MigrationPhase kFinalized{"finalized", MetadataFrom::controllers,
-                                           MetadataFrom::controllers,
-                                           "controllers leave ZooKeeper; there is no way back"};
+inline constexpr MigrationPhase kMoved{
+    "moved", MetadataFrom::controllers, MetadataFrom::both,
+    "brokers switch to KRaft, and ZooKeeper still receives every change (dual-write)"};
+inline constexpr MigrationPhase kFinalized{
+    "finalized", MetadataFrom::controllers, MetadataFrom::controllers,
+    "controllers disconnect from ZooKeeper; this cannot be reverted"};
 inline constexpr MigrationPhase kReverted{"reverted", MetadataFrom::zookeeper, MetadataFrom::both,
-                                          "the controllers end, and brokers use ZooKeeper alone"};
+                                          "the controllers stop, and brokers use only ZooKeeper"};
 
 // Null: there is none of this name.
 const MigrationPhase* find_phase(std::string_view name);

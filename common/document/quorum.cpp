@@ -22,16 +22,17 @@ void check_controllers(const Kafka& kafka, Findings& out) {
         if (kafka.listeners[i].name == kController ||
             kafka.listeners[i].port == ports::kController) {
             out.add(fmt::format("kafka.listeners[{}]", i),
-                    fmt::format("without ZooKeeper brokers have a listener '{}' of their own on {}",
+                    fmt::format("in KRaft mode, the name '{}' and port {} are reserved for the "
+                                "controller listener",
                                 kController, ports::kController),
-                    "take another name and port");
+                    "use another name and port");
         }
     }
     for (const auto& [key, value] : kafka.config) {
         if (std::ranges::any_of(kOfControllers,
                                 [&](std::string_view own) { return key.starts_with(own); })) {
-            out.add("kafka.config." + key, "Ballast sets this key: controllers meet by it",
-                    "leave it out");
+            out.add("kafka.config." + key,
+                    "Ballast sets this key: it configures the controller listener", "remove it");
         }
     }
 }
@@ -62,31 +63,36 @@ Document new_document(const std::string& kafka_version) {
 void check_quorum(const Document& document, Findings& out) {
     if (const int count = document.controllers.replicas;
         count < 0 || count > 9 || (count != 0 && count % 2 == 0)) {
-        out.add("controllers.replicas", fmt::format("{} controllers cannot be", count),
-                "write 1, 3, 5, 7 or 9; or leave `controllers` out: brokers are controllers then");
+        out.add("controllers.replicas",
+                fmt::format("a KRaft quorum cannot have {} controllers", count),
+                "use 1, 3, 5, 7 or 9, or remove `controllers` for combined mode");
     }
     if (const auto& phase = document.controllers.migration;
         !phase.empty() && (find_phase(phase) == nullptr || !is_migrating(document))) {
-        out.add("controllers.migration", fmt::format("this cluster is in no phase '{}'", phase),
-                "leave it out: `ballast migrate` writes it");
+        out.add("controllers.migration",
+                fmt::format("this cluster is not in the migration phase '{}'", phase),
+                "remove it; `ballast migrate` sets it");
     }
     const auto& version = document.kafka.version;
     if (has_zookeeper(document)) {
         if (!knows_zookeeper(version)) {
-            out.add("zookeeper.replicas", fmt::format("Kafka {} has no ZooKeeper", version),
-                    "leave `zookeeper` out for a new cluster; one that runs with ZooKeeper stays "
-                    "on Kafka 3.9");
+            out.add("zookeeper.replicas",
+                    fmt::format("Kafka {} does not support ZooKeeper", version),
+                    "remove `zookeeper` for a new cluster; an existing cluster must stay on Kafka "
+                    "3.9 until `ballast migrate kraft` has moved it to KRaft");
         }
         return;
     }
     // Earlier ones lack quorums whose members can change, and much else.
     if (const auto minor = minor_version(version); minor == "3.7" || minor == "3.8") {
-        out.add("zookeeper.replicas", fmt::format("Kafka {} needs ZooKeeper here", version),
-                "write 1, 3, 5, 7 or 9; or Kafka 3.9 or later");
+        out.add("zookeeper.replicas",
+                fmt::format("Ballast runs Kafka {} only with ZooKeeper", version),
+                "use 1, 3, 5, 7 or 9, or use Kafka 3.9 or later for KRaft mode");
     }
     check_controllers(document.kafka, out);
     if (document.security.zookeeper_tls) {
-        out.add("tls.zookeeper", "there is no ZooKeeper", "leave it out");
+        out.add("tls.zookeeper", "this cluster runs in KRaft mode and has no ZooKeeper",
+                "remove it");
     }
 }
 

@@ -10,6 +10,7 @@
 #include "common/document/members.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/security_review.hpp"
+#include "common/document/value_readers.hpp"
 #include "common/document/values.hpp"
 #include "common/text.hpp"
 #include "common/units.hpp"
@@ -32,20 +33,23 @@ class DocumentReader {
         }
         if (!root_) {
             const auto& hint = root_.error().hint;
-            out_.add(root_.error().position, "", root_.error().message,
-                     !hint.empty() ? hint
-                     : text_.contains("{id}")
-                         ? "a value with {id} stands in quotes: \"broker-{id}.example.com:9094\""
-                         : "a document is YAML that begins with apiVersion: ballast/v1");
+            out_.add(
+                root_.error().position, "", root_.error().message,
+                !hint.empty() ? hint
+                : text_.contains("{id}")
+                    ? "put a value that contains {id} in quotes: \"broker-{id}.example.com:9094\""
+                    : "a cluster configuration is YAML that begins with apiVersion: ballast/v1");
             return false;
         }
         if (root_->kind != yaml::Kind::map) {
-            out_.add({1, 1}, "", root_->kind == yaml::Kind::null ? "empty" : "not a map",
-                     "a document begins with apiVersion: ballast/v1");
+            out_.add({1, 1}, "",
+                     root_->kind == yaml::Kind::null ? "the file is empty"
+                                                     : "the top level of the file is not a map",
+                     "a cluster configuration begins with apiVersion: ballast/v1");
             return false;
         }
         if (root_->find("apiVersion") == nullptr) {
-            out_.add({1, 1}, "apiVersion", "is missing", "write apiVersion: ballast/v1");
+            out_.add({1, 1}, "apiVersion", "is missing", "add apiVersion: ballast/v1");
         }
         read_values(document, *root_, out_);
         if (!knows_zookeeper(document.kafka.version) && !has_value({"zookeeper", "replicas"})) {
@@ -79,7 +83,9 @@ class DocumentReader {
     Problems problems() {
         // What is written of it must be taken back.
         if (out_.problems().empty() && to_yaml(document).size() > yaml::kMaxBytes) {
-            out_.add({1, 1}, "", "larger than 1 MiB when written out", "write fewer keys");
+            out_.add({1, 1}, "",
+                     "the cluster configuration is larger than 1 MiB when Ballast stores it",
+                     "use fewer keys");
         }
         return in_order(std::move(out_.problems()));
     }
@@ -130,18 +136,18 @@ void read_heap(const yaml::Node& root, const std::string& role, Jvm& jvm, const 
     const auto* node = root.find(role);
     node = node == nullptr ? nullptr : node->find("jvm");
     node = node == nullptr ? nullptr : node->find("heap");
-    const auto as_java =
-        node == nullptr ? Result<std::int64_t>(std::unexpect) : parse_size(to_lower(node->text));
-    if (!as_java || !jvm.heap || *as_java == *jvm.heap) {
+    if (node == nullptr || !jvm.heap) {
         return;
     }
-    if (accepted != nullptr && accepted->heap == jvm.heap) {
+    const auto as_java = parse_heap(to_lower(node->text)).value_or(*jvm.heap);
+    if (accepted == nullptr || accepted->heap != jvm.heap) {
+        jvm.heap = as_java;
+    } else if (as_java != *jvm.heap) {
         warnings.add(
             role + ".jvm.heap",
-            fmt::format("{} stays {} bytes, as this cluster has it", node->text, *jvm.heap),
-            fmt::format("write {} for what -Xmx{} means", format_size(*as_java), node->text));
-    } else {
-        jvm.heap = *as_java;
+            fmt::format("{} stays {} bytes, the size that this cluster already uses", node->text,
+                        *jvm.heap),
+            fmt::format("use {} for the binary unit, as the JVM reads it", format_size(as_java)));
     }
 }
 
@@ -175,9 +181,10 @@ std::expected<Reading, std::vector<Problem>> read(std::string_view text, const s
         document.controllers.migration = accepted->controllers.migration;
     }
     if (is_migrating(document) && (accepted == nullptr || !is_migrating(*accepted))) {
-        refused.add("controllers.replicas", "there is ZooKeeper",
-                    "leave it out; for a new cluster without ZooKeeper write kafka: {version: "
-                    "4.4.0}; one that runs moves by `ballast migrate kraft`");
+        refused.add("controllers.replicas",
+                    "a cluster that uses ZooKeeper cannot have KRaft controllers",
+                    "remove it; for a new KRaft cluster set kafka: {version: 4.4.0}, and for an "
+                    "existing cluster run `ballast migrate kraft`");
     }
     review_security(document, accepted, refused, warnings);
     reader.refuse(check(document));

@@ -81,7 +81,7 @@ class SecurityReview {
             return;
         }
         constexpr const char* kHint =
-            "leave it out; tls.certificates names a folder with certificates of your own";
+            "remove it; to use your own certificates, set tls.certificates to their directory";
         for (const auto key : kReplacedStoreKeys) {
             if (const auto entry = setting(listener, key); entry && entry->value != "PEM") {
                 add(warnings_, path(entry->key),
@@ -92,8 +92,8 @@ class SecurityReview {
         for (const auto key : kConflictingStoreKeys) {
             if (const auto entry = setting(listener, key)) {
                 add(errors_, path(entry->key),
-                    "a broker does not start with it: Ballast gives each TLS listener PEM files "
-                    "without a password",
+                    "a broker does not start with this key: Ballast gives each TLS listener PEM "
+                    "files without a password",
                     kHint);
             }
         }
@@ -110,7 +110,7 @@ class SecurityReview {
         add(to_lower(entry->value) == "required" ? errors_ : warnings_, path(entry->key),
             fmt::format("has no effect: listener {} {} client certificates", listener.name,
                         is_mtls ? "requires" : "does not ask for"),
-            "leave it out; a listener requires them with `authentication: mtls`");
+            "remove it; a listener requires them with `authentication: mtls`");
     }
 
     void check_sasl(const Listener& listener) {
@@ -122,12 +122,12 @@ class SecurityReview {
             entry && entry->value != mechanism) {
             add(warnings_, path(entry->key),
                 fmt::format("has no effect: listener {} offers only {}", listener.name, mechanism),
-                "leave it out, and add a listener for each `authentication` that clients use");
+                "remove it, and add a listener for each `authentication` that clients use");
         }
         if (const auto entry = sasl_setting(listener, "sasl.jaas.config")) {
             add(warnings_, path(entry->key),
                 "has no effect: Ballast writes the JAAS configuration of each SASL listener",
-                "leave it out");
+                "remove it");
         }
         if (listener.authentication == "oauthbearer") {
             check_oauth(listener);
@@ -141,7 +141,7 @@ class SecurityReview {
             add(warnings_, path(entry->key),
                 fmt::format("has no effect: listener {} validates tokens with Kafka's own handler",
                             listener.name),
-                "leave it out");
+                "remove it");
         }
         const auto check_replaced = [&](const std::string& key, std::string_view ours,
                                         std::string_view value) {
@@ -149,7 +149,7 @@ class SecurityReview {
             if (given != document_.kafka.config.end() && !value.empty() &&
                 trim(given->second) != value) {
                 add(warnings_, path(key), fmt::format("has no effect: {} overrides it", ours),
-                    "leave one of them out");
+                    "remove one of them");
             }
         };
         check_replaced("sasl.oauthbearer.jwks.endpoint.url", "oauth.keys", security.oauth_keys);
@@ -166,9 +166,9 @@ class SecurityReview {
                 add(errors_, ours,
                     "is missing: from Kafka 4.4 on, a broker with an OAuth listener does not start "
                     "without it",
-                    fmt::format("write the {0} that your tokens have; to accept any {0}, set {1} "
-                                "to true",
-                                claim, path(unverified)));
+                    fmt::format(
+                        "set it to the {0} of your tokens; to accept any {0}, set {1} to true",
+                        claim, path(unverified)));
             }
         }
     }
@@ -206,7 +206,7 @@ class SecurityReview {
         } else {
             add(warnings_, "tls.certificates",
                 "this cluster keeps the legacy mapping of client certificates: those with several "
-                "CNs, or with a comma in the CN, can be taken for one user",
+                "CNs, or with a comma in the CN, can map to the same principal",
                 hint);
         }
     }
@@ -230,7 +230,7 @@ class SecurityReview {
                 !users[i].contains('+')) {
                 add(warnings_, fmt::format("authorization.superUsers[{}]", i),
                     "matches no client: a certificate with one CN is named by that CN alone",
-                    fmt::format("write the CN, or set {} to DEFAULT for whole subjects",
+                    fmt::format("use the CN, or set {} to DEFAULT for whole subjects",
                                 path(kMappingRulesKey)));
             }
         }

@@ -82,7 +82,7 @@ std::optional<HandshakeProblem> handshake_problem(const Kafka& kafka, std::strin
             .message = fmt::format("listener {} has no usable TLS protocol: Java accepts only "
                                    "TLSv1.2 and TLSv1.3",
                                    listener),
-            .hint = "write TLSv1.2,TLSv1.3"};
+            .hint = "use TLSv1.2,TLSv1.3"};
     }
     const auto suites = items_of(given_suites);
     if (!given_suites || suites.empty()) {
@@ -91,8 +91,8 @@ std::optional<HandshakeProblem> handshake_problem(const Kafka& kafka, std::strin
     if (const auto odd = std::ranges::find_if_not(suites, is_java_name); odd != suites.end()) {
         return HandshakeProblem{
             .key = given_suites->key,
-            .message = fmt::format("Java knows no cipher suite '{}'", *odd),
-            .hint = "write IANA names, separated by commas, like TLS_AES_256_GCM_SHA384"};
+            .message = fmt::format("Java does not recognize the cipher suite '{}'", *odd),
+            .hint = "use IANA names, separated by commas, like TLS_AES_256_GCM_SHA384"};
     }
     if (std::ranges::any_of(suites, [&](const std::string& suite) {
             return is_of_tls13(suite) ? has_tls13 : has_tls12 && fits(suite, algorithm);

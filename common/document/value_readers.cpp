@@ -2,6 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <array>
+#include <utility>
+
+#include "common/document/listeners.hpp"
 #include "common/text.hpp"
 #include "common/units.hpp"
 
@@ -14,7 +18,7 @@ using yaml::Node;
 std::string_view name_of(Kind kind) {
     switch (kind) {
         case Kind::null:
-            return "nothing";
+            return "an empty value";
         case Kind::scalar:
             return "a single value";
         case Kind::sequence:
@@ -31,13 +35,44 @@ bool wants(Kind wanted, const std::string& path, const Node& node, Reporter& out
         return true;
     }
     out.add(node.position, path,
-            fmt::format("{} is wanted here, not {}", name_of(wanted), name_of(node.kind)), hint);
+            fmt::format("expected {}, not {}", name_of(wanted), name_of(node.kind)), hint);
     return false;
 }
 
 constexpr const char* kListenerHint =
-    "write - {name: external, port: 9094, type: name, advertised: "
+    "use an entry like {name: external, port: 9094, type: name, advertised: "
     "\"broker-{id}.example.com:9094\"}";
+
+// Kafka's mechanisms and Strimzi's types as Ballast spells them. An unknown name stays as it is.
+std::string canonical_authentication(const std::string& name) {
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kSynonyms{
+        {{"none", ""}, {"tls", "mtls"}, {"oauth", "oauthbearer"}}};
+    const auto lower = to_lower(name);
+    for (const auto& [synonym, word] : kSynonyms) {
+        if (lower == synonym) {
+            return std::string(word);
+        }
+    }
+    for (const auto& login : kLogins) {
+        if (lower == login.word || lower == to_lower(login.mechanism)) {
+            return std::string(login.word);
+        }
+    }
+    return name;
+}
+
+// A name, or Strimzi's form {type: name}.
+void read_authentication(std::string& into, const std::string& path, const Node& node,
+                         Reporter& out) {
+    const auto* type = node.find("type");
+    if (node.kind == Kind::map && (type == nullptr || node.entries.size() > 1)) {
+        out.add(node.position, path, "a map here must have the key 'type' and no other",
+                "use {type: scram-sha-512}; OAuth settings belong under `oauth:`");
+        return;
+    }
+    read_string(into, path, type == nullptr ? node : *type, out);
+    into = canonical_authentication(into);
+}
 
 void read_of_listener(Listener& into, const std::string& listener, const yaml::Entry& entry,
                       Reporter& out) {
@@ -55,22 +90,19 @@ void read_of_listener(Listener& into, const std::string& listener, const yaml::E
     } else if (entry.key == "tls") {
         read_boolean(into.tls, path, entry.value, out);
     } else if (entry.key == "authentication") {
-        read_string(into.authentication, path, entry.value, out);
-        if (into.authentication == "none") {
-            into.authentication.clear();
-        }
+        read_authentication(into.authentication, path, entry.value, out);
     } else {
         const auto near = nearest(entry.key, kKeys);
         out.add(entry.position, path, "unknown key",
                 near ? fmt::format("did you mean {}.{}?", listener, *near)
-                     : "here are known: " + join(kKeys, ", "));
+                     : "valid keys are " + join(kKeys, ", "));
     }
 }
 
 }  // namespace
 
 void read_string(std::string& into, const std::string& path, const Node& node, Reporter& out) {
-    if (wants(Kind::scalar, path, node, out, fmt::format("write {}: value", path))) {
+    if (wants(Kind::scalar, path, node, out, fmt::format("use {}: value", path))) {
         into = node.text;
     }
 }
@@ -90,14 +122,14 @@ void read_boolean(bool& into, const std::string& path, const Node& node, Reporte
     const bool is_true = text == "true" || text == "yes";  // as YAML 1.1 has it
     if (!is_true && text != "false" && text != "no") {
         out.add(node.position, path, fmt::format("'{}' is neither true nor false", node.text),
-                "write true or false");
+                "use true or false");
         return;
     }
     into = is_true;
 }
 
 void read_integer(int& into, const std::string& path, const Node& node, Reporter& out) {
-    if (!wants(Kind::scalar, path, node, out, "write a whole number like 3")) {
+    if (!wants(Kind::scalar, path, node, out, "use a whole number like 3")) {
         return;
     }
     const auto digits = trim(node.text);
@@ -105,7 +137,7 @@ void read_integer(int& into, const std::string& path, const Node& node, Reporter
     const bool octal = digits.size() > 1 && digits.front() == '0';
     if (!value || octal || *value < -1'000'000 || *value > 1'000'000) {
         out.add(node.position, path, fmt::format("'{}' is not a whole number", node.text),
-                "write a whole number like 3");
+                "use a whole number like 3");
         return;
     }
     into = static_cast<int>(*value);
@@ -113,27 +145,41 @@ void read_integer(int& into, const std::string& path, const Node& node, Reporter
 
 void read_size(std::optional<std::int64_t>& into, const std::string& path, const Node& node,
                Reporter& out) {
-    if (!wants(Kind::scalar, path, node, out, "write a size like 512Mi")) {
+    if (!wants(Kind::scalar, path, node, out, "use a size like 512Mi")) {
         return;
     }
     const auto size = parse_size(node.text);
     if (!size) {
-        out.add(node.position, path, size.error().message, "write a size like 512Mi or 2Gi");
+        out.add(node.position, path, fmt::format("'{}' is not a size", node.text),
+                "use a number and a unit, like 512Mi or 1.5Gi");
         return;
     }
     into = *size;
 }
 
+Result<std::int64_t> parse_heap(std::string_view text) {
+    TRY(const auto size, parse_size(text));
+    return text.contains('.') ? size / kMebi * kMebi : size;
+}
+
+void read_heap_size(std::optional<std::int64_t>& into, const std::string& path, const Node& node,
+                    Reporter& out) {
+    read_size(into, path, node, out);
+    if (const auto heap = parse_heap(node.text)) {
+        into = *heap;
+    }
+}
+
 void read_strings(std::vector<std::string>& into, const std::string& path, const Node& node,
                   Reporter& out) {
-    if (!wants(Kind::sequence, path, node, out, fmt::format("write {}: [a, b]", path))) {
+    if (!wants(Kind::sequence, path, node, out, fmt::format("use {}: [a, b]", path))) {
         return;
     }
     into.clear();
     for (std::size_t i = 0; i < node.items.size(); ++i) {
         const auto& item = node.items[i];
         if (wants(Kind::scalar, fmt::format("{}[{}]", path, i), item, out,
-                  "each element of the list is a single value")) {
+                  "each element of the list must be a single value")) {
             into.push_back(item.text);
         }
     }
@@ -144,7 +190,7 @@ void read_map(std::map<std::string, std::string>& into, const std::string& path,
     if (node.kind == Kind::null) {
         return;
     }
-    if (!wants(Kind::map, path, node, out, fmt::format("write {}: {{key: value}}", path))) {
+    if (!wants(Kind::map, path, node, out, fmt::format("use {}: {{key: value}}", path))) {
         return;
     }
     for (const auto& entry : node.entries) {
@@ -152,14 +198,14 @@ void read_map(std::map<std::string, std::string>& into, const std::string& path,
         if (entry.value.kind == Kind::scalar) {
             into[entry.key] = entry.value.text;
         } else if (entry.value.kind == Kind::sequence) {
-            out.add(entry.value.position, key, "a single value is wanted here, not a list",
-                    "write the elements with commas in one string: \"a,b\"");
+            out.add(entry.value.position, key, "expected a single value, not a list",
+                    "separate the elements with commas in one string: \"a,b\"");
         } else if (entry.value.kind == Kind::map) {
-            out.add(entry.value.position, key, "a single value is wanted here, not a map",
-                    "write the whole key with its dots: a.b.c: value");
+            out.add(entry.value.position, key, "expected a single value, not a map",
+                    "use the full key with its dots: a.b.c: value");
         } else {
             out.add(entry.position, key, "has no value",
-                    "write a value, \"\" for an empty one, or leave the key out");
+                    "set a value (\"\" for an empty one), or remove the key");
         }
     }
 }

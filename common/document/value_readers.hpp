@@ -6,9 +6,11 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/document/schema.hpp"
+#include "common/result.hpp"
 
 namespace ballast::document {
 
@@ -20,6 +22,10 @@ void read_boolean(bool& into, const std::string& path, const yaml::Node& node, R
 void read_integer(int& into, const std::string& path, const yaml::Node& node, Reporter& out);
 void read_size(std::optional<std::int64_t>& into, const std::string& path, const yaml::Node& node,
                Reporter& out);
+// A size; one with a fraction becomes whole mebibytes, so that 1.2Gi is written back as 1228Mi.
+Result<std::int64_t> parse_heap(std::string_view text);
+void read_heap_size(std::optional<std::int64_t>& into, const std::string& path,
+                    const yaml::Node& node, Reporter& out);
 void read_strings(std::vector<std::string>& into, const std::string& path, const yaml::Node& node,
                   Reporter& out);
 void read_map(std::map<std::string, std::string>& into, const std::string& path,

@@ -61,10 +61,10 @@ std::string hint_for_unknown(const std::string& path, const std::string& key) {
         return "did you mean " + places + "?";
     }
     if (key.contains('.')) {
-        return "server.properties keys stand under kafka.config, zoo.cfg keys under "
+        return "server.properties keys belong under kafka.config, and zoo.cfg keys under "
                "zookeeper.config";
     }
-    return "here are known: " + join(siblings, ", ");
+    return "valid keys are " + join(siblings, ", ");
 }
 
 void walk(Document& document, const std::string& path, const yaml::Node& node, Reporter& out) {
@@ -72,11 +72,14 @@ void walk(Document& document, const std::string& path, const yaml::Node& node, R
         if (out.is_full()) {
             return;
         }
+        if (path.empty() && entry.key.starts_with("x-")) {
+            continue;  // a place for anchors, as in Compose files
+        }
         const auto full = child(path, entry.key);
         if (const auto* key = find_key(full)) {
             if (entry.value.kind == yaml::Kind::null && key->type != "map") {
                 out.add(entry.position, full, "has no value",
-                        fmt::format("write a {}, or leave the key out", key->type));
+                        fmt::format("set a value of type {}, or remove the key", key->type));
             } else {
                 key->read(document, full, entry.value, out);
             }
@@ -85,8 +88,8 @@ void walk(Document& document, const std::string& path, const yaml::Node& node, R
         } else if (entry.value.kind == yaml::Kind::map) {
             walk(document, full, entry.value, out);
         } else if (entry.value.kind != yaml::Kind::null) {
-            out.add(entry.value.position, full, "a map is wanted here",
-                    "below it belong: " + join(children_of(full), ", "));
+            out.add(entry.value.position, full, "expected a map",
+                    "its keys are " + join(children_of(full), ", "));
         }
     }
 }

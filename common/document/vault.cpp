@@ -27,18 +27,21 @@ bool is_vault_path(std::string_view path) {
 
 void check_login(const Vault& vault, Findings& out) {
     if (vault.login != "token" && vault.login != "approle" && vault.login != "kubernetes") {
-        out.add("secrets.vault.login", fmt::format("'{}' is no way to log in here", vault.login),
-                "write token, approle or kubernetes");
+        out.add("secrets.vault.login",
+                fmt::format("'{}' is not a supported Vault auth method", vault.login),
+                "use token, approle or kubernetes");
     } else if (vault.login == "kubernetes" && vault.role.empty()) {
-        out.add("secrets.vault.role", "is missing", "write the role of Vault's kubernetes login");
+        out.add("secrets.vault.role", "is missing",
+                "set it to the role of Vault's Kubernetes auth method");
     } else if (vault.login != "kubernetes" && vault.credentials.empty()) {
         out.add("secrets.vault.credentials", "is missing",
-                vault.login == "token" ? "write the path of a file with the token"
-                                       : "write the path of a folder with role-id and secret-id");
+                vault.login == "token"
+                    ? "set it to the path of a file with the token"
+                    : "set it to the path of a directory with the files role-id and secret-id");
     }
     if (!vault.mount.empty() && !is_vault_path(vault.mount)) {
-        out.add("secrets.vault.mount", fmt::format("'{}' is no path in Vault", vault.mount),
-                "write where the login is mounted below auth/, like approle");
+        out.add("secrets.vault.mount", fmt::format("'{}' is not a valid Vault path", vault.mount),
+                "use the mount path of the auth method below auth/, like approle");
     }
     check_path("secrets.vault.credentials", vault.credentials, out);
 }
@@ -109,27 +112,30 @@ void check_vault(const Security& security, Findings& out) {
         const bool has_field = value.contains('#');
         if (!is_vault_path(place->path) || !place->path.contains('/') ||
             (has_field && (place->field.empty() || has_control_character(place->field)))) {
-            out.add(key, fmt::format("'{}' is no place in Vault", value),
-                    "write vault:MOUNT/PATH, like vault:secret/kafka/{node}");
+            out.add(key, fmt::format("'{}' is not a valid Vault reference", value),
+                    "use vault:MOUNT/PATH, like vault:secret/kafka/{node}");
         } else if (has_field && key == std::string_view("tls.certificates")) {
-            out.add(key, fmt::format("'{}' names one field, and a certificate takes three", value),
-                    "leave out what begins with #: tls.crt, tls.key and ca.crt are read");
+            out.add(
+                key, fmt::format("'{}' names one field, but a certificate needs three", value),
+                "remove the part from # on; Ballast reads the fields tls.crt, tls.key and ca.crt");
         } else if (!is_set) {
-            out.add("secrets.vault.address",
-                    fmt::format("is missing: {} is to come from there", key),
-                    "write secrets: {vault: {address: \"https://vault.example.org:8200\", ...}}");
+            out.add("secrets.vault.address", fmt::format("is missing, but {} refers to Vault", key),
+                    "add secrets: {vault: {address: \"https://vault.example.org:8200\", ...}}");
         }
     }
     if (!is_set) {
         return;
     }
     if (!parse_vault_address(vault.address)) {
-        out.add("secrets.vault.address", fmt::format("'{}' is no address of Vault", vault.address),
-                "write one like https://vault.example.org:8200; http:// only for this machine");
+        out.add("secrets.vault.address",
+                fmt::format("'{}' is not a valid Vault address", vault.address),
+                "use a URL like https://vault.example.org:8200; http:// is allowed only for a "
+                "loopback address");
     }
     if (!vault.name_space.empty() && !is_vault_path(vault.name_space)) {
-        out.add("secrets.vault.namespace", fmt::format("'{}' is no namespace", vault.name_space),
-                "write one like teams/kafka");
+        out.add("secrets.vault.namespace",
+                fmt::format("'{}' is not a valid Vault namespace", vault.name_space),
+                "use a namespace like teams/kafka");
     }
     check_path("secrets.vault.ca", vault.ca, out);
     check_login(vault, out);

@@ -47,7 +47,7 @@ net::awaitable<Result<Response>> read_response(Stream& stream, const AskOptions&
             on_chunk(piece);
         }
         if (body.size() > options.body_limit) {
-            co_return fail(ErrorKind::invalid, "the answer is larger than it may be");
+            co_return fail(ErrorKind::invalid, "the response exceeds the size limit");
         }
     }
     auto response = parser.head();

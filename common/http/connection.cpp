@@ -73,7 +73,7 @@ class StreamWriter final : public BodyWriter {
         }
         CO_TRY_VOID(co_await stream_.write_all(wire, limit_));
         if (form_.is_head) {
-            co_return fail(ErrorKind::unreachable, "the client wants no more than the head");
+            co_return fail(ErrorKind::unreachable, "the client requested only the headers");
         }
         co_return Result<void>{};
     }
@@ -105,7 +105,7 @@ net::awaitable<Result<void>> wait_until_gone(Stream& stream) {
             continue;
         }
         if (!size || *size == 0) {
-            co_return fail(ErrorKind::unreachable, "the client is gone", "CONNECTION_CLOSED");
+            co_return fail(ErrorKind::unreachable, "the client disconnected", "CONNECTION_CLOSED");
         }
     }
 }
@@ -136,7 +136,7 @@ std::expected<std::map<std::string, std::vector<std::string>>, Response> take_li
         const auto list = lists.find(key);
         if (list == lists.end()) {
             return std::unexpected(error_response(
-                400, "BAD_TARGET", fmt::format("the request's query has '{}' twice", key)));
+                400, "BAD_TARGET", fmt::format("the query parameter '{}' appears twice", key)));
         }
         list->second.push_back(value);
     }
@@ -216,8 +216,8 @@ class ConnectionLoop {
             }
             const auto more = co_await read_more(until(header_end));
             if (!more && more.error().kind == ErrorKind::timed_out) {
-                co_return Refused{
-                    error_response(408, "REQUEST_TIMEOUT", "the request's header took too long")};
+                co_return Refused{error_response(408, "REQUEST_TIMEOUT",
+                                                 "the request headers did not arrive in time")};
             }
             if (!more || !*more) {
                 co_return Gone{};
@@ -255,7 +255,7 @@ class ConnectionLoop {
         if (const auto expect = head.headers.find("expect"); expect != head.headers.end()) {
             if (to_lower(expect->second) != "100-continue") {
                 co_return Refused{error_response(417, "EXPECTATION_FAILED",
-                                                 "the only Expect here is 100-continue")};
+                                                 "the Expect header supports only 100-continue")};
             }
             const bool fits = head.content_length.value_or(0) <= body_limit;
             if (head.http_1_1 && fits && !co_await stream_.write_all(kContinue, options_.write)) {
@@ -282,8 +282,8 @@ class ConnectionLoop {
             }
             const auto more = co_await read_more(until(body_end));
             if (!more && more.error().kind == ErrorKind::timed_out) {
-                co_return Refused{
-                    error_response(408, "REQUEST_TIMEOUT", "the request's body took too long")};
+                co_return Refused{error_response(408, "REQUEST_TIMEOUT",
+                                                 "the request body did not arrive in time")};
             }
             if (!more || !*more) {
                 co_return Gone{};

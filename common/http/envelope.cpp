@@ -106,7 +106,7 @@ Error to_error(const Response& response) {
         return *std::move(error);
     }
     return {kind_of(response.status, ""),
-            fmt::format("the answer has status {} and says nothing more", response.status), ""};
+            fmt::format("the response has status {} and no error message", response.status), ""};
 }
 
 }  // namespace ballast::http

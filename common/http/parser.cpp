@@ -26,9 +26,9 @@ std::unexpected<Response> bad_request(const std::string& what) {
 std::unexpected<Response> refuse(BodyDecoder::Problem problem) {
     if (problem == BodyDecoder::Problem::too_large) {
         return std::unexpected(
-            error_response(413, "BODY_TOO_LARGE", "the request's body is too large"));
+            error_response(413, "BODY_TOO_LARGE", "the request body is too large"));
     }
-    return bad_request("the chunks of the request's body are malformed");
+    return bad_request("the chunked request body is malformed");
 }
 
 // Puts as much of `buffer` after `parsed` into the parser as it takes.
@@ -78,7 +78,7 @@ struct RequestParser::Impl {
     std::expected<void, Response> check_size(std::size_t end) const {
         if ((end == std::string::npos ? buffer.size() : end + kHeadEnd.size()) > header_limit) {
             return std::unexpected(
-                error_response(431, "HEADER_TOO_LARGE", "the request's header is too large"));
+                error_response(431, "HEADER_TOO_LARGE", "the request headers are too large"));
         }
         return {};
     }
@@ -95,15 +95,15 @@ struct RequestParser::Impl {
         const auto encodings = count(beast::field::transfer_encoding);
         const bool is_list = message[beast::field::content_length].contains(',');
         if (lengths > 1 || is_list || encodings > 1 || (lengths == 1 && encodings == 1)) {
-            return bad_request("the request tells its body's length twice");
+            return bad_request("the request specifies the length of its body twice");
         }
         if (encodings == 1 &&
             to_lower(std::string(message[beast::field::transfer_encoding])) != "chunked") {
-            return std::unexpected(error_response(501, "NOT_IMPLEMENTED",
-                                                  "the only transfer encoding here is 'chunked'"));
+            return std::unexpected(error_response(
+                501, "NOT_IMPLEMENTED", "only the transfer encoding 'chunked' is supported"));
         }
         if (message.version() < 11 && encodings != 0) {
-            return bad_request("HTTP/1.0 has no Transfer-Encoding");
+            return bad_request("HTTP/1.0 does not support Transfer-Encoding");
         }
         const auto hosts = count(beast::field::host);
         if (hosts > 1 || (message.version() >= 11 && hosts == 0)) {
@@ -137,7 +137,7 @@ std::expected<std::optional<RequestHead>, Response> RequestParser::parse_head() 
     const auto head = std::string_view(impl_->buffer).substr(0, end);
     if (head.find("\r\n ") != std::string_view::npos ||
         head.find("\r\n\t") != std::string_view::npos) {
-        return bad_request("a header goes on over a second line");
+        return bad_request("a header continues on a second line, which is not supported");
     }
     if (impl_->parsed == impl_->buffer.size()) {
         return std::nullopt;
@@ -196,14 +196,14 @@ struct ResponseParser::Impl {
         const auto code = feed(parser, buffer, parsed);
         buffer.erase(0, parsed);
         if (code && code != beast::error::need_more) {
-            return fail(ErrorKind::invalid, "the answer is not HTTP/1.1: " + code.message());
+            return fail(ErrorKind::invalid, "the response is not HTTP/1.1: " + code.message());
         }
         if (!parser.is_header_done()) {
             return {};
         }
         const auto status = parser.get().result_int();
         if (status < 200 || (parser.chunked() && parser.content_length())) {
-            return fail(ErrorKind::invalid, "the answer is not one to this request");
+            return fail(ErrorKind::invalid, "the response is not valid for this request");
         }
         if (status == 204 || status == 304) {
             decoder = BodyDecoder::of_length(0);
@@ -235,13 +235,13 @@ Result<void> ResponseParser::append(std::string_view bytes) {
         return {};
     }
     if (impl_->parser.content_length().value_or(0) > impl_->limit) {
-        return fail(ErrorKind::invalid, "the answer is larger than it may be");
+        return fail(ErrorKind::invalid, "the response exceeds the size limit");
     }
     const auto decoded = impl_->decoder->decode(impl_->buffer, impl_->body, impl_->limit);
     if (!decoded) {
         return fail(ErrorKind::invalid, decoded.error() == BodyDecoder::Problem::too_large
-                                            ? "the answer is larger than it may be"
-                                            : "the chunks of the answer are malformed");
+                                            ? "the response exceeds the size limit"
+                                            : "the chunked response body is malformed");
     }
     return {};
 }
@@ -251,7 +251,7 @@ Result<void> ResponseParser::finish() {
     if (is_done()) {
         return {};
     }
-    return fail(ErrorKind::unreachable, "the connection was closed in the middle of the answer",
+    return fail(ErrorKind::unreachable, "the connection was closed in the middle of the response",
                 "CONNECTION_CLOSED");
 }
 

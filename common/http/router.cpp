@@ -73,8 +73,8 @@ std::expected<Match, Response> Router::match(std::string_view method, std::strin
         if (role < route.least && role == Role::none) {
             auto refused =
                 error_response(401, "UNAUTHENTICATED",
-                               fmt::format("{} {} needs {} the role '{}' or one above", method,
-                                           path, policy_.credentials, tls::role_name(route.least)));
+                               fmt::format("{} {} needs {} the role '{}' or higher", method, path,
+                                           policy_.credentials, tls::role_name(route.least)));
             if (!policy_.challenge.empty()) {
                 refused.headers.emplace_back("WWW-Authenticate", policy_.challenge);
             }
@@ -83,19 +83,19 @@ std::expected<Match, Response> Router::match(std::string_view method, std::strin
         if (role < route.least) {
             return std::unexpected(error_response(
                 403, "FORBIDDEN",
-                fmt::format("{} {} needs the role '{}' or above; yours is '{}'", method, path,
-                            tls::role_name(route.least), tls::role_name(role))));
+                fmt::format("{} {} needs the role '{}' or higher, but your role is '{}'", method,
+                            path, tls::role_name(route.least), tls::role_name(role))));
         }
         return Match{&route, *std::move(parameters)};
     }
     if (allowed.empty()) {
         return std::unexpected(
-            error_response(404, "NOT_FOUND", fmt::format("there is no {}", path)));
+            error_response(404, "NOT_FOUND", fmt::format("the path {} does not exist", path)));
     }
     const auto methods = join(allowed, ", ");
     auto response =
         error_response(405, "METHOD_NOT_ALLOWED",
-                       fmt::format("{} does not take {}, but {}", path, method, methods));
+                       fmt::format("{} does not support {}; use {}", path, method, methods));
     response.headers.emplace_back("Allow", methods);
     return std::unexpected(std::move(response));
 }

@@ -26,7 +26,7 @@ std::optional<unsigned> hex_digit(char c) {
 }
 
 std::unexpected<Response> bad_target(const std::string& why) {
-    return std::unexpected(error_response(400, "BAD_TARGET", "the request's target " + why));
+    return std::unexpected(error_response(400, "BAD_TARGET", "the request target " + why));
 }
 
 std::expected<std::string, Response> decode(std::string_view text, bool in_query) {
@@ -37,7 +37,7 @@ std::expected<std::string, Response> decode(std::string_view text, bool in_query
             const auto high = i + 2 < text.size() ? hex_digit(text[i + 1]) : std::nullopt;
             const auto low = i + 2 < text.size() ? hex_digit(text[i + 2]) : std::nullopt;
             if (!high || !low) {
-                return bad_target("has a '%' that two hexadecimal digits do not follow");
+                return bad_target("has a '%' that is not followed by two hexadecimal digits");
             }
             c = static_cast<char>(*high * 16 + *low);
             i += 2;
@@ -94,7 +94,7 @@ std::expected<Target, Response> parse_target(std::string_view text) {
     }
     Target target{.authority = take_authority(text)};
     if (!text.starts_with('/') && target.authority.empty()) {
-        return bad_target("must be a path that begins with '/', or a whole URL");
+        return bad_target("must be a path that begins with '/', or an absolute URL");
     }
     const auto mark = text.find('?');
     const auto path = text.substr(0, mark);

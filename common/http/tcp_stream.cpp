@@ -92,7 +92,7 @@ std::string address_of(const tcp::endpoint& peer) {
 
 Error transport_error(const boost::system::error_code& code) {
     if (code == net::error::connection_refused) {
-        return {ErrorKind::unreachable, "nothing listens there", "CONNECTION_REFUSED"};
+        return {ErrorKind::unreachable, "nothing is listening on that port", "CONNECTION_REFUSED"};
     }
     if (code == net::error::eof || code == net::error::connection_reset ||
         code == net::error::broken_pipe) {

@@ -108,7 +108,7 @@ struct InitClient::State : std::enable_shared_from_this<State> {
         }
         outbox += init::encode(message);
         if (outbox.size() > kMaxOutbox) {
-            close("init takes no more orders");
+            close("ballast-init has stopped reading commands");
             return;
         }
         write();
@@ -117,8 +117,8 @@ struct InitClient::State : std::enable_shared_from_this<State> {
     // Not within send(): its caller does not expect a message yet.
     void refuse(const init::ReplaceAgent& order) {
         const init::Refused refused{fmt::format(
-            "cannot replace the agent by {}: ballast-init {} was started by a Ballast that is too "
-            "old for that; `ballast down` and `ballast up` start a new one",
+            "cannot replace the agent with {}: ballast-init {} belongs to a version of Ballast "
+            "that is too old for that; run `ballast down` and `ballast up` to start a new one",
             order.path, init_pid)};
         net::post(socket.get_executor(), [self = shared_from_this(), refused] {
             if (const auto on_message = self->callbacks.message; on_message && !self->closed) {

@@ -122,7 +122,7 @@ std::optional<Message> Decoder::next() {
     std::uint32_t length = 0;
     Reader{buffer_}.number(length);
     if (length == 0 || length > kMaxFrame) {
-        error_ = "a frame of " + std::to_string(length) + " bytes";
+        error_ = "an invalid frame of " + std::to_string(length) + " bytes";
         return std::nullopt;
     }
     if (buffer_.size() < kLength + length) {
@@ -131,7 +131,7 @@ std::optional<Message> Decoder::next() {
     const auto type = static_cast<unsigned char>(buffer_[kLength]);
     auto message = decode(type, std::string_view(buffer_).substr(kLength + 1, length - 1));
     if (!message) {
-        error_ = "a bad frame of type " + std::to_string(type);
+        error_ = "a malformed frame of type " + std::to_string(type);
         return std::nullopt;
     }
     buffer_.erase(0, kLength + length);

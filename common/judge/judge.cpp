@@ -44,7 +44,7 @@ bool wait_for(const Clock& clock, seconds limit, const Pause& pause, Condition c
 }
 
 std::unexpected<Error> broken_off() {
-    return fail(ErrorKind::timed_out, "broken off: nothing can be said yet");
+    return fail(ErrorKind::timed_out, "the check was interrupted before it had a result");
 }
 
 }  // namespace
@@ -245,7 +245,7 @@ Result<std::unique_ptr<Judge>> Judge::start(const Clock& clock, const Options& o
             return std::ranges::all_of(
                 impl->readers, [&](const auto& one) { return one->follows(impl->partitions); });
         })) {
-        return not_in_time("consumers did not get their partitions");
+        return not_in_time("the consumers were not assigned their partitions");
     }
     TRY_VOID(impl->start_producers());
     if (!wait_for(clock, kStartLimit, pause, [&] { return impl->silent_partitions().empty(); })) {

@@ -32,16 +32,19 @@ struct Loss {
 };
 // By Sight.
 constexpr std::array<Loss, 4> kLosses{
-    Loss{"takes the log out of Ballast's sight: `ballast logs` lacks it, and so do the progress of "
-         "a log recovery and the guards that read there why a node fails",
-         "leave it out: `logging.level` in the document and `ballast log-level` set levels"},
-    Loss{"hides the JVM's MBeans: no `ballast jmx`, and no metrics of Kafka, ZooKeeper and the JVM",
-         "leave it out"},
-    Loss{"silences the JVM itself: why it ran out of memory or threads is not told",
-         "leave it out"},
-    Loss{
-        "takes crash reports away: why a JVM crashed is not told, and `ballast support` lacks them",
-        "leave it out: they lie in the node's log folder"},
+    Loss{"hides the log from Ballast: `ballast logs` cannot show it, and Ballast can neither "
+         "report the progress of log recovery nor detect why a node fails",
+         "remove it, and set log levels with `logging.level` in the cluster configuration or with "
+         "`ballast log-level`"},
+    Loss{"hides the JVM's MBeans: `ballast jmx` does not work, and there are no metrics of Kafka, "
+         "ZooKeeper or the JVM",
+         "remove it"},
+    Loss{"suppresses the JVM's own output: Ballast cannot report why it ran out of memory or "
+         "threads",
+         "remove it"},
+    Loss{"hides crash reports: Ballast cannot report why a JVM crashed, and `ballast support` "
+         "cannot collect them",
+         "remove it; crash reports are written to the directory with the node's log files"},
 };
 
 const Loss& loss_of(const BlindOption& blind) {

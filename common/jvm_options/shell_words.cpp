@@ -15,7 +15,7 @@ constexpr std::string_view kEscapable = "\"\\$`";
 
 Result<std::vector<std::string>> split_words(std::string_view text) {
     if (text.contains('\0')) {
-        return fail(ErrorKind::invalid, "a NUL byte");
+        return fail(ErrorKind::invalid, "the value contains a NUL byte");
     }
     std::vector<std::string> words;
     std::string word;

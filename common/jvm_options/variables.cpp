@@ -64,7 +64,7 @@ Result<Variables> load_variables(const std::filesystem::path& file) {
         return std::unexpected(in_context(root.error(), file.string()));
     }
     if (!root->isObject()) {
-        return fail(ErrorKind::invalid, file.string() + ": no JSON object");
+        return fail(ErrorKind::invalid, file.string() + ": expected a JSON object");
     }
     Variables variables;
     for (const auto& name : root->getMemberNames()) {

@@ -66,14 +66,15 @@ Result<std::int16_t> choose_version(ApiKey key, std::span<const VersionRange> br
     const Api& api = find_api(key);
     const auto range = std::ranges::find(broker, std::to_underlying(key), &VersionRange::key);
     if (range == broker.end()) {
-        return fail(ErrorKind::refused, fmt::format("the broker has no {} request", api.name),
+        return fail(ErrorKind::refused,
+                    fmt::format("the broker does not support the {} request", api.name),
                     "UNSUPPORTED_VERSION");
     }
     const auto version = std::min(api.max_version, range->max);
     if (version < api.min_version || version < range->min) {
         return fail(ErrorKind::refused,
-                    fmt::format("the broker speaks {} {}-{}, we speak {}-{}", api.name, range->min,
-                                range->max, api.min_version, api.max_version),
+                    fmt::format("the broker supports {} versions {}-{}, but Ballast supports {}-{}",
+                                api.name, range->min, range->max, api.min_version, api.max_version),
                     "UNSUPPORTED_VERSION");
     }
     return version;
@@ -106,10 +107,11 @@ Result<RequestHead> decode_request_head(std::string_view frame) {
     head.version = reader.int16();
     head.correlation_id = reader.int32();
     if (reader.failed()) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("{} bytes are no Kafka request: its header alone has 8 or more",
-                                frame.size()),
-                    "BAD_FRAME");
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("{} bytes are too few for a Kafka request, whose header has at least 8",
+                        frame.size()),
+            "BAD_FRAME");
     }
     return head;
 }
@@ -137,8 +139,8 @@ Result<std::size_t> decode_frame_size(std::string_view four_bytes, std::size_t m
     const auto size = reader.int32();
     if (reader.failed() || size < 0 || static_cast<std::size_t>(size) > most) {
         return fail(ErrorKind::invalid,
-                    fmt::format("a frame of {} bytes, at most {} are taken: not a Kafka broker, or "
-                                "a listener with another protocol",
+                    fmt::format("a frame of {} bytes exceeds the limit of {}: this is not a Kafka "
+                                "broker, or the listener uses a different security protocol",
                                 size, most),
                     "BAD_FRAME");
     }

@@ -11,7 +11,8 @@ boost::asio::awaitable<Result<Metadata>> ask_metadata(Exchange& exchange, TopicS
                                                        encode_metadata(version, topics), limit));
     CO_TRY(auto metadata, decode_metadata(version, body));
     if (metadata.brokers.empty()) {  // not even itself: it would take every topic for unknown
-        co_return fail(ErrorKind::refused, "it has just started and does not know the cluster yet");
+        co_return fail(ErrorKind::refused,
+                       "the broker has just started and has no cluster metadata yet");
     }
     co_return metadata;
 }

@@ -125,7 +125,7 @@ struct Connection::Impl : FrameChannel {
         }
         if (Reader(response).int32() != correlation_id || response.size() < 4) {
             co_return fail(ErrorKind::invalid,
-                           fmt::format("{} answered another request than the one asked", where),
+                           fmt::format("{} sent a response to a different request", where),
                            "BAD_FRAME");
         }
         co_return response;
@@ -142,8 +142,8 @@ struct Connection::Impl : FrameChannel {
         CO_TRY(const auto hello, decode_sasl_handshake(hello_body));
         if (hello.error != 0) {
             co_return fail(ErrorKind::refused,
-                           fmt::format("{} offers no SASL mechanism PLAIN on this listener, "
-                                       "only: {}",
+                           fmt::format("{} does not offer the SASL mechanism PLAIN on this "
+                                       "listener; enabled mechanisms: {}",
                                        where,
                                        hello.mechanisms.empty() ? "none (a listener without SASL)"
                                                                 : join(hello.mechanisms, ", ")),

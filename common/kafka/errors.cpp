@@ -156,7 +156,8 @@ Result<void> check_error(std::int16_t code, const std::string& message) {
         return {};
     }
     return fail(ErrorKind::refused,
-                message.empty() ? error_name(code) : "Kafka refuses: " + message, error_name(code));
+                message.empty() ? error_name(code) : "Kafka rejected the request: " + message,
+                error_name(code));
 }
 
 }  // namespace ballast::kafka

@@ -45,7 +45,7 @@ Result<void> read_batches(const fs::path& file, std::int64_t from,
     while (in.read(bytes.data(), BatchStart::kSize)) {
         const auto start = BatchStart::read(bytes);
         if (!start || start->size <= 0 || start->size > kLargestBatch) {
-            return fail(ErrorKind::invalid, file.string() + ": it is no log of controllers");
+            return fail(ErrorKind::invalid, file.string() + ": not a KRaft metadata log");
         }
         if (start->first_offset < from) {
             in.seekg(start->size, std::ios::cur);

@@ -35,7 +35,7 @@ Result<void> decode_raft_voter_change(std::string_view body) {
     const auto error = reader.int16();
     const auto message = reader.compact_nullable_string().value_or("");
     reader.skip_tags();
-    TRY_VOID(reader.finish("a change of voters"));
+    TRY_VOID(reader.finish("AddRaftVoter or RemoveRaftVoter"));
     return check_error(error, message);
 }
 

@@ -17,30 +17,31 @@ struct NextStep {
 };
 constexpr std::array<NextStep, 14> kNextSteps{{
     {RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN, ErrorKind::unreachable,
-     "is the cluster up? See `ballast status`"},
+     "check that the cluster is running with `ballast status`"},
     {RD_KAFKA_RESP_ERR__TRANSPORT, ErrorKind::unreachable,
-     "is the cluster up? See `ballast status`"},
+     "check that the cluster is running with `ballast status`"},
     {RD_KAFKA_RESP_ERR__RESOLVE, ErrorKind::unreachable, "check the bootstrap address"},
     {RD_KAFKA_RESP_ERR__TIMED_OUT, ErrorKind::timed_out,
      "see `ballast status`: a broker or the controller may be starting"},
     {RD_KAFKA_RESP_ERR_REQUEST_TIMED_OUT, ErrorKind::timed_out,
-     "it may still be done: see `ballast topic list` before you ask again"},
+     "the request may still succeed: check `ballast topic list` before you retry"},
     {RD_KAFKA_RESP_ERR_TOPIC_ALREADY_EXISTS, ErrorKind::refused,
-     "`ballast topic describe` shows it; one that is being deleted goes when all brokers with its "
-     "replicas run"},
+     "`ballast topic describe` shows the existing topic; a pending deletion completes when all "
+     "brokers with its replicas are running"},
     {RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART, ErrorKind::not_found,
-     "`ballast topic list` shows the topics there are"},
+     "`ballast topic list` shows the existing topics"},
     {RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC, ErrorKind::not_found,
-     "`ballast topic list` shows the topics there are"},
+     "`ballast topic list` shows the existing topics"},
     {RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED, ErrorKind::refused,
-     "ACLs decide what clients without a password, User:ANONYMOUS, may do"},
+     "check the ACLs; unauthenticated clients have the principal User:ANONYMOUS"},
     {RD_KAFKA_RESP_ERR_INVALID_REPLICATION_FACTOR, ErrorKind::refused,
-     "it cannot be above the number of running brokers"},
-    {RD_KAFKA_RESP_ERR_INVALID_PARTITIONS, ErrorKind::invalid, "give at least 1"},
+     "the replication factor cannot exceed the number of running brokers"},
+    {RD_KAFKA_RESP_ERR_INVALID_PARTITIONS, ErrorKind::invalid,
+     "a topic needs at least 1 partition"},
     {RD_KAFKA_RESP_ERR_TOPIC_EXCEPTION, ErrorKind::invalid,
-     "a name has 1-249 letters, digits, '.', '_' or '-'"},
+     "a topic name has 1-249 letters, digits, '.', '_' or '-'"},
     {RD_KAFKA_RESP_ERR_INVALID_CONFIG, ErrorKind::invalid,
-     "see Kafka's documentation, \"Topic Configs\", for the keys there are"},
+     "see \"Topic Configs\" in Kafka's documentation for the valid keys"},
     {RD_KAFKA_RESP_ERR__INVALID_ARG, ErrorKind::invalid, "correct the argument"},
 }};
 
@@ -74,7 +75,8 @@ Result<ClientConfig> make_config(
     std::initializer_list<std::pair<const char*, std::string>> settings,
     const ClientSettings& more) {
     if (bootstrap.empty()) {
-        return fail(ErrorKind::invalid, "no bootstrap address: give HOST:PORT[,HOST:PORT...]");
+        return fail(ErrorKind::invalid,
+                    "the bootstrap address is missing: specify HOST:PORT[,HOST:PORT...]");
     }
     ClientConfig config(rd_kafka_conf_new());
     ErrorText text{};
@@ -106,7 +108,8 @@ Result<Client> open_client(rd_kafka_type_t type, ClientConfig config) {
     ErrorText text{};
     Client client(rd_kafka_new(type, config.get(), text.data(), text.size()));
     if (!client) {
-        return fail(ErrorKind::invalid, fmt::format("a Kafka client: {}", text.data()));
+        return fail(ErrorKind::invalid,
+                    fmt::format("cannot create a Kafka client: {}", text.data()));
     }
     static_cast<void>(config.release());  // the client owns it now
     return client;

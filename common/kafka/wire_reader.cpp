@@ -29,7 +29,7 @@ Result<void> Reader::finish(std::string_view what) const {
 
 std::string_view Reader::raw(std::size_t size) {
     if (size > rest_.size()) {
-        set_error(fmt::format("{} bytes wanted, {} there", size, rest_.size()));
+        set_error(fmt::format("expected {} bytes, but only {} remain", size, rest_.size()));
         return {};
     }
     const auto bytes = rest_.substr(0, size);
@@ -83,7 +83,7 @@ std::uint32_t Reader::unsigned_varint() {
 std::string Reader::string() {
     auto value = nullable_string();
     if (!value) {
-        set_error("a string is null where it must not be");
+        set_error("a required string is null");
     }
     return std::move(value).value_or("");
 }
@@ -103,7 +103,7 @@ std::optional<std::string> Reader::nullable_string() {
 std::string Reader::compact_string() {
     auto value = compact_nullable_string();
     if (!value) {
-        set_error("a string is null where it must not be");
+        set_error("a required string is null");
     }
     return std::move(value).value_or("");
 }

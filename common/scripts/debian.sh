@@ -5,7 +5,7 @@
 unpack_debian() {
   local suite=$1 folder=$2 log
   if [ -e "$folder/ready" ]; then
-    say "  $folder is there"
+    say "  $folder already exists"
     return
   fi
   make_temporary log
@@ -13,7 +13,7 @@ unpack_debian() {
   mkdir -p "$(dirname "$folder")"
   logged "$log/debootstrap" as_root debootstrap --variant=minbase "$suite" "$folder" http://deb.debian.org/debian || {
     tail -n 5 "$log/debootstrap" >&2
-    die 1 "debootstrap could not unpack Debian's $suite: is the network there?"
+    die 1 "debootstrap could not unpack Debian's $suite: check the network connection"
   }
   as_root tee "$folder/etc/apt/sources.list" >/dev/null <<SOURCES
 deb http://deb.debian.org/debian $suite main

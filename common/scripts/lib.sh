@@ -40,7 +40,7 @@ on_exit() {
   [ "${#TEMPORARY[@]}" -eq 0 ] || rm -rf -- "${TEMPORARY[@]}"
   [ "$code" -ne 0 ] && [ -n "$PHASE" ] || exit "$code"
   if [ "$code" -ge 129 ]; then
-    printf '\nbroken off in: %s; run this again to go on\n' "$PHASE" >&2
+    printf '\ninterrupted during: %s; run this command again to resume\n' "$PHASE" >&2
     exit "$code"
   fi
   printf 'failed: %s\n' "$PHASE" >&2
@@ -80,7 +80,7 @@ configure() {
   cache=$folder/CMakeCache.txt
   if [ -e "$folder" ] && ! { grep -qE '^CMAKE_CXX_COMPILER:.*clang\+\+-19$' "$cache" &&
     grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$BALLAST_ROOT" "$cache"; } 2>/dev/null; then
-    say "  $folder was made by another compiler or for another folder: configured anew"
+    say "  $folder was configured for another compiler or directory; reconfiguring"
     rm -rf "$folder"
   fi
   make_temporary log

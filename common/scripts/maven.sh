@@ -31,24 +31,24 @@ fetch_jars() {
   shift
   jar=${name#*:}
   if [ -e "$folder/${jar/:/-}.jar" ]; then
-    say "  $folder is there"
+    say "  $folder already exists"
     return
   fi
   mkdir -p "$(dirname "$folder")"
   make_temporary work "$(dirname "$folder")"
   write_pom "$work/pom.xml" "$@"
   for try in 1 2 3; do
-    say "  $name with Maven"
+    say "  fetching $name with Maven"
     if run_maven "$work"; then
       rm -rf "$folder"
       mv -T "$work/jars" "$folder"
       return
     fi
     if grep -qE 'Could not find artifact|was not found in' "$work/log"; then
-      die 1 "Maven has no $name${MAVEN_HINT:+; $MAVEN_HINT}"
+      die 1 "Maven cannot find $name${MAVEN_HINT:+; $MAVEN_HINT}"
     fi
     say "  Maven failed (try $try of 3)"
   done
   { grep ERROR "$work/log" || tail -n 5 "$work/log"; } | head -n 5 >&2 || true
-  die 1 "Maven could not fetch $name: is the network there? Run this again to try again"
+  die 1 "Maven could not fetch $name: check the network connection, then run this command again"
 }

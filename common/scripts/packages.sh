@@ -26,7 +26,7 @@ has_java() {
   local java major
   if [ -n "${JAVA_HOME:-}" ]; then
     [ -x "$JAVA_HOME/bin/java" ] ||
-      die 1 "JAVA_HOME is $JAVA_HOME, which has no bin/java: name a Java 17 there, or unset it"
+      die 1 "JAVA_HOME is $JAVA_HOME, which has no bin/java: point it to Java 17, or unset it"
     return 0
   fi
   for java in /usr/lib/jvm/*17*/bin/java; do
@@ -80,22 +80,22 @@ install_packages() {
   shift
   listed=$(missing_packages "$@")
   if [ -z "$listed" ]; then
-    say "  all there"
+    say "  all packages are installed"
     return
   fi
   mapfile -t missing <<<"$listed"
   say "  Debian packages to install: ${missing[*]}"
   command -v apt-get >/dev/null ||
-    die 1 "there is no apt-get: Ballast is built on Debian 12; install the packages yourself"
+    die 1 "apt-get was not found: Ballast is built on Debian 12; install the packages yourself"
   [ "$(id -u)" -eq 0 ] || command -v sudo >/dev/null ||
-    die 1 "there is no sudo; as root: apt-get install --no-install-recommends ${missing[*]}"
-  may_install "$yes" || die 1 "not installed; Ballast cannot be built without them"
-  as_root true || die 1 "sudo refused"
+    die 1 "sudo was not found; run as root: apt-get install --no-install-recommends ${missing[*]}"
+  may_install "$yes" || die 1 "the packages were not installed; Ballast cannot be built without them"
+  as_root true || die 1 "sudo denied root access"
   make_temporary log
   if ! run_apt "$log/apt" "${missing[@]}"; then
     tail -n 15 "$log/apt" >&2
-    die 1 "apt-get could not install the packages: is the network there, is this Debian 12, and are \
-others installed that they would replace?"
+    die 1 "apt-get could not install the packages: check the network connection, that this is \
+Debian 12, and that no installed package conflicts with them"
   fi
 }
 
@@ -104,7 +104,7 @@ others installed that they would replace?"
 fetch_prometheus() {
   local folder=$BALLAST_CACHE/prometheus unpacked log
   if [ -x "$folder/bin/promtool" ]; then
-    say "  $folder/bin is there"
+    say "  $folder/bin already exists"
     return
   fi
   mkdir -p "$folder"
@@ -114,7 +114,7 @@ fetch_prometheus() {
     logged "$log/apt" as_root apt-get update || true
     (cd "$unpacked" && logged "$log/apt" apt-get download prometheus) || {
       tail -n 5 "$log/apt" >&2
-      die 1 "Debian's package prometheus could not be fetched: is the network there?"
+      die 1 "Debian's package prometheus could not be fetched: check the network connection"
     }
   fi
   dpkg-deb -x "$unpacked"/prometheus_*.deb "$unpacked/root"

@@ -143,7 +143,7 @@ Result<Validity> validity(std::string_view certificate_text) {
     tm until{};
     if (!certificate || ASN1_TIME_to_tm(X509_get0_notBefore(certificate.get()), &from) != 1 ||
         ASN1_TIME_to_tm(X509_get0_notAfter(certificate.get()), &until) != 1) {
-        return fail(ErrorKind::invalid, "that is not a certificate in PEM");
+        return fail(ErrorKind::invalid, "the input is not a PEM certificate");
     }
     return Validity{.from = std::chrono::system_clock::from_time_t(::timegm(&from)),
                     .until = std::chrono::system_clock::from_time_t(::timegm(&until))};
@@ -194,7 +194,7 @@ Result<Authority> Authority::create(const std::string& cluster) {
         !add_extension(ca, ca, NID_subject_key_identifier, "hash") ||
         !add_extension(ca, ca, NID_authority_key_identifier, "keyid:always") ||
         X509_sign(ca, key.get(), EVP_sha256()) == 0) {
-        return crypto_failed("cannot make the cluster's certificate authority");
+        return crypto_failed("cannot create the cluster's certificate authority (CA)");
     }
     return Authority(std::make_unique<Impl>(std::move(certificate), std::move(key)));
 }
@@ -203,17 +203,19 @@ Result<Authority> Authority::load(std::string_view certificate_text, std::string
     Certificate certificate = parse_certificate(certificate_text);
     Key key = parse_key(key_text);
     if (!certificate) {
-        return fail(ErrorKind::invalid, "the CA's certificate is not one in PEM");
+        return fail(ErrorKind::invalid, "the CA certificate is not in PEM format");
     }
     if (!key) {
-        return fail(ErrorKind::invalid, "the CA's key is not an unencrypted private key in PEM");
+        return fail(ErrorKind::invalid,
+                    "the CA key is not an unencrypted private key in PEM format");
     }
     if (X509_check_ca(certificate.get()) != 1) {
-        return fail(ErrorKind::invalid, "the certificate is not that of a CA (no CA:TRUE)");
+        return fail(ErrorKind::invalid,
+                    "the certificate is not a CA certificate (it lacks CA:TRUE)");
     }
     if (X509_check_private_key(certificate.get(), key.get()) != 1) {
         ERR_clear_error();
-        return fail(ErrorKind::invalid, "the CA's key does not belong to its certificate");
+        return fail(ErrorKind::invalid, "the CA key does not match the CA certificate");
     }
     return Authority(std::make_unique<Impl>(std::move(certificate), std::move(key)));
 }
@@ -238,7 +240,7 @@ Result<Credentials> Authority::issue(const CertificateRequest& request) const {
         !add_extension(leaf, ca, NID_authority_key_identifier, "keyid:always") ||
         (!names.empty() && !add_extension(leaf, ca, NID_subject_alt_name, names)) ||
         X509_sign(leaf, impl_->key.get(), EVP_sha256()) == 0) {
-        return crypto_failed("cannot make a certificate for " + request.name);
+        return crypto_failed("cannot issue a certificate for " + request.name);
     }
     return to_pem(leaf, key.get());
 }

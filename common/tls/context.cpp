@@ -24,7 +24,7 @@ Result<void> load(ssl::context& context, const Files& files) {
     TRY(const auto ca, read_file(files.ca, kFileLimit));
     context.add_certificate_authority(boost::asio::buffer(ca), code);
     if (code) {
-        return not_usable(files.ca, "a certificate in PEM", code);
+        return not_usable(files.ca, "a PEM certificate", code);
     }
     if (files.certificate.empty()) {
         return {};
@@ -32,7 +32,7 @@ Result<void> load(ssl::context& context, const Files& files) {
     TRY(const auto certificate, read_file(files.certificate, kFileLimit));
     context.use_certificate_chain(boost::asio::buffer(certificate), code);
     if (code) {
-        return not_usable(files.certificate, "a certificate in PEM", code);
+        return not_usable(files.certificate, "a PEM certificate", code);
     }
     TRY(auto key, read_file(files.key, kFileLimit));
     context.use_private_key(boost::asio::buffer(key), ssl::context::pem, code);

@@ -45,7 +45,7 @@ Result<void> check_chain(const Context& context, const Files& files) {
     if (X509_verify_cert(check.get()) != 1) {
         return fail(
             ErrorKind::invalid,
-            fmt::format("{} is of no use with {}: {}", files.certificate.string(),
+            fmt::format("{} cannot be verified against {}: {}", files.certificate.string(),
                         files.ca.string(),
                         X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get()))));
     }
@@ -113,7 +113,7 @@ struct Renewal::State {
         if (!look.made) {
             const bool again = refused == look.digest;
             if (again && !std::exchange(is_told, true)) {
-                parts.log("the certificate goes on as before: " + look.made.error().message);
+                parts.log("the previous certificate stays in use: " + look.made.error().message);
             }
             is_told = again;
             refused = std::move(look.digest);
@@ -128,8 +128,9 @@ struct Renewal::State {
             *parts.contexts[i].context = std::move(*(*look.made)[i]);
         }
         if (!std::exchange(in_use, std::move(look.digest)).empty()) {
-            parts.log(fmt::format("{} was read again: new connections use it, until {}",
-                                  parts.files.certificate.string(), look.expiry));
+            parts.log(
+                fmt::format("{} was reloaded and is used for new connections; it expires at {}",
+                            parts.files.certificate.string(), look.expiry));
         }
     }
 };

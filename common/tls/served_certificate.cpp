@@ -40,7 +40,7 @@ net::awaitable<Result<std::string>> served_certificate(std::string address, std:
     Stream stream(co_await net::this_coro::executor, *context);
     CO_TRY(const auto refused, co_await connect_to(stream.next_layer(), address, port, limit));
     if (refused) {
-        co_return fail(ErrorKind::unreachable, "no connection: " + refused.message());
+        co_return fail(ErrorKind::unreachable, "cannot connect: " + refused.message());
     }
     // Nothing is sent, so any suite that the server's owner allows will do.
     SSL_set_cipher_list(stream.native_handle(), "DEFAULT");

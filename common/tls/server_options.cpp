@@ -36,7 +36,7 @@ Result<void> load_own(ssl::context& context, const ServerOptions& options) {
     TRY(const auto certificate, read(options.certificate));
     context.use_certificate_chain(boost::asio::buffer(certificate), code);
     if (code) {
-        return not_usable(options.certificate, "a certificate in PEM", code.message());
+        return not_usable(options.certificate, "a PEM certificate", code.message());
     }
     TRY(auto key, read(options.key));
     context.use_private_key(boost::asio::buffer(key), ssl::context::pem, code);
@@ -67,13 +67,13 @@ Result<void> load_client_ca(ssl::context& context, const ServerOptions& options)
     TRY(const auto ca, read(options.client_ca));
     context.add_certificate_authority(boost::asio::buffer(ca), code);
     if (code) {
-        return not_usable(options.client_ca, "a certificate in PEM", code.message());
+        return not_usable(options.client_ca, "a PEM certificate", code.message());
     }
     const std::unique_ptr<STACK_OF(X509), void (*)(STACK_OF(X509)*)> known(
         X509_STORE_get1_all_certs(store),
         [](STACK_OF(X509) * all) { sk_X509_pop_free(all, X509_free); });
     if (options.client_auth == ClientAuth::require_and_verify && sk_X509_num(known.get()) <= 0) {
-        return not_usable(options.client_ca, "a certificate in PEM", "it would let nobody in");
+        return not_usable(options.client_ca, "a PEM certificate", "every client would be rejected");
     }
     return {};
 }
@@ -145,7 +145,8 @@ Result<void> set_words(SSL_CTX* context, const ServerOptions& options) {
         SSL_CTX_set_max_proto_version(context, options.most_version) != 1 ||
         SSL_CTX_set_cipher_list(context, ciphers.c_str()) != 1 ||
         (!curves.empty() && SSL_CTX_set1_groups_list(context, curves.c_str()) != 1)) {
-        return fail(ErrorKind::invalid, "this OpenSSL refuses the versions, ciphers or curves");
+        return fail(ErrorKind::invalid,
+                    "OpenSSL rejects the configured TLS versions, cipher suites or curves");
     }
     return {};
 }

@@ -45,7 +45,7 @@ Result<Certificates> read_certificates(const std::filesystem::path& file) {
         found.push_back(std::move(next));
     }
     ERR_clear_error();  // the end of the text
-    return found.empty() ? Result<Certificates>(unusable(file, "has no certificate in PEM"))
+    return found.empty() ? Result<Certificates>(unusable(file, "contains no PEM certificate"))
                          : std::move(found);
 }
 
@@ -56,9 +56,11 @@ Result<Key> read_key(const std::filesystem::path& file) {
     const bool is_encrypted = content.contains("ENCRYPTED");
     OPENSSL_cleanse(content.data(), content.size());
     if (!key) {
-        return unusable(file, is_encrypted ? "has a pass phrase, which nobody here knows: save the "
-                                             "key without one"
-                                           : "has no private key in PEM");
+        return unusable(
+            file,
+            is_encrypted
+                ? "is protected by a passphrase, which is not supported: save the key without one"
+                : "contains no PEM private key");
     }
     return key;
 }
@@ -91,8 +93,9 @@ std::string doubt(const Certificates& shown, const Certificates& trusted, WallTi
     }
     const int error = X509_STORE_CTX_get_error(check.get());
     return error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY
-               ? "is not of an authority in ca.crt, or lacks the certificates between them"
-               : fmt::format("convinces no client: {}", X509_verify_cert_error_string(error));
+               ? "is not signed by a CA in ca.crt, or lacks the intermediate certificates"
+               : fmt::format("would be rejected by clients: {}",
+                             X509_verify_cert_error_string(error));
 }
 
 bool names_a_host(X509* certificate) {
@@ -130,20 +133,20 @@ Result<ServerPair> read_server_pair(const Files& files, WallTime now) {
     TRY(const auto shown, read_certificates(files.certificate));
     TRY(const auto key, read_key(files.key));
     if (X509_check_private_key(shown.front().get(), key.get()) != 1) {
-        return unusable(files.key, "is the key of another certificate than the first one in " +
-                                       files.certificate.string());
+        return unusable(files.key,
+                        "does not match the first certificate in " + files.certificate.string());
     }
     if (EVP_PKEY_is_a(key.get(), "RSA") == 1 && EVP_PKEY_get_bits(key.get()) < kLeastRsaBits) {
-        return unusable(files.key, "has less than 2048 bits: Java refuses it");
+        return unusable(files.key, "has fewer than 2048 bits, so Java rejects it");
     }
     if (EVP_PKEY_is_a(key.get(), "ED25519") == 1 || EVP_PKEY_is_a(key.get(), "ED448") == 1) {
         return unusable(files.key,
-                        "is of a kind that Kafka does not read from PEM: make an RSA or "
-                        "EC key");
+                        "has a key type that Kafka cannot read from PEM: use an RSA or EC key");
     }
     if (!names_a_host(shown.front().get())) {
-        return unusable(files.certificate,
-                        "names no host (subjectAltName): clients would not believe it");
+        return unusable(
+            files.certificate,
+            "has no host name (subjectAltName), so hostname verification would fail in clients");
     }
     if (const auto why = doubt(shown, trusted, now); !why.empty()) {
         return unusable(files.certificate, why);

@@ -79,7 +79,7 @@ Result<SigningRequest> make_signing_request(const std::vector<std::string>& host
         !fill(request.get(), key.get(), certificate_name(hosts.front()), names) ||
         PEM_write_bio_X509_REQ(text.get(), request.get()) != 1) {
         ERR_clear_error();
-        return fail(ErrorKind::internal, "cannot ask for a certificate");
+        return fail(ErrorKind::internal, "cannot create a certificate signing request");
     }
     return SigningRequest{.text = text_in(text), .key = to_pem(key)};
 }

@@ -88,7 +88,7 @@ struct GuardedServer::State {
     net::awaitable<Response> guard(http::Handler inner, Request request) {
         if (!tokens.take(loaded.config.rate_limit, SystemClock().steady())) {
             co_return http::error_response(429, "TOO_MANY_REQUESTS",
-                                           "more requests than rate_limit of the web.yml allows");
+                                           "the request rate exceeds rate_limit in web.yml");
         }
         const auto& users = loaded.config.users;
         if (!users.empty()) {
@@ -96,11 +96,12 @@ struct GuardedServer::State {
             const auto verdict = co_await auth.check(
                 users, given == request.headers.end() ? std::string() : given->second);
             if (verdict == BasicAuth::Verdict::busy) {
-                co_return http::error_response(429, "BUSY", "too many passwords at once");
+                co_return http::error_response(429, "BUSY",
+                                               "too many password checks are in progress");
             }
             if (verdict == BasicAuth::Verdict::refused) {
-                auto refused =
-                    http::error_response(401, "UNAUTHENTICATED", "user and password are wanted");
+                auto refused = http::error_response(401, "UNAUTHENTICATED",
+                                                    "a user name and password are required");
                 refused.headers.emplace_back("WWW-Authenticate", "Basic");
                 co_return refused;
             }
@@ -127,7 +128,7 @@ struct GuardedServer::State {
                 if (state->server != nullptr) {
                     state->take(read, std::move(*anew));
                     if (read) {
-                        state->in.log(state->in.file.string() + " was read anew");
+                        state->in.log(state->in.file.string() + " was reloaded");
                     }
                 }
             }
@@ -147,7 +148,7 @@ struct GuardedServer::State {
             if (open) {
                 stay_closed(read.error().message);
             } else {
-                in.log("goes on as before, since " + read.error().message);
+                in.log("the previous web configuration stays in effect: " + read.error().message);
             }
             return;
         }
@@ -169,7 +170,7 @@ struct GuardedServer::State {
     // Told once for each reason.
     void stay_closed(const std::string& why) {
         if (std::exchange(closed, why) != why) {
-            in.log("nothing listens for scrapes, since " + why);
+            in.log("the metrics port is closed: " + why);
         }
     }
 };

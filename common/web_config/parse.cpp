@@ -20,9 +20,10 @@ Result<void> read_user(const yaml::Entry& entry, const Values& values, WebConfig
     TRY(const auto hash, values.text(entry.value, key));
     const auto usable = to_crypt(hash);
     if (!usable) {
-        return values.wrong(entry.value.position, key,
-                            fmt::format("not a bcrypt hash of a cost up to {}", kMostCost),
-                            "make one: htpasswd -nBC 10 \"\" | tr -d ':\\n'");
+        return values.wrong(
+            entry.value.position, key,
+            fmt::format("expected a bcrypt hash with a cost of at most {}", kMostCost),
+            "create one with: htpasswd -nBC 10 \"\" | tr -d ':\\n'");
     }
     config.users[entry.key] = *usable;
     return {};
@@ -32,12 +33,13 @@ Result<void> read_header(const yaml::Entry& header, const std::string& path, con
                          WebConfig& config) {
     const auto name = path + "." + header.key;
     if (std::ranges::find(kHeaders, header.key) == kHeaders.end()) {
-        return values.wrong(header.position, name, "not a header that may be set",
-                            fmt::format("there are {}", fmt::join(kHeaders, ", ")));
+        return values.wrong(header.position, name, "this header cannot be set",
+                            fmt::format("valid headers are {}", fmt::join(kHeaders, ", ")));
     }
     TRY(auto value, values.text(header.value, name));
     if (std::ranges::any_of(value, [](char c) { return (c >= 0 && c < ' ') || c == 0x7F; })) {
-        return values.wrong(header.value.position, name, "a control character", "leave it out");
+        return values.wrong(header.value.position, name, "the value contains a control character",
+                            "remove it");
     }
     if (!value.empty()) {
         config.headers.emplace_back(header.key, std::move(value));
@@ -52,7 +54,7 @@ Result<void> read_http(const yaml::Entry& entry, const Values& values, WebConfig
         return {};
     }
     if (entry.key != "headers") {
-        return values.wrong(entry.position, key, "unknown key", "there are http2 and headers");
+        return values.wrong(entry.position, key, "unknown key", "valid keys are http2 and headers");
     }
     return values.each(entry.value, key, [&](const yaml::Entry& header) {
         return read_header(header, key, values, config);
@@ -67,7 +69,7 @@ Result<void> read_rate(const yaml::Entry& entry, const Values& values, RateLimit
         if (!interval) {
             return values.wrong(entry.value.position, key,
                                 fmt::format("'{}' is not a duration", given),
-                                "write one such as 1s or 500ms; 0 sets no limit");
+                                "use a duration like 1s or 500ms; 0 disables the limit");
         }
         limit.interval = *interval;
     } else if (entry.key == "burst") {
@@ -75,11 +77,12 @@ Result<void> read_rate(const yaml::Entry& entry, const Values& values, RateLimit
         if (!burst || *burst < 0 || *burst > 1'000'000'000) {
             return values.wrong(entry.value.position, key,
                                 fmt::format("'{}' is not a number of requests", given),
-                                "write how many may come at once, such as 20");
+                                "use the number of requests allowed in a burst, like 20");
         }
         limit.burst = static_cast<int>(*burst);
     } else {
-        return values.wrong(entry.position, key, "unknown key", "there are interval and burst");
+        return values.wrong(entry.position, key, "unknown key",
+                            "valid keys are interval and burst");
     }
     return {};
 }
@@ -104,7 +107,7 @@ Result<void> read_top(const yaml::Entry& entry, const Values& values, WebConfig&
     }
     return values.wrong(
         entry.position, entry.key, "unknown key",
-        "there are tls_server_config, http_server_config, basic_auth_users and rate_limit");
+        "valid keys are tls_server_config, http_server_config, basic_auth_users and rate_limit");
 }
 
 }  // namespace

@@ -139,26 +139,29 @@ Result<void> check(const Read& read, yaml::Position at, const Values& values) {
                             "TLS needs both: cert_file or cert, and key_file or key");
     }
     if (!options.client_ca.empty() && options.client_auth == ClientAuth::none) {
-        return values.wrong(at, key, "client_ca_file without client_auth_type is never looked at",
-                            "set client_auth_type, mostly RequireAndVerifyClientCert");
+        return values.wrong(at, key, "client_ca_file has no effect without client_auth_type",
+                            "set client_auth_type, usually to RequireAndVerifyClientCert");
     }
     if ((read.lets_nobody_in || !options.client_sans.empty()) &&
         options.client_auth != ClientAuth::require_any &&
         options.client_auth != ClientAuth::require_and_verify) {
-        return values.wrong(at, key, "client_allowed_sans needs certificates of all clients",
+        return values.wrong(at, key,
+                            "client_allowed_sans requires a verified certificate from every client",
                             "set client_auth_type to RequireAndVerifyClientCert");
     }
     if (read.lets_nobody_in) {
-        return values.wrong(at, key, "an empty client_allowed_sans lets nobody in",
-                            "name who may scrape, or leave it out");
+        return values.wrong(at, key, "an empty client_allowed_sans rejects every client",
+                            "list the SANs of the clients that may scrape, or remove the key");
     }
     if (options.most_version < kTls12) {
-        return values.wrong(at, key, "max_version is below TLS12, which no Prometheus speaks",
-                            "write TLS12 or TLS13");
+        return values.wrong(at, key,
+                            "max_version is below TLS12, the lowest version that Prometheus uses",
+                            "use TLS12 or TLS13");
     }
     if (options.least_version > options.most_version) {
-        return values.wrong(at, key, "min_version is above max_version",
-                            "change one of them; ciphers of TLS 1.3 alone want TLS13");
+        return values.wrong(
+            at, key, "min_version is above max_version",
+            "change one of them; a list with only TLS 1.3 cipher suites requires TLS13");
     }
     return {};
 }
@@ -177,7 +180,7 @@ Result<std::optional<ServerOptions>> parse_tls(const yaml::Entry& config, const 
                 names.push_back(name);
             }
             return values.wrong(entry.position, path, "unknown key",
-                                fmt::format("there are {}", fmt::join(names, ", ")));
+                                fmt::format("valid keys are {}", fmt::join(names, ", ")));
         }
         return key->second(entry.value, path, values, read);
     }));

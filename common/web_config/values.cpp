@@ -19,7 +19,7 @@ Result<std::string> Values::text(const yaml::Node& node, const std::string& key)
         return "";
     }
     if (node.kind != yaml::Kind::scalar) {
-        return wrong(node.position, key, "a text is wanted");
+        return wrong(node.position, key, "expected a string");
     }
     return node.text;
 }
@@ -40,14 +40,14 @@ Result<bool> Values::boolean(const yaml::Node& node, const std::string& key) con
          (is_true || std::ranges::find(kFalse, word) != kFalse.end()))) {
         return is_true;
     }
-    return wrong(node.position, key, "true or false is wanted");
+    return wrong(node.position, key, "expected true or false");
 }
 
 Result<std::vector<std::string>> Values::list(const yaml::Node& node, const std::string& key,
                                               Words<std::string_view> words) const {
     std::vector<std::string> out;
     if (node.kind != yaml::Kind::sequence && node.kind != yaml::Kind::null) {
-        return wrong(node.position, key, "a list is wanted");
+        return wrong(node.position, key, "expected a list");
     }
     for (const auto& item : node.items) {
         TRY(auto value, text(item, key));

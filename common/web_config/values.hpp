@@ -30,7 +30,7 @@ class Values {
     template <class Visit>
     Result<void> each(const yaml::Node& map, const std::string& key, Visit visit) const {
         if (map.kind != yaml::Kind::map && map.kind != yaml::Kind::null) {
-            return wrong(map.position, key, "a map is wanted");
+            return wrong(map.position, key, "expected a map");
         }
         for (const auto& entry : map.entries) {
             TRY_VOID(visit(entry));
@@ -58,8 +58,8 @@ class Values {
             }
             names.push_back(name);
         }
-        return wrong(node.position, key, fmt::format("'{}' is not known", given),
-                     fmt::format("there are {}", fmt::join(names, ", ")));
+        return wrong(node.position, key, fmt::format("'{}' is not a valid value", given),
+                     fmt::format("valid values are {}", fmt::join(names, ", ")));
     }
 
     // Each item, in what stands for it where there are words.

@@ -29,36 +29,78 @@ bool is_null(std::string_view word) {
     return word.empty() || word == "~" || word == "null" || word == "Null" || word == "NULL";
 }
 
+constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
+
+// The offset of a no-break space that stands where YAML needs a space, or that ends the text.
+std::size_t find_misplaced_space(std::string_view text) {
+    const auto first = text.find(kNoBreakSpace);
+    if (first == std::string_view::npos) {
+        return first;
+    }
+    if (const auto before = trim(text.substr(0, first)); before.empty() || before == "-") {
+        return first;
+    }
+    if (const auto colon = text.find(":\xC2\xA0"); colon != std::string_view::npos) {
+        return colon + 1;
+    }
+    return text.ends_with(kNoBreakSpace) ? text.size() - kNoBreakSpace.size()
+                                         : std::string_view::npos;
+}
+
+Failure no_break_space(Position position) {
+    return {position, "a no-break space (U+00A0) is used in place of a space",
+            "replace it with an ordinary space, or quote the value if it belongs there"};
+}
+
+// The last misplaced no-break space up to the line of a syntax error, outside of comments.
+std::optional<Position> find_no_break_space(std::string_view text, int last_line) {
+    std::optional<Position> found;
+    int line = 0;
+    for (const auto part : split(text, '\n')) {
+        if (++line > last_line) {
+            break;
+        }
+        const auto code = part.substr(0, part.find('#'));
+        if (const auto at = find_misplaced_space(code); at != std::string_view::npos) {
+            found = Position{line, static_cast<int>(utf8_length(code.substr(0, at))) + 1};
+        }
+    }
+    return found;
+}
+
 // Builds the tree from yaml-cpp's events.
 class TreeBuilder final : public YAML::EventHandler {
   public:
     explicit TreeBuilder(const Options& options) : options_(options) {}
 
     Node root;
-    bool has_root = false;
+    YAML::Mark start;
 
-    void OnDocumentStart(const YAML::Mark& /*mark*/) override {}
+    void OnDocumentStart(const YAML::Mark& mark) override { start = mark; }
     void OnDocumentEnd() override {}
 
     void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
-        refuse_anchor(mark, anchor);
+        refuse_lone_anchor(mark, anchor);
         add({.position = position_of(mark)}, anchor);
     }
     void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
-        if (!options_.references) {
-            throw Refusal{
-                {position_of(mark), "aliases (*name) are not taken", "write the value again"}};
+        auto value = anchors_.value_of(anchor, position_of(mark), stack_.size());
+        if (expects_key() && value.kind != Kind::scalar) {
+            throw no_key(position_of(mark));
         }
-        add(anchors_.value_of(anchor, position_of(mark)));
+        add(std::move(value));
     }
     void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                   const std::string& value) override {
-        refuse_anchor(mark, anchor);
+        refuse_lone_anchor(mark, anchor);
         // yaml-cpp gives "?" to plain scalars and "!" to quoted ones.
         if (tag != "!") {
             refuse_tag(mark, tag);
         }
         const bool quoted = tag == "!" || tag == kTextTag;
+        if (!quoted && !options_.references) {
+            refuse_misplaced_space(mark, value);
+        }
         const bool null = !quoted && is_null(value);
         add({.kind = null ? Kind::null : Kind::scalar,
              .position = position_of(mark),
@@ -85,6 +127,7 @@ class TreeBuilder final : public YAML::EventHandler {
     struct Open {
         Node node;
         bool has_key = false;  // of a map: the key was read, its value comes next
+        bool merges = false;   // that key is "<<" without quotes
         Entry entry;
         std::map<std::string, Key> keys;  // of a map
         YAML::anchor_t anchor = YAML::NullAnchor;
@@ -94,34 +137,45 @@ class TreeBuilder final : public YAML::EventHandler {
     std::vector<Open> stack_;
     Anchors anchors_;
 
-    void refuse_anchor(const YAML::Mark& mark, YAML::anchor_t anchor) const {
-        if (anchor != YAML::NullAnchor && !options_.references) {
-            throw Refusal{{position_of(mark), "anchors (&name) are not taken",
-                           "leave the anchor out and write the value where it is needed"}};
+    bool expects_key() const {
+        return !stack_.empty() && stack_.back().node.kind == Kind::map && !stack_.back().has_key;
+    }
+
+    // No alias can refer to it. In a value from the command line, "&abc" would silently vanish.
+    void refuse_lone_anchor(const YAML::Mark& mark, YAML::anchor_t anchor) const {
+        if (anchor != YAML::NullAnchor && stack_.empty()) {
+            throw Refusal{{position_of(mark), "an unquoted value cannot begin with '&'",
+                           "put the value in quotes"}};
+        }
+    }
+
+    static void refuse_misplaced_space(const YAML::Mark& mark, std::string_view value) {
+        if (const auto at = find_misplaced_space(value); at != std::string_view::npos) {
+            auto position = position_of(mark);
+            position.column += static_cast<int>(utf8_length(value.substr(0, at)));
+            throw Refusal{no_break_space(position)};
         }
     }
 
     void refuse_tag(const YAML::Mark& mark, const std::string& tag) const {
         const bool is_known = options_.references && is_of_yaml(tag);
         if (tag != "?" && !tag.empty() && !is_known) {
-            throw Refusal{{position_of(mark), fmt::format("tags ({}) are not taken", tag),
-                           "leave the tag out"}};
+            throw Refusal{{position_of(mark), fmt::format("YAML tags ({}) are not supported", tag),
+                           "remove the tag"}};
         }
     }
 
     static Refusal no_key(Position position) {
         return {{position, "a key must be a plain word",
-                 "write key: value; quote a key that is more than a word"}};
+                 "use key: value, and quote a key that is more than one word"}};
     }
 
     void open(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, Kind kind) {
-        refuse_anchor(mark, anchor);
         refuse_tag(mark, tag);
         if (stack_.size() >= kMaxDepth) {
-            throw Refusal{{position_of(mark), "nested too deeply",
-                           fmt::format("at most {} levels are taken", kMaxDepth)}};
+            throw nested_too_deeply(position_of(mark));
         }
-        if (!stack_.empty() && stack_.back().node.kind == Kind::map && !stack_.back().has_key) {
+        if (expects_key()) {
             throw no_key(position_of(mark));
         }
         Open level;
@@ -144,7 +198,6 @@ class TreeBuilder final : public YAML::EventHandler {
         }
         if (stack_.empty()) {
             root = std::move(node);
-            has_root = true;
             return;
         }
         auto& level = stack_.back();
@@ -159,12 +212,11 @@ class TreeBuilder final : public YAML::EventHandler {
         }
     }
 
-    void take_entry(Open& level, Entry entry) const {
+    static void take_entry(Open& level, Entry entry) {
         auto& entries = level.node.entries;
-        const auto place = level.keys[entry.key].place;
-        if (is_merge(entry.key)) {
+        if (level.merges) {
             level.merged.push_back(std::move(entry.value));
-        } else if (place < entries.size()) {
+        } else if (const auto place = level.keys[entry.key].place; place < entries.size()) {
             entry.replaced_line = entries[place].position.line;
             entries[place] = std::move(entry);
         } else {
@@ -172,23 +224,25 @@ class TreeBuilder final : public YAML::EventHandler {
         }
     }
 
-    bool is_merge(std::string_view key) const { return options_.references && key == kMergeKey; }
-
     void take_key(Open& level, const Node& key) const {
         if (key.kind != Kind::scalar) {
             throw no_key(key.position);
         }
+        level.has_key = true;
+        level.merges = key.text == kMergeKey && !key.quoted;
+        if (level.merges) {
+            return;
+        }
         const auto [first, is_new] =
             level.keys.emplace(key.text, Key{key.position.line, level.node.entries.size()});
-        if (!is_new && !options_.last_value_wins && !is_merge(key.text)) {
+        if (!is_new && !options_.last_value_wins) {
             throw Refusal{
                 {key.position,
-                 fmt::format("'{}' stands twice (first at line {})", key.text, first->second.line),
+                 fmt::format("'{}' appears twice (first at line {})", key.text, first->second.line),
                  "keep one of the two"}};
         }
         level.entry.key = key.text;
         level.entry.position = key.position;
-        level.has_key = true;
     }
 };
 
@@ -199,8 +253,9 @@ std::optional<Failure> find_control_character(std::string_view text) {
         const auto byte = static_cast<unsigned char>(text[i]);
         const bool ends_line = byte == '\n' || text.substr(i).starts_with("\r\n");
         if ((byte < 0x20 && byte != '\t' && !ends_line) || byte == 0x7F) {
-            return Failure{at, fmt::format("a control character (0x{:02x})", byte),
-                           fmt::format("leave it out, or write \"\\x{:02x}\" in quotes", byte)};
+            return Failure{at,
+                           fmt::format("the file contains a control character (0x{:02x})", byte),
+                           fmt::format("remove it, or write \"\\x{:02x}\" in quotes", byte)};
         }
         if (byte == '\n') {
             at = {at.line + 1, 1};
@@ -244,6 +299,31 @@ std::optional<Position> find_tab(std::string_view text, int last_line) {
     return std::nullopt;
 }
 
+// The one document that is not empty. Throws Refusal and YAML::Exception.
+Node read_only_document(const std::string& text, const Options& options) {
+    std::istringstream in{text};
+    YAML::Parser parser(in);
+    Node root;
+    std::optional<int> previous_start;
+    while (root.kind == Kind::null || !options.first_document) {
+        TreeBuilder builder(options);
+        if (!parser.HandleNextDocument(builder)) {
+            break;
+        }
+        // At a stray ',' yaml-cpp reports empty documents forever.
+        if (std::exchange(previous_start, builder.start.pos) == builder.start.pos) {
+            throw YAML::ParserException(builder.start, "unexpected character");
+        }
+        if (root.kind == Kind::null) {
+            root = std::move(builder.root);
+        } else if (builder.root.kind != Kind::null) {
+            throw Refusal{{builder.root.position, "the file has a second document",
+                           "keep only one YAML document in the file"}};
+        }
+    }
+    return root;
+}
+
 }  // namespace
 
 const Node* Node::find(std::string_view key) const {
@@ -254,33 +334,29 @@ const Node* Node::find(std::string_view key) const {
 std::expected<Node, Failure> parse(std::string_view file, const Options& options) {
     const std::string text = without_mark(file);
     if (text.size() > kMaxBytes) {
-        return std::unexpected(Failure{{1, 1}, "larger than 1 MiB", ""});
+        return std::unexpected(Failure{{1, 1}, "the file is larger than 1 MiB", ""});
     }
     if (!is_valid_utf8(text)) {
-        return std::unexpected(Failure{find_bad_byte(text), "not UTF-8", "save the file as UTF-8"});
+        return std::unexpected(
+            Failure{find_bad_byte(text), "the file is not UTF-8", "save the file as UTF-8"});
     }
     if (auto failure = find_control_character(text)) {
         return std::unexpected(*std::move(failure));
     }
     try {
-        std::istringstream in{text};
-        YAML::Parser parser(in);
-        TreeBuilder builder(options);
-        parser.HandleNextDocument(builder);
-        TreeBuilder second(options);
-        if (!options.first_document && parser.HandleNextDocument(second) && second.has_root) {
-            return std::unexpected(
-                Failure{second.root.position, "a second document", "one file holds one document"});
-        }
-        return std::move(builder.root);
+        return read_only_document(text, options);
     } catch (const Refusal& refusal) {
         return std::unexpected(refusal.failure);
     } catch (const YAML::Exception& error) {
         if (const auto tab = find_tab(text, position_of(error.mark).line)) {
             return std::unexpected(
-                Failure{*tab, "a tab in the indentation", "YAML takes only spaces there"});
+                Failure{*tab, "the indentation contains a tab", "indent YAML with spaces"});
         }
-        return std::unexpected(Failure{position_of(error.mark), error.msg, ""});
+        if (const auto space = find_no_break_space(text, position_of(error.mark).line)) {
+            return std::unexpected(no_break_space(*space));
+        }
+        return std::unexpected(
+            Failure{position_of(error.mark), "YAML syntax error: " + error.msg, ""});
     }
 }
 

@@ -53,14 +53,15 @@ constexpr std::size_t kMaxDepth = 32;
 // What files have that others read, too: as those read it, it means one thing.
 struct Options {
     bool last_value_wins = false;  // of a key that stands twice
-    bool references = false;  // anchors, aliases, "<<" for merged maps; tags of YAML's own types
-    bool first_document = false;  // those behind it are passed over
+    bool references = false;       // tags of YAML's own types, no-break spaces around plain scalars
+    bool first_document = false;   // those behind it are passed over
 };
 
-// One document, in UTF-8 or with the mark of UTF-16, at most kMaxBytes and kMaxDepth deep. Refuses
-// what makes a configuration mean two things: duplicate keys, anchors and aliases, tags, a second
-// document, keys that are no scalars, control characters (YAML 1.2.2, 5.1; yaml-cpp takes U+0004
-// for the end of the text).
+// One document, in UTF-8 or with the mark of UTF-16, at most kMaxBytes and kMaxDepth deep. Empty
+// documents around it are skipped. Aliases and "<<" are expanded, within the limits of Anchors.
+// Refuses what makes a configuration mean two things: duplicate keys, tags, a second document,
+// keys that are no scalars, control characters (YAML 1.2.2, 5.1; yaml-cpp takes U+0004 for the end
+// of the text), no-break spaces that look like YAML's own spaces.
 std::expected<Node, Failure> parse(std::string_view file, const Options& options = {});
 
 // The text as a YAML scalar that parse() gives back as the same string: quoted where needed.

@@ -20,7 +20,8 @@ Result<std::string> md5(std::string_view bytes) {
     unsigned length = 0;
     if (EVP_Digest(bytes.data(), bytes.size(), digest.data(), &length, EVP_md5(), nullptr) != 1) {
         return fail(ErrorKind::internal,
-                    "OpenSSL has no MD5 here, by which ZooKeeper's servers ask for a login");
+                    "OpenSSL on this host does not provide MD5, which ZooKeeper authentication "
+                    "(DIGEST-MD5) requires");
     }
     return std::string(reinterpret_cast<const char*>(digest.data()), length);
 }
@@ -45,7 +46,8 @@ Result<std::string> answer_challenge(std::string_view challenge, const DigestLog
     const auto realm = value_of(challenge, "realm");
     const auto nonce = value_of(challenge, "nonce");
     if (nonce.empty() || !challenge.contains("algorithm=md5-sess")) {
-        return fail(ErrorKind::invalid, "the server asks for another login than DIGEST-MD5",
+        return fail(ErrorKind::invalid,
+                    "the server requests an authentication mechanism other than DIGEST-MD5",
                     "BAD_FRAME");
     }
     TRY(const auto secret, md5(fmt::format("{}:{}:{}", login.user, realm, login.password)));

@@ -39,10 +39,10 @@ net::awaitable<Result<std::string>> exchange(const Question& question) {
         }
         reply.append(chunk.data(), *size);
         if (reply.size() > kMaxReply) {
-            co_return fail(
-                ErrorKind::invalid,
-                fmt::format("the answer to '{}' is above {} bytes", question.word, kMaxReply),
-                "BAD_ANSWER");
+            co_return fail(ErrorKind::invalid,
+                           fmt::format("the response to '{}' is larger than {} bytes",
+                                       question.word, kMaxReply),
+                           "BAD_ANSWER");
         }
     }
 }

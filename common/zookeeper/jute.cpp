@@ -77,7 +77,7 @@ std::vector<std::string> JuteReader::texts() {
 }
 
 Result<void> JuteReader::finish(std::string_view what) const {
-    return failed_ ? fail(ErrorKind::invalid, fmt::format("what ZooKeeper sent is no {}", what),
+    return failed_ ? fail(ErrorKind::invalid, fmt::format("ZooKeeper sent a malformed {}", what),
                           "BAD_FRAME")
                    : Result<void>();
 }

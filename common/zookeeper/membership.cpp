@@ -23,7 +23,7 @@ Result<Member> parse_member(std::string_view line) {
     const auto id = line.substr(kServer.size(), line.find('=') - kServer.size());
     Member member{.id = 0, .line = std::string(line), .votes = !line.contains(":observer")};
     if (!line.contains('=') || !read_number(id, member.id, 10) || member.id < 0) {
-        return fail(ErrorKind::invalid, "no member of an ensemble: " + member.line, "BAD_FRAME");
+        return fail(ErrorKind::invalid, "invalid ensemble member: " + member.line, "BAD_FRAME");
     }
     return member;
 }
@@ -61,7 +61,7 @@ Result<bool> needs_change(const Membership& present, const MemberStep& step, std
     }
     return seen == 0 || seen == present.version
                ? Result<bool>(true)
-               : fail(ErrorKind::refused, "the ensemble has other members than those looked at",
+               : fail(ErrorKind::refused, "the ensemble membership has changed since it was read",
                       "BAD_VERSION");
 }
 
@@ -69,7 +69,8 @@ Result<std::int64_t> parse_version(std::string_view text) {
     std::int64_t version = 0;
     return read_number(text, version, 16)
                ? Result<std::int64_t>(version)
-               : fail(ErrorKind::invalid, fmt::format("'{}' is no version of an ensemble", text),
+               : fail(ErrorKind::invalid,
+                      fmt::format("'{}' is not a valid ensemble configuration version", text),
                       "BAD_FRAME");
 }
 
@@ -86,7 +87,7 @@ Result<Membership> parse_membership(std::string_view config) {
     }
     std::ranges::sort(membership.members, {}, &Member::id);
     if (membership.members.empty()) {
-        return fail(ErrorKind::invalid, "an ensemble without members", "BAD_FRAME");
+        return fail(ErrorKind::invalid, "the ensemble configuration has no members", "BAD_FRAME");
     }
     return membership;
 }

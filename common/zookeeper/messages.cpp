@@ -139,7 +139,8 @@ Result<std::size_t> decode_frame_size(std::string_view four_bytes) {
     const auto size = reader.int32();
     TRY_VOID(reader.finish("frame"));
     if (size < 0 || static_cast<std::size_t>(size) > kMaxFrame) {
-        return fail(ErrorKind::invalid, fmt::format("a frame of {} bytes", size), "BAD_FRAME");
+        return fail(ErrorKind::invalid,
+                    fmt::format("ZooKeeper sent an invalid frame of {} bytes", size), "BAD_FRAME");
     }
     return static_cast<std::size_t>(size);
 }
@@ -151,7 +152,7 @@ Result<SessionAnswer> decode_connect(std::string_view frame) {
     answer.timeout_ms = reader.int32();
     answer.session = static_cast<std::uint64_t>(reader.int64());
     reader.text();  // password; a boolean follows from 3.4 on
-    TRY_VOID(reader.finish("answer to a connect"));
+    TRY_VOID(reader.finish("connect response"));
     return answer;
 }
 
@@ -160,7 +161,7 @@ Result<ReplyHeader> decode_reply_header(JuteReader& frame) {
     header.xid = frame.int32();
     header.zxid = frame.int64();
     header.error = frame.int32();
-    TRY_VOID(frame.finish("header of a reply"));
+    TRY_VOID(frame.finish("reply header"));
     return header;
 }
 

@@ -104,11 +104,12 @@ Result<ServerStatus> parse(std::string_view reply, std::string_view word,
         return ServerStatus{};
     }
     if (reply.contains(kNotAllowed)) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("ZooKeeper does not execute '{}': put it into "
-                                "4lw.commands.whitelist of zoo.cfg",
-                                word),
-                    "NOT_ALLOWED");
+        return fail(
+            ErrorKind::invalid,
+            fmt::format(
+                "ZooKeeper does not execute '{}': add it to 4lw.commands.whitelist in zoo.cfg",
+                word),
+            "NOT_ALLOWED");
     }
     ServerStatus status;
     for (const auto line : split(reply, '\n')) {
@@ -124,9 +125,11 @@ Result<ServerStatus> parse(std::string_view reply, std::string_view word,
         }
     }
     if (status.mode == Mode::unknown) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("the answer to '{}' names no mode: not a ZooKeeper server?", word),
-                    "BAD_ANSWER");
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("the response to '{}' has no mode, so this may not be a ZooKeeper server",
+                        word),
+            "BAD_ANSWER");
     }
     status.serving = true;
     return status;

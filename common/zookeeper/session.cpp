@@ -127,7 +127,7 @@ struct Session::Impl {
     net::awaitable<Result<std::string>> sasl_step(std::string token) {
         CO_TRY_VOID(co_await write(encode_sasl(++xid, token)));
         CO_TRY(const auto reply, co_await next_reply());
-        CO_TRY_VOID(check(reply, xid, "the login"));
+        CO_TRY_VOID(check(reply, xid, "authentication"));
         co_return JuteReader(reply.body).text();
     }
 
@@ -203,13 +203,13 @@ struct Session::Impl {
     net::awaitable<Result<void>> authenticate(std::string request) {
         CO_TRY_VOID(co_await write(request));
         CO_TRY(const auto reply, co_await next_reply());
-        co_return check(reply, kAuthXid, "the login");
+        co_return check(reply, kAuthXid, "authentication");
     }
 
     net::awaitable<Result<void>> say_goodbye() {
         CO_TRY_VOID(co_await write(encode_request(++xid, Operation::close_session)));
         CO_TRY(const auto reply, co_await next_reply());
-        co_return check(reply, xid, "the end of the session");
+        co_return check(reply, xid, "closing the session");
     }
 };
 
@@ -236,7 +236,7 @@ net::awaitable<Result<Session>> Session::open(std::vector<ServerAddress> servers
         }
         last = connected.error();
     }
-    last.message = fmt::format("no session with ZooKeeper: {}", last.message);
+    last.message = fmt::format("cannot open a ZooKeeper session: {}", last.message);
     co_return std::unexpected(std::move(last));
 }
 
@@ -311,8 +311,8 @@ net::awaitable<Result<void>> Session::reconfigure(std::string joins, std::string
                                                   std::chrono::milliseconds limit) {
     bool found = false;
     auto request = encode_reconfigure(++impl_->xid, joins, leaves, version);
-    co_return co_await impl_->bounded(impl_->change(std::move(request), "its members", found),
-                                      limit);
+    co_return co_await impl_->bounded(
+        impl_->change(std::move(request), "the membership change", found), limit);
 }
 
 net::awaitable<void> Session::close() {

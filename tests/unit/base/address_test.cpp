@@ -77,7 +77,8 @@ TEST(Address, OfAnObjectIsChecked) {
     const auto bad = *parse_json(R"({"address":"kafka-0:9092"})");
     EXPECT_THAT(address_in(JsonView(bad)).error().message, HasSubstr("address: 'kafka-0:9092'"));
     const auto none = *parse_json("{}");
-    EXPECT_THAT(address_in(JsonView(none)).error().message, HasSubstr("/address: a string"));
+    EXPECT_THAT(address_in(JsonView(none)).error().message,
+                HasSubstr("/address: expected a string"));
 }
 
 TEST(Address, OnlyTheMachinesOwnIsLoopback) {

@@ -46,13 +46,13 @@ TEST(ClusterNodes, RefuseWhatTheyCannotMean) {
     const std::string broker = R"({"name":"kafka-0","role":"kafka","id":0,"address":"a"})";
     for (const auto& [json, wanted] : std::vector<Row>{
              {R"({"schema":2,"cluster":"demo","members":[]})",
-              "/schema: this Ballast reads 1, not"},
+              "/schema: this version of Ballast reads schema 1, not"},
              {R"({"cluster":"demo"})", "/schema"},
              {R"({"schema":1,"cluster":"demo","coordinator":"a b"})", "a b"},
              {R"({"schema":1,"cluster":"demo","nodes":[{"name":"x","role":"cook","id":0}]})",
               "'cook' is not a role"},
              {R"({"schema":1,"cluster":"demo","nodes":[)" + broker + "," + broker + "]}",
-              "kafka-0, kafka 0, is there twice"}}) {
+              "kafka-0 (kafka 0) appears twice"}}) {
         const auto cluster = parse_cluster_nodes(json);
         ASSERT_FALSE(cluster) << json;
         EXPECT_THAT(cluster.error().message, HasSubstr(wanted));

@@ -43,6 +43,23 @@ TEST(Json, RefusesWhatIsNotStrictlyJson) {
     }
 }
 
+TEST(Json, SaysWhereAndWhatIsWrong) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"", "the input is empty"},
+        {" \n", "the input is empty"},
+        {"Proposed partition reassignment\n{}", "line 1, column 1: expected a value"},
+        {"{\n  \"a\": 1\n  \"b\": 2\n}", "line 3, column 3: expected ',' or '}'"},
+        {"{a: 1}", "line 1, column 2: expected a key in double quotes"},
+        {"{}\n{}", "line 2, column 1: unexpected text after the end"},
+        {"{\n // note\n}", "line 2, column 2: unexpected '/'"},
+        {"{\"a\":1,\"a\":2}", "line 1, column 8: this key appears twice"}};
+    for (const auto& [text, message] : cases) {
+        const auto value = parse_json(text);
+        ASSERT_FALSE(value) << text;
+        EXPECT_THAT(value.error().message, HasSubstr(message));
+    }
+}
+
 TEST(Json, TakesEverythingElse) {
     for (const char* text :
          {"{}", "[]", " {\"a\": [1, -2, 3.5e2, true, false, null, \"x\\u00fc\\\"/\\n\"]} \n",
@@ -102,19 +119,19 @@ TEST_F(JsonViews, HaveDefaultsForWhatIsMissingOrNull) {
 }
 
 TEST_F(JsonViews, ErrorsCarryThePointer) {
-    EXPECT_EQ(message(view_.string("i")), "/i: a string is wanted");
-    EXPECT_EQ(message(view_.string("missing")), "/missing: a string is wanted");
-    EXPECT_EQ(message(view_.integer("s")), "/s: an integer is wanted");
-    EXPECT_EQ(message(view_.integer("f")), "/f: an integer is wanted");
-    EXPECT_EQ(message(view_.integer("big")), "/big: an integer is wanted");
-    EXPECT_EQ(message(view_.string_or("i", "d")), "/i: a string is wanted");
-    EXPECT_EQ(message(view_.boolean_or("s", false)), "/s: true or false is wanted");
-    EXPECT_EQ(message(view_.object("s")), "/s: an object is wanted");
-    EXPECT_EQ(message(view_.object("o")->integer("k")), "/o/k: an integer is wanted");
-    EXPECT_EQ(message(view_.objects("os")->at(1).integer("k")), "/os/1/k: an integer is wanted");
-    EXPECT_EQ(message(view_.objects("ss")), "/ss: an array of objects is wanted");
-    EXPECT_EQ(message(view_.strings("mix")), "/mix: an array of strings is wanted");
-    EXPECT_EQ(message(view_.strings("s")), "/s: an array of strings is wanted");
+    EXPECT_EQ(message(view_.string("i")), "/i: expected a string");
+    EXPECT_EQ(message(view_.string("missing")), "/missing: expected a string");
+    EXPECT_EQ(message(view_.integer("s")), "/s: expected an integer");
+    EXPECT_EQ(message(view_.integer("f")), "/f: expected an integer");
+    EXPECT_EQ(message(view_.integer("big")), "/big: expected an integer");
+    EXPECT_EQ(message(view_.string_or("i", "d")), "/i: expected a string");
+    EXPECT_EQ(message(view_.boolean_or("s", false)), "/s: expected true or false");
+    EXPECT_EQ(message(view_.object("s")), "/s: expected an object");
+    EXPECT_EQ(message(view_.object("o")->integer("k")), "/o/k: expected an integer");
+    EXPECT_EQ(message(view_.objects("os")->at(1).integer("k")), "/os/1/k: expected an integer");
+    EXPECT_EQ(message(view_.objects("ss")), "/ss: expected an array of objects");
+    EXPECT_EQ(message(view_.strings("mix")), "/mix: expected an array of strings");
+    EXPECT_EQ(message(view_.strings("s")), "/s: expected an array of strings");
 }
 
 TEST_F(JsonViews, RefuseUnknownMembers) {

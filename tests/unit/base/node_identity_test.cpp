@@ -59,12 +59,12 @@ TEST(NodeIdentity, ErrorsNameTheMember) {
     const std::pair<std::string, const char*> cases[] = {
         {with("\"cluster\"", "\"clusters\""), "/clusters: unknown member"},
         {with("\"zookeeper\"", "\"observer\""), "'observer' is not a role"},
-        {with(": 2,", ": \"2\","), "/id: an integer"},
-        {with("\"id\" : 1", "\"id\" : true"), "/zookeepers/0/id: an integer"},
+        {with(": 2,", ": \"2\","), "/id: expected an integer"},
+        {with("\"id\" : 1", "\"id\" : true"), "/zookeepers/0/id: expected an integer"},
         {with("\"127.10.1.2\"", "\"127.10.1.2:2181\""), "address: '127.10.1.2:2181' is neither"},
-        {with("\"birth\" : true", "\"birth\" : 1"), "/birth: true or false"},
-        {"[]", "an object is wanted"},
-        {"{}", "/cluster: a string"},
+        {with("\"birth\" : true", "\"birth\" : 1"), "/birth: expected true or false"},
+        {"[]", "expected an object"},
+        {"{}", "/cluster: expected a string"},
         {"nonsense", "not JSON"},
     };
     for (const auto& [json, message] : cases) {

@@ -51,8 +51,10 @@ TEST_F(Plugins, ThatCannotBeReadAreRefusedByName) {
     EXPECT_THAT(refusal(gone), AllOf(HasSubstr("PLUGINS_MISSING: kafka.plugins: " + gone),
                                      HasSubstr("No such file")));
     put("empty/README");
-    EXPECT_THAT(refusal(folder_ / "empty"), HasSubstr("neither a jar nor a folder with jars"));
-    EXPECT_THAT(refusal(put("notes.txt")), HasSubstr("neither a jar nor a folder with jars"));
+    EXPECT_THAT(refusal(folder_ / "empty"),
+                HasSubstr("neither a JAR file nor a directory that contains JAR files"));
+    EXPECT_THAT(refusal(put("notes.txt")),
+                HasSubstr("neither a JAR file nor a directory that contains JAR files"));
     fs::create_symlink(gone, folder_ / "empty" / "dangling.jar");
     EXPECT_THAT(refusal(folder_ / "empty"), HasSubstr("cannot read"));
 }

@@ -9,10 +9,11 @@ using namespace std::chrono_literals;
 
 TEST(Units, ReadsSizes) {
     const std::pair<const char*, std::int64_t> cases[] = {
-        {"0", 0},           {"1048576", 1 << 20}, {"512Mi", 512 << 20},  {"1Gi", 1 << 30},
-        {"2Ti", 2LL << 40}, {"64k", 64 << 10},    {"64m", 64 << 20},     {"4g", 4LL << 30},
-        {"1K", 1000},       {"5M", 5'000'000},    {"3G", 3'000'000'000}, {"7B", 7},
-        {"1Ki", 1024},
+        {"0", 0},           {"1048576", 1 << 20},  {"512Mi", 512 << 20},  {"1Gi", 1 << 30},
+        {"2Ti", 2LL << 40}, {"64k", 64 << 10},     {"64m", 64 << 20},     {"4g", 4LL << 30},
+        {"1K", 1000},       {"5M", 5'000'000},     {"3G", 3'000'000'000}, {"7B", 7},
+        {"1Ki", 1024},      {"1.5Gi", 1536 << 20}, {"0.25g", 256 << 20},  {"1.05M", 1'050'000},
+        {"0.1Ki", 103},     {"2.0Ti", 2LL << 40},
     };
     for (const auto& [text, bytes] : cases) {
         ASSERT_TRUE(parse_size(text)) << text;
@@ -21,8 +22,27 @@ TEST(Units, ReadsSizes) {
 }
 
 TEST(Units, RefusesWhatIsNoSize) {
-    for (const char* text : {"", "Mi", "-1Gi", "+1", "1.5Gi", "1 Gi", "512MiB", "1gi", "0x10",
-                             "1e3", "9223372036854775808", "9007199254740992Ki", "8388608Ti"}) {
+    for (const char* text : {"",
+                             "Mi",
+                             "-1Gi",
+                             "+1",
+                             "1.5",
+                             "1.5B",
+                             "1.Gi",
+                             ".5Gi",
+                             "1,5Gi",
+                             "1.2.3Gi",
+                             "1.1234567Gi",
+                             "1.5x",
+                             "9007199254740991.9999Ki",
+                             "1 Gi",
+                             "512MiB",
+                             "1gi",
+                             "0x10",
+                             "1e3",
+                             "9223372036854775808",
+                             "9007199254740992Ki",
+                             "8388608Ti"}) {
         const auto size = parse_size(text);
         ASSERT_FALSE(size) << text;
         EXPECT_EQ(size.error().kind, ErrorKind::invalid);

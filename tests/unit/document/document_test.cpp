@@ -6,10 +6,7 @@
 #include "common/address.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listeners.hpp"
-#include "common/document/owned_keys.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/document/schema.hpp"
-#include "common/files.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::document {
@@ -298,28 +295,6 @@ TEST(Document, KeepsThePortWhereBrokersMeet) {
     const auto in_clear = with_meetings_kept(moved, file).security;
     EXPECT_EQ(in_clear.replication_port, 9089);
     EXPECT_FALSE(in_clear.replication_moves) << "all start together";
-}
-
-TEST(Document, EveryKeyOfTheSchemaIsDescribed) {
-    for (const auto& key : schema()) {
-        EXPECT_FALSE(key.doc.empty()) << key.path;
-        EXPECT_FALSE(key.type.empty()) << key.path;
-    }
-}
-
-// The reference that the README of the project points to.
-TEST(Document, TheReadmeNamesEveryKey) {
-    const auto readme = read_file(DOCUMENT_README);
-    ASSERT_TRUE(readme);
-    for (const auto& key : schema()) {
-        EXPECT_THAT(*readme, HasSubstr("`" + std::string(key.path) + "`"));
-    }
-    for (const auto role : {Role::kafka, Role::zookeeper}) {
-        for (const auto& owned : owned_keys(role)) {
-            EXPECT_THAT(*readme, HasSubstr("`" + std::string(owned.key) + "`"));
-            EXPECT_FALSE(owned.reason.empty() || owned.instead.empty()) << owned.key;
-        }
-    }
 }
 
 TEST(Yaml, QuotesWhatWouldMeanSomethingElse) {

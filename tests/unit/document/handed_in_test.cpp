@@ -79,7 +79,7 @@ TEST(HandedIn, AHeapIsAsTheJvmReadsItWhereItIsNew) {
     ASSERT_TRUE(again);
     EXPECT_EQ(again->document.kafka.jvm.heap, 1'000'000'000);
     ASSERT_EQ(again->warnings.size(), 1U);
-    EXPECT_THAT(again->warnings.front().hint, HasSubstr("write 1Gi"));
+    EXPECT_THAT(again->warnings.front().hint, HasSubstr("use 1Gi"));
     // Another size is a new line.
     EXPECT_EQ(read(std::string(kBegin) + "kafka: {jvm: {heap: 2G}}\n", "f", &*accepted)
                   ->document.kafka.jvm.heap,
@@ -94,7 +94,7 @@ TEST(HandedIn, UnknownKeysAreTold) {
                 ElementsAre("f:2:18: kafka.config.log.retension.ms: Kafka 3.9 has no such key and "
                             "ignores it; did you mean log.retention.ms?"));
     EXPECT_THAT(warnings_of("kafka: {config: {retention.ms: 1}}\n"),
-                ElementsAre(HasSubstr("for the brokers write log.retention.ms")));
+                ElementsAre(HasSubstr("for the broker default, use log.retention.ms")));
     EXPECT_THAT(warnings_of("kafka: {config: {listener.name.x.ssl.keystore.typ: JKS}}\n"),
                 ElementsAre(HasSubstr("did you mean listener.name.x.ssl.keystore.type?")));
     EXPECT_THAT(warnings_of("kafka: {version: 3.7.2, config: {compression.lz4.level: 3}}\n"),
@@ -127,7 +127,7 @@ TEST(HandedIn, WhatKafkaTakesIsTaken) {
 TEST(HandedIn, AMinIsrAboveTheFactorIsAWarning) {
     for (const char* config : {"min.insync.replicas: 4", "transaction.state.log.min.isr: 9"}) {
         EXPECT_THAT(warnings_of(std::string("kafka: {config: {") + config + "}}\n"),
-                    ElementsAre(HasSubstr("more than the 3 replicas: Kafka takes 3")));
+                    ElementsAre(HasSubstr("more than the 3 replicas: Kafka uses 3")));
     }
     EXPECT_THAT(warnings_of("kafka: {config: {offsets.topic.replication.factor: 1}}\n"), IsEmpty());
 }
@@ -178,10 +178,10 @@ INSTANTIATE_TEST_SUITE_P(
     ::testing::Values(
         Foreign{"apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: my-cluster}\n"
                 "spec: {kafka: {replicas: 3}}\n",
-                "a Kafka of Strimzi", "spec.kafka.config"},
-        Foreign{"apiVersion: apps/v1\nkind: StatefulSet\n", "a StatefulSet of Kubernetes",
+                "a Strimzi Kafka resource", "spec.kafka.config"},
+        Foreign{"apiVersion: apps/v1\nkind: StatefulSet\n", "a Kubernetes StatefulSet resource",
                 "ballast/v1"},
-        Foreign{"version: '3'\nservices:\n  kafka: {image: apache/kafka}\n", "a compose file",
+        Foreign{"version: '3'\nservices:\n  kafka: {image: apache/kafka}\n", "a Compose file",
                 "KAFKA_LOG_RETENTION_MS"},
         Foreign{"# The id of the broker\n\nbroker.id=0\nlisteners=PLAINTEXT://:9092\n",
                 "a properties file", "config import"},

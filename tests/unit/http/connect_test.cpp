@@ -115,7 +115,7 @@ TEST_F(ConnectByName, ANameWithoutAnAddressIsNamed) {
     ASSERT_FALSE(unknown);
     EXPECT_EQ(unknown.error().kind, ErrorKind::unreachable);
     EXPECT_EQ(unknown.error().code, "UNKNOWN_HOST");
-    EXPECT_THAT(unknown.error().message, HasSubstr("'nobody.test' has no address"));
+    EXPECT_THAT(unknown.error().message, HasSubstr("cannot resolve 'nobody.test'"));
     const auto asked = run(http::request({"nobody.test", 7443}, nullptr, {.target = "/"}, kLong));
     EXPECT_EQ(asked.error().code, "UNKNOWN_HOST");
 }

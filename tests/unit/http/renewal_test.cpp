@@ -122,7 +122,7 @@ TEST_F(Renewal, NewConnectionsSeeTheNewCertificateAndOldOnesLiveOn) {
     const auto second = serial_in(node_);
     ASSERT_NE(first, second);
     run_until([&] { return !told_.empty(); });
-    EXPECT_THAT(told_, ElementsAre(AllOf(HasSubstr("kafka-0.crt"), HasSubstr("read again"))));
+    EXPECT_THAT(told_, ElementsAre(AllOf(HasSubstr("kafka-0.crt"), HasSubstr("was reloaded"))));
     auto fresh = connect();
     EXPECT_EQ(serial_of(fresh), second);
     expect_answer(fresh);
@@ -148,8 +148,9 @@ TEST_F(Renewal, WhatIsOfNoUseIsToldOnceAndTheOldPairStays) {
     };
     const Row rows[] = {
         {good_certificate, *read_file(stranger.key), "is not the private key of"},
-        {good_certificate.substr(0, good_certificate.size() / 2), good_key, "is not a certificate"},
-        {*read_file(stranger.certificate), *read_file(stranger.key), "is of no use with"},
+        {good_certificate.substr(0, good_certificate.size() / 2), good_key,
+         "is not a PEM certificate"},
+        {*read_file(stranger.certificate), *read_file(stranger.key), "cannot be verified against"},
         {*read_file(expired.certificate), *read_file(expired.key), "expired"},
     };
     for (const auto& row : rows) {
@@ -157,7 +158,7 @@ TEST_F(Renewal, WhatIsOfNoUseIsToldOnceAndTheOldPairStays) {
         ASSERT_TRUE(write_file_durably(node_.key, row.key, 0600));
         ASSERT_TRUE(write_file_durably(node_.certificate, row.certificate, 0600));
         run_until([&] { return !told_.empty(); });
-        EXPECT_THAT(told_, ElementsAre(AllOf(HasSubstr("as before"), HasSubstr(row.words))));
+        EXPECT_THAT(told_, ElementsAre(AllOf(HasSubstr("stays in use"), HasSubstr(row.words))));
         auto connection = connect();
         EXPECT_EQ(serial_of(connection), first);
         expect_answer(connection);

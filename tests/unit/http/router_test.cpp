@@ -84,7 +84,7 @@ TEST(Router, SaysWhatToShow) {
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().status, 401);
     EXPECT_THAT(refused.error().body,
-                ::testing::HasSubstr("needs a token with the role 'viewer' or one above"));
+                ::testing::HasSubstr("needs a token with the role 'viewer' or higher"));
     EXPECT_EQ(refused.error().headers, (http::Headers{{"WWW-Authenticate", "Bearer"}}));
 }
 

@@ -94,7 +94,8 @@ TEST(ClientQuotasMessage, ReadsQuotasAndRefusals) {
         quotas->front().values,
         (std::map<std::string, double>{{"producer_byte_rate", 1e7}, {"request_percentage", 12.5}}));
     const auto refused = decode_alter_client_quotas(recorded("alter_client_quotas_v1"));
-    EXPECT_EQ(refused.error().message, "Kafka refuses: Invalid configuration key no_such_quota");
+    EXPECT_EQ(refused.error().message,
+              "Kafka rejected the request: Invalid configuration key no_such_quota");
 }
 
 TEST(ClientQuotasMessage, SetsAndRemoves) {
@@ -137,7 +138,7 @@ TEST(AclMessages, AskForAllAndWriteEachWhole) {
 
 TEST(AclMessages, TellKafkasRefusal) {
     EXPECT_THAT(decode_create_acls(recorded("create_acls_v3")).error().message,
-                ::testing::HasSubstr("Kafka refuses: "));
+                ::testing::HasSubstr("Kafka rejected the request: "));
     EXPECT_TRUE(decode_delete_acls(recorded("delete_acls_v3")));
 }
 

@@ -219,7 +219,7 @@ TEST_F(ConnectionTest, TakesNoLargerAnswerThanTheCallerWants) {
                                                  {.time = kLong, .response_bytes = 1000}));
     ASSERT_FALSE(answer);
     EXPECT_EQ(answer.error().code, "BAD_FRAME");
-    EXPECT_THAT(answer.error().message, HasSubstr("at most 1000 are taken"));
+    EXPECT_THAT(answer.error().message, HasSubstr("exceeds the limit of 1000"));
 }
 
 TEST_F(ConnectionTest, IsClosedWhenACallWasBrokenOff) {

@@ -91,7 +91,8 @@ TEST(Exchange, SaysWhatTheBrokerDoesNotKnow) {
     const auto version = exchange.version(ApiKey::describe_topic_partitions);
     ASSERT_FALSE(version);
     EXPECT_EQ(version.error().code, "UNSUPPORTED_VERSION");
-    EXPECT_EQ(version.error().message, "the broker has no DescribeTopicPartitions request");
+    EXPECT_EQ(version.error().message,
+              "the broker does not support the DescribeTopicPartitions request");
 }
 
 TEST(Exchange, PassesOnWhatTheRelaySays) {

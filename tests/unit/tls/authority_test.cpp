@@ -129,7 +129,7 @@ TEST(Authority, RefusesToLoadWhatIsNoAuthority) {
     EXPECT_THAT(Authority::load("nonsense", ours->key).error().message, HasSubstr("certificate"));
     EXPECT_THAT(Authority::load(ours->certificate, "").error().message, HasSubstr("key"));
     EXPECT_THAT(Authority::load(ours->certificate, theirs->key).error().message,
-                HasSubstr("does not belong"));
+                HasSubstr("does not match"));
     EXPECT_THAT(Authority::load(leaf->certificate, leaf->key).error().message,
                 HasSubstr("CA:TRUE"));
 }

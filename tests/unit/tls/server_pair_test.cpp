@@ -87,8 +87,8 @@ TEST_F(ServerPairTest, SaysWhatIsWrong) {
         return why();
     };
     EXPECT_THAT(wrong([&] { key_ = authority_.issue({.name = "x", .role = Role::node})->key; }),
-                HasSubstr("tls.key is the key of another certificate"));
-    EXPECT_THAT(wrong([&] { key_.clear(); }), HasSubstr("no private key"));
+                HasSubstr("tls.key does not match the first certificate"));
+    EXPECT_THAT(wrong([&] { key_.clear(); }), HasSubstr("no PEM private key"));
     EXPECT_THAT(wrong([&] {
                     const auto key = parse_key(key_);
                     const Buffer locked(BIO_new(BIO_s_mem()));
@@ -96,11 +96,12 @@ TEST_F(ServerPairTest, SaysWhatIsWrong) {
                                                   "word", 4, nullptr, nullptr);
                     key_ = text_in(locked);
                 }),
-                HasSubstr("has a pass phrase"));
-    EXPECT_THAT(wrong([&] { certificate_ = "PKCS#12"; }), HasSubstr("tls.crt has no certificate"));
+                HasSubstr("is protected by a passphrase"));
+    EXPECT_THAT(wrong([&] { certificate_ = "PKCS#12"; }),
+                HasSubstr("tls.crt contains no PEM certificate"));
     EXPECT_THAT(
         wrong([&] { authority_text_ = Authority::create("other")->credentials()->certificate; }),
-        HasSubstr("is not of an authority in ca.crt"));
+        HasSubstr("is not signed by a CA in ca.crt"));
     EXPECT_THAT(wrong([&] { std::swap(authority_text_, certificate_); }), HasSubstr("tls.key"));
     EXPECT_EQ(wrong([] {}), "");
 }

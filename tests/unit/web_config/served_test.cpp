@@ -88,7 +88,7 @@ TEST_F(Served, SpeaksTlsAndWantsCertificates) {
         "  client_ca_file: ca.crt\n  client_auth_type: RequireAndVerifyClientCert\n"
         "  client_allowed_sans: [prometheus.example]\n");
     run_until([&] { return log_.size() == 1; });
-    EXPECT_THAT(log_.back(), HasSubstr("read anew"));
+    EXPECT_THAT(log_.back(), HasSubstr("was reloaded"));
     EXPECT_EQ(ask(client("anybody")).status, 0) << "not one of those that may";
     const auto prometheus = *tls::client_context(
         pki_.issue({.name = "p", .role = tls::Role::viewer, .addresses = {"prometheus.example"}}));
@@ -100,7 +100,7 @@ TEST_F(Served, GoesOnAsBeforeWhenTheFileBecomesWrong) {
     serve();
     write("basic_auth_users: 7\n");
     run_until([&] { return log_.size() == 1; });
-    EXPECT_THAT(log_.back(), HasSubstr("goes on as before, since "));
+    EXPECT_THAT(log_.back(), HasSubstr("stays in effect: "));
     EXPECT_THAT(log_.back(), HasSubstr("web.yml:1:19"));
     EXPECT_EQ(ask().status, 401);
     EXPECT_EQ(ask(nullptr, "YWxpY2U6c2VjcmV0").status, 200);
@@ -111,7 +111,7 @@ TEST_F(Served, ListensOnceThereIsSomethingToServeBy) {
     write("tls_server_config:\n  cert_file: late.crt\n  key_file: server.key\n");
     serve();
     ASSERT_EQ(log_.size(), 1U);
-    EXPECT_THAT(log_.back(), HasSubstr("nothing listens for scrapes, since "));
+    EXPECT_THAT(log_.back(), HasSubstr("the metrics port is closed: "));
     EXPECT_THAT(log_.back(), HasSubstr("late.crt"));
     EXPECT_EQ(server_->port(), 0);
     EXPECT_THAT(server_->why_closed(), HasSubstr("late.crt"));
