@@ -19,11 +19,11 @@
 #include "coordinator/cli/feature_command.hpp"
 #include "coordinator/cli/operation_show.hpp"
 #include "coordinator/cli/operation_watch.hpp"
-#include "coordinator/cli/overview/operation_pages.hpp"
 #include "coordinator/cli/principal_notes.hpp"
 #include "coordinator/cli/revision_text.hpp"
 #include "coordinator/cli/scale_by_document.hpp"
 #include "coordinator/cli/scale_command.hpp"
+#include "coordinator/cli/stale_revision.hpp"
 #include "coordinator/cli/table.hpp"
 
 namespace ballast::cli {
@@ -73,18 +73,19 @@ std::string consequences(const Json::Value& change) {
     for (const auto& name : change["cuts_off"]) {
         listeners.push_back(name.asString());
     }
-    return fmt::format("{}{}{}",
-                       change["may_lose_records"].asBool() ? "  (records may be lost)" : "",
-                       change["less_secure"].asBool() ? "  (less secure)" : "",
-                       listeners.empty() ? ""
-                                         : fmt::format("  (clients that come by {} as now are cut "
-                                                       "off)",
-                                                       join(listeners, ", ")));
+    return fmt::format(
+        "{}{}{}", change["may_lose_records"].asBool() ? "  (records may be lost)" : "",
+        change["less_secure"].asBool() ? "  (less secure)" : "",
+        listeners.empty()
+            ? ""
+            : fmt::format(
+                  "  (clients of listener {} will be disconnected until they use its new settings)",
+                  join(listeners, ", ")));
 }
 
 std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
     if (diff["changes"].empty()) {
-        return "nothing differs\n";
+        return "no changes\n";
     }
     Table table({{"CHANGE"}, {"RESTARTS"}});
     for (const auto& change : diff["changes"]) {
@@ -94,12 +95,12 @@ std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
                     : restarts == "zookeeper"  ? "ZooKeeper servers"
                     : restarts == "controller" ? "controllers"
                     : restarts == "all"        ? "all nodes"
-                    : restarts == "none"       ? "nobody"
+                    : restarts == "none"       ? "none"
                                                : "refused"}});
     }
     auto page = table.render(terminal);
     if (!diff["steps"].empty()) {
-        page += fmt::format("in {} steps, each of which restarts nodes one after the other:\n",
+        page += fmt::format("the change takes {} steps, each with a rolling restart:\n",
                             diff["steps"].size());
     }
     for (Json::ArrayIndex i = 0; i < diff["steps"].size(); ++i) {
@@ -119,9 +120,9 @@ std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
 
 std::string drift_page(const Json::Value& drift, const Terminal& terminal) {
     if (drift["settings"].empty()) {
-        return "nothing differs from the document\n";
+        return "no drift: the brokers run with the cluster configuration\n";
     }
-    Table table({{"BROKERS"}, {"SETTING"}, {"IN FORCE"}, {"DOCUMENT"}});
+    Table table({{"BROKERS"}, {"SETTING"}, {"EFFECTIVE"}, {"CONFIGURED"}});
     for (const auto& setting : drift["settings"]) {
         const auto node = setting["node"].asString();
         const auto document = setting["document"].asString();
@@ -133,11 +134,42 @@ std::string drift_page(const Json::Value& drift, const Terminal& terminal) {
     return table.render(terminal);
 }
 
+// Why a configuration that is based on an older revision must not be applied as it is. Empty if it
+// is based on the current one, or already has every change since its own. `--against` makes no such
+// allowance.
+std::string why_stale(const DocumentChoice& choice, const Coordinator& coordinator,
+                      const NumberedDocument& wanted, const NumberedDocument& present) {
+    if (wanted.of == present.of || present.of == 0) {
+        return {};
+    }
+    const auto revision = get_revision(coordinator, wanted.of);
+    const auto base = revision ? read_revision(*revision) : std::unexpected(revision.error());
+    const auto overwritten = base ? overwritten_changes(*base, present.document, wanted.document)
+                                  : std::vector<std::string>();
+    if (base && overwritten.empty() && choice.against == 0) {
+        return {};
+    }
+    auto words = choice.against != 0
+                     ? fmt::format("--against names revision {}", wanted.of)
+                     : fmt::format("{} is based on revision {} (see its first line)",
+                                   shown_name(choice.file), wanted.of);
+    words += fmt::format(", but the current revision is {}", present.of);
+    if (const auto current = get_revision(coordinator, present.of)) {
+        words += fmt::format(" (applied at {} by {}: {})", (*current)["at"].asString(),
+                             (*current)["by"].asString(), (*current)["reason"].asString());
+    }
+    if (!overwritten.empty()) {
+        words += ". Applying it would overwrite these newer changes: " + join(overwritten, "; ");
+    }
+    return words;
+}
+
 struct Question {
     Coordinator coordinator;
     Json::Value document;  // the members that name it: `document`, `against`
     Json::Value diff;
     std::optional<ScaleOptions> scale;
+    std::string stale;  // see why_stale()
 };
 
 Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterChoice& choice,
@@ -147,12 +179,16 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     TRY(const auto present, present_document(question.coordinator));
     TRY(const auto wanted, wanted_document(document, choice, present, terminal));
     question.document["document"] = document::to_yaml(wanted.document);
-    if (wanted.of != 0) {
-        question.document["against"] = wanted.of;
+    // The coordinator still refuses if another revision is applied from here on.
+    if (const int against = present.of != 0 ? present.of : wanted.of; against != 0) {
+        question.document["against"] = against;
     }
     TRY(question.diff, ask_coordinator(question.coordinator, {.method = "POST",
                                                               .target = "/v1/diff",
                                                               .body = to_json(question.document)}));
+    if (!question.diff["changes"].empty()) {
+        question.stale = why_stale(document, question.coordinator, wanted, present);
+    }
     add_principal_notes(question.diff, present.document, wanted.document, choice);
     question.scale = scale_meant(question.diff, wanted.document);
     if (question.scale) {
@@ -160,6 +196,21 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
             judged_as_scale(question.diff, *question.scale, check_scale(*question.scale, choice));
     }
     return question;
+}
+
+int report_stale(const Question& question, const DocumentChoice& document, Terminal& terminal) {
+    const auto against = fmt::format("--against {}", question.document["against"].asInt());
+    // The values of --set may be secrets, so they are not repeated.
+    const bool is_one_file = document.set.empty() && !document.file.empty() && document.file != "-";
+    const auto file = document.file.string();
+    return report_error(
+        terminal,
+        {ErrorKind::refused,
+         fmt::format("{}. Review {}, then apply with `{}`", question.stale,
+                     is_one_file ? "`ballast diff " + file + "`" : "the change with `ballast diff`",
+                     against),
+         "CHANGED_MEANWHILE"},
+        is_one_file ? fmt::format("ballast apply {} {}", file, against) : "");
 }
 
 // A file from before the cluster grew asks for fewer, too.
@@ -171,11 +222,14 @@ int scale_as_applied(ScaleOptions scale, const ApplyOptions& options, const Clus
     }
     const auto role = parse_role(scale.role).value_or(Role::controller);
     if (scale.count < replicas_of(*present, role) && !options.yes &&
-        !terminal.confirm("Nodes leave the cluster.", "yes")) {
-        return report_error(terminal, {ErrorKind::refused, "not confirmed: nothing is changed", {}},
-                            "type yes when asked, or give --yes");
+        !terminal.confirm("This change removes nodes from the cluster.", "yes")) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused, "the change was not confirmed, so nothing was changed", {}},
+            "type yes at the prompt, or add --yes");
     }
     scale.wait = options.wait;
+    scale.deadline = options.deadline;
     return run_scale(scale, choice, terminal);
 }
 
@@ -190,7 +244,8 @@ Result<std::string> version_before(const Coordinator& coordinator) {
         }
     }
     return fail(ErrorKind::refused,
-                "the cluster has had no other version of Kafka, as far as is known");
+                "cannot revert the upgrade: no retained revision has another Kafka version; see "
+                "`ballast revisions`");
 }
 
 Result<std::string> upgrade_assignment(const UpgradeOptions& options, const ClusterChoice& choice) {
@@ -205,7 +260,8 @@ Result<std::string> upgrade_assignment(const UpgradeOptions& options, const Clus
     TRY(const auto present, present_document(coordinator));
     const auto version = document::minor_version(present.document.kafka.version);
     if (options.eligible_leaders) {
-        return fail(ErrorKind::refused, "--eligible-leaders: a cluster with ZooKeeper has none");
+        return fail(ErrorKind::refused,
+                    "--eligible-leaders requires KRaft mode, and this cluster uses ZooKeeper");
     }
     return fmt::format("kafka.config.{}={}", document::kProtocolKey, version);
 }
@@ -238,6 +294,9 @@ int run_diff(const DiffOptions& options, const ClusterChoice& choice, Terminal& 
     if (!question) {
         return report_error(terminal, question.error());
     }
+    if (!question->stale.empty()) {
+        print_warning(terminal, question->stale);
+    }
     print(question->diff, options.output, diff_page, terminal);
     return exit_code_of(question->diff);
 }
@@ -252,18 +311,27 @@ int run_drift(const DriftOptions& options, const ClusterChoice& choice, Terminal
 }
 
 int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    start_operation_result(options.dry_run, terminal);
     const auto question = ask_what_differs(options.document, choice, terminal);
     if (!question) {
         return report_error(terminal, question.error());
     }
+    add_to_result(question->diff, terminal);
+    if (!question->stale.empty()) {
+        return report_stale(*question, options.document, terminal);
+    }
     terminal.write(diff_page(question->diff, terminal));
+    if (const auto& refused = question->diff["refused"]; !refused.empty()) {
+        terminal.failure() = {.message = refused[0].asString(), .code = {}, .next = {}};
+    }
     if (const int code = exit_code_of(question->diff); code != kExitNo) {
         return code;
     }
     if (!question->diff["not_installed"].empty()) {
-        return report_error(
-            terminal,
-            {ErrorKind::not_found, "nothing was changed: that Kafka version is not installed", {}});
+        return report_error(terminal, {ErrorKind::not_found,
+                                       "nothing was changed: that Kafka version is not installed; "
+                                       "install it for the nodes listed above",
+                                       {}});
     }
     if (options.dry_run) {
         return kExitDone;
@@ -279,14 +347,18 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     if (any("less_secure") && !options.allow_less_security) {
         return report_error(terminal,
                             {ErrorKind::refused,
-                             "nothing is changed: who could not get in, or not do that, can then",
+                             "nothing was changed: this change weakens security, because it gives "
+                             "clients access that they do not have now",
                              {}},
-                            "ballast apply --allow-less-security, where that is meant");
+                            "if that is intended, run ballast apply with --allow-less-security");
     }
     const bool may_lose = any("may_lose_records");
-    if (may_lose && !options.yes && !terminal.confirm("Records may be lost.", "yes")) {
-        return report_error(terminal, {ErrorKind::refused, "not confirmed: nothing is changed", {}},
-                            "type yes when asked, or give --yes");
+    if (may_lose && !options.yes &&
+        !terminal.confirm("This change can cause records to be lost.", "yes")) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused, "the change was not confirmed, so nothing was changed", {}},
+            "type yes at the prompt, or add --yes");
     }
     auto request = question->document;
     request["accept_loss"] = may_lose;
@@ -297,21 +369,18 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     request["reason"] = options.reason;
     request["allow_unavailable"] = options.allow_unavailable;
     request["supersede"] = options.supersede;
-    const auto operation = begin_operation(question->coordinator, request);
+    const auto operation = begin_operation(question->coordinator, request, terminal);
     if (!operation) {
         const auto advice = offline_version_change(operation.error(), question->diff, choice);
         return advice.empty() ? report_not_begun(operation.error(), terminal)
                               : report_error(terminal, operation.error(), advice);
     }
-    if (options.wait) {
-        return show_operation(question->coordinator, (*operation)["id"].asString(),
-                              OutputFormat::text, Told::end, terminal);
-    }
-    print(*operation, OutputFormat::text, operation_line, terminal);
-    return kExitDone;
+    return follow_operation(question->coordinator, *operation, options.wait, OutputFormat::text,
+                            options.deadline, terminal);
 }
 
 int run_upgrade(const UpgradeOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    start_operation_result(options.dry_run, terminal);
     if (options.step == UpgradeOptions::Step::finalize) {
         const auto present = document_in_force(choice);
         if (!present || !has_zookeeper(*present)) {
@@ -327,7 +396,8 @@ int run_upgrade(const UpgradeOptions& options, const ClusterChoice& choice, Term
     return run_apply({.document = {.file = {}, .set = {*assignment}},
                       .reason = options.reason,
                       .dry_run = options.dry_run,
-                      .wait = options.wait},
+                      .wait = options.wait,
+                      .deadline = options.deadline},
                      choice, terminal);
 }
 

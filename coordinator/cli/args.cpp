@@ -220,13 +220,12 @@ Command client_config(const Reader& read) {
 
 Command certificates(const Reader& read) {
     const bool rotate = read.path() == "certificates rotate";
-    return CertificatesOptions{
-        .rotate = rotate,
-        .authority = rotate && read.flag("ca"),
-        .nodes = rotate ? read.texts("node") : std::vector<std::string>(),
-        .wait = rotate && (read.flag("wait") || read.flag("timeout")),
-        .timeout = read.flag("timeout") ? std::optional(read.duration("timeout")) : std::nullopt,
-        .output = rotate ? OutputFormat::text : read.output()};
+    return CertificatesOptions{.rotate = rotate,
+                               .authority = rotate && read.flag("ca"),
+                               .nodes = rotate ? read.texts("node") : std::vector<std::string>(),
+                               .wait = rotate && read_wait(read),
+                               .timeout = read_deadline(read).timeout,
+                               .output = rotate ? OutputFormat::text : read.output()};
 }
 
 Command kafka_tool(const Reader& read) {
@@ -280,14 +279,17 @@ Command roll(const Reader& read) {
                        .progress_deadline = read.duration("progress-deadline"),
                        .supersede = read.flag("supersede"),
                        .dry_run = read.flag("dry-run"),
-                       .wait = read.flag("wait")};
+                       .wait = read_wait(read),
+                       .deadline = read_deadline(read)};
 }
 
 Command operation(const Reader& read) {
     const auto& ids = read.all_arguments();
     return OperationOptions{.verb = std::string(split(read.path(), ' ').back()),
                             .id = ids.empty() ? std::string() : ids.front(),
-                            .output = read.output()};
+                            .output = read.output(),
+                            .wait = read_wait(read),
+                            .deadline = read_deadline(read)};
 }
 
 Command dashboard(const Reader& read) {
@@ -436,6 +438,8 @@ std::variant<Invocation, HelpWanted, UsageError> parse_exact_args(
     Invocation invocation{.name = read.text("name").value_or(""),
                           .dir = read.text("dir").value_or(""),
                           .no_colour = read.flag("no-color"),
+                          .format = read.requested_format(),
+                          .collects_result = read.collects_result(),
                           .command = {}};
     for (const auto makers :
          {std::span<const Maker>(kMakers), document_makers(), balance_makers(), node_makers()}) {

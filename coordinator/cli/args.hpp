@@ -13,10 +13,10 @@
 
 #include "coordinator/cli/arguments.hpp"
 #include "coordinator/cli/cluster/options.hpp"
+#include "coordinator/cli/operation_options.hpp"
+#include "coordinator/cli/output_format.hpp"
 
 namespace ballast::cli {
-
-enum class OutputFormat : std::uint8_t { table, wide, text, json, yaml };
 
 struct StatusOptions {
     OutputFormat output = OutputFormat::table;
@@ -178,62 +178,6 @@ struct MayStopOptions {
     OutputFormat output = OutputFormat::text;
 };
 
-struct PlanRollOptions {
-    std::string role;                 // kafka, zookeeper or all
-    std::vector<std::string> nodes;   // empty: all of the role
-    std::optional<int> max_parallel;  // empty: as many as is safe
-    int spare = 0;
-    bool allow_unavailable = false;
-    OutputFormat output = OutputFormat::text;
-};
-
-struct RollOptions {
-    PlanRollOptions plan;
-    std::string reason;
-    std::chrono::milliseconds progress_deadline{0};
-    bool supersede = false;
-    bool dry_run = false;
-    bool wait = false;
-};
-
-struct RebalanceOptions {
-    std::vector<std::string> exclude;  // topics
-    std::vector<std::string> leave;    // nodes
-    std::string topic;
-    int replicas = 0;
-    bool leaders = false;
-    bool disks = false;  // of each broker by itself; nothing else
-    std::string empty;   // one of these, that gives all it has to the others
-    std::string plan;    // a file
-    std::string throttle;
-    std::string reason;
-    bool dry_run = false;
-    bool wait = false;
-    OutputFormat output = OutputFormat::text;
-    bool yes = false;  // do not ask before a replication factor is lowered
-};
-
-struct ScaleOptions {
-    std::string role = "kafka";  // or "zookeeper"
-    int count = 0;               // that there shall be
-    std::string throttle;
-    std::vector<std::string> remove;  // who shall go; none: the last ones
-    bool purge = false;               // with what they have on their disks
-    bool rebalance = true;            // new ones take their part
-    // Of a cluster on machines of its own.
-    std::filesystem::path hosts;     // empty: as they are
-    std::filesystem::path archives;  // where these go; empty: here
-    bool dry_run = false;
-    bool wait = false;
-    OutputFormat output = OutputFormat::text;
-};
-
-struct OperationOptions {
-    std::string verb;  // list, show, watch, explain, pause, resume or cancel
-    std::string id;    // empty: the one that is not over, else the last one
-    OutputFormat output = OutputFormat::text;
-};
-
 struct DashboardOptions {
     OutputFormat output = OutputFormat::text;
 };
@@ -297,49 +241,19 @@ struct NodesPrepareOptions {
     std::filesystem::path output;  // empty: here
 };
 
-struct DocumentChoice {
-    std::filesystem::path file;    // empty: the cluster's own
-    std::vector<std::string> set;  // KEY=VALUE, on top
-    int against = 0;               // revision; 0: the one that the file names, if it does
-};
-
 struct DiffOptions {
     DocumentChoice document;
     OutputFormat output = OutputFormat::text;
-};
-
-struct UpgradeOptions {
-    enum class Step : std::uint8_t { change, finalize, revert };
-    Step step = Step::change;
-    std::string to;  // of a change
-    std::string reason;
-    bool dry_run = false;
-    bool wait = false;
-    bool eligible_leaders = false;
-};
-
-struct MigrateOptions {
-    std::string goal;  // "kraft", "revert" or "finalize"
-    bool dry_run = false;
-    bool yes = false;
-    bool allow_unavailable = false;
-    std::filesystem::path hosts;     // as in ScaleOptions
-    std::filesystem::path archives;  // likewise
 };
 
 struct DriftOptions {
     OutputFormat output = OutputFormat::text;
 };
 
-struct EditOptions {
-    std::string reason;
-    bool wait = false;
-    bool yes = false;
-};
-
 struct RevisionsOptions {
     std::vector<int> numbers;  // none: list them all; one: show it, unless its difference is wanted
     bool is_diff = false;
+    bool is_show = false;  // without a number: the current revision
     OutputFormat output = OutputFormat::text;
 };
 
@@ -348,17 +262,6 @@ struct SettingOptions {
     std::string key;
     bool explain = false;
     OutputFormat output = OutputFormat::text;
-};
-
-struct ApplyOptions {
-    DocumentChoice document;
-    std::string reason;
-    bool allow_unavailable = false;
-    bool allow_less_security = false;
-    bool supersede = false;
-    bool dry_run = false;
-    bool wait = false;
-    bool yes = false;
 };
 
 struct CoordinatorMoveOptions {
@@ -477,6 +380,8 @@ struct Invocation {
     std::string name;           // --name; empty: not given
     std::filesystem::path dir;  // --dir; empty: not given
     bool no_colour = false;
+    OutputFormat format = OutputFormat::text;
+    bool collects_result = false;
     Command command;
     // Of a line that was only guessed at: the command that it was taken for, where that is not
     // plain, and the brokers that it named.

@@ -20,9 +20,10 @@ Command rebalance(const Reader& read) {
         .throttle = read.text("throttle").value_or("auto"),
         .reason = read.text("reason").value_or(""),
         .dry_run = read.flag("dry-run") || read.path().starts_with("plan"),
-        .wait = read.flag("wait"),
+        .wait = read_wait(read),
         .output = read.output(),
-        .yes = read.path() == "rebalance" && read.flag("yes")};
+        .yes = read.path() == "rebalance" && read.flag("yes"),
+        .deadline = read_deadline(read)};
 }
 
 Command scale(const Reader& read) {
@@ -36,8 +37,9 @@ Command scale(const Reader& read) {
         .hosts = read.text("hosts").value_or(""),
         .archives = read.text("archives").value_or(""),
         .dry_run = read.flag("dry-run"),
-        .wait = read.flag("wait"),
-        .output = read.output()};
+        .wait = read_wait(read),
+        .output = read.output(),
+        .deadline = read_deadline(read)};
 }
 
 constexpr std::array kBalanceMakers{Maker{"scale", scale}, Maker{"rebalance", rebalance},

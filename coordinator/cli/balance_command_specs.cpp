@@ -3,6 +3,7 @@
 #include <iterator>
 
 #include "coordinator/cli/command_specs.hpp"
+#include "coordinator/cli/operation_exit_codes.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -13,22 +14,25 @@ std::vector<OptionSpec> with_choice(std::vector<OptionSpec> more) {
     std::vector<OptionSpec> options{
         {.name = "exclude",
          .value = value(ValueKind::topic, "TOPIC"),
-         .help = "its replicas stay where they are",
+         .help = "Do not move the replicas of this topic",
          .repeatable = true},
         {.name = "leave",
          .value = value(ValueKind::node, "NODE"),
-         .help = "move all replicas off this broker, even if it is no longer a node",
+         .help = "Move all replicas off this broker, even if it is no longer a node of the cluster",
          .repeatable = true},
         {.name = "topic",
          .value = value(ValueKind::topic, "TOPIC"),
-         .help = "only give this topic another --replication-factor"},
+         .help = "Only change the replication factor of this topic; requires --replication-factor"},
         {.name = "replication-factor",
          .value = integer("N", 1, kMostReplicas),
-         .help = "replicas of each of its partitions"},
-        {.name = "leaders", .value = flag(), .help = "move no byte: only share out who leads"},
+         .help = "New replication factor for --topic"},
+        {.name = "leaders",
+         .value = flag(),
+         .help = "Only balance the partition leaders; copy no data"},
         {.name = "plan",
          .value = value(ValueKind::file, "FILE"),
-         .help = "do what this file of kafka-reassign-partitions says"}};
+         .help = "Use this reassignment JSON file, or the proposed assignment in the output of "
+                 "kafka-reassign-partitions --generate"}};
     std::ranges::move(more, std::back_inserter(options));
     return options;
 }
@@ -38,106 +42,135 @@ OptionSpec throttle() {
             .value = value(ValueKind::text, "auto|RATE"),
             .fallback = "auto",
             .help =
-                "what each broker sends and takes at most, like 50MB/s; auto: as much as "
-                "clients do not feel"};
+                "Replication throttle for each broker, such as 50MB/s; auto uses the highest rate "
+                "that does not raise canary latency"};
 }
 
 CommandSpec scale() {
     return {
         .path = "scale",
-        .summary = "more nodes of a role, or fewer, while clients work",
+        .summary = "Add or remove brokers and other nodes",
         .text =
-            "New brokers start, join, and take their part of all replicas. Of fewer the last ones "
-            "go: first their replicas, to the others, then they end. ZooKeeper servers and "
-            "controllers become "
-            "members one by one, each once it has all data, and leave in the same way. What a "
-            "node had on its disks stays in the cluster's folder; --purge deletes it. On several "
-            "machines this makes the archives that they need, and waits until they are installed. "
-            "Broken off, the same command goes on.",
+            "Changes the number of nodes while the cluster keeps serving clients. Scaling out "
+            "starts the new brokers and then rebalances the replicas. Scaling in decommissions the "
+            "brokers with the highest IDs: their replicas are reassigned, then they are stopped. "
+            "ZooKeeper servers and dedicated controllers join the quorum one at a time, each when "
+            "it has caught up, and leave it one at a time.\nThe data of a removed node stays in "
+            "the cluster directory unless you add --purge. For a cluster on several hosts, the "
+            "command writes the host bundles and waits until the new nodes are installed.\nThe "
+            "command waits for every step except the rebalance after a scale-out; --wait waits for "
+            "that too. If it is interrupted, run it again to resume.",
         .arguments = {{.value = choice("ROLE", {"kafka", "zookeeper", "controllers"}),
-                       .help = "whose nodes"},
-                      {.value = integer("N", 1, kMaxBrokers), .help = "how many there shall be"}},
-        .options = {throttle(),
-                    {.name = "no-rebalance",
-                     .value = flag(),
-                     .help = "new brokers get only what is made from now on"},
-                    {.name = "remove",
-                     .value = value(ValueKind::node, "NODE"),
-                     .help = "the broker that goes, in place of the last one",
-                     .repeatable = true},
-                    {.name = "purge",
-                     .value = flag(),
-                     .help = "also delete what those that go have on their disks"},
-                    {.name = "hosts",
-                     .value = value(ValueKind::file, "FILE"),
-                     .help = "on several machines: hosts.yaml with the new ones"},
-                    {.name = "archives",
-                     .value = value(ValueKind::folder, "DIR"),
-                     .help = "likewise, where their archives go"},
-                    {.name = "dry-run", .value = flag(), .help = "only say what would move"},
-                    wait_for_end(),
-                    output({"text", "json", "yaml"})},
-        .examples = {{"ballast scale kafka 5 --wait", ""},
-                     {"ballast scale kafka 3", ""},
-                     {"ballast scale zookeeper 5", "an odd number: each majority counts"},
-                     {"ballast scale kafka 4 --hosts hosts.yaml", "on several machines"}},
-        .exit_codes = {{0, "done; without --wait new brokers are there, and replicas on their way"},
-                       {1, "paused, cancelled or broken off"},
-                       {3, kNoCoordinator},
-                       {4, "refused: what stands in the way is printed"}}};
+                       .help = "The kind of node to scale"},
+                      {.value = integer("N", 1, kMaxBrokers),
+                       .help = "The desired number of nodes"}},
+        .options =
+            {throttle(),
+             {.name = "no-rebalance",
+              .value = flag(),
+              .help = "Do not move existing replicas to the new brokers"},
+             {.name = "remove",
+              .value = value(ValueKind::node, "NODE"),
+              .help = "Decommission this broker instead of the one with the highest ID",
+              .repeatable = true},
+             {.name = "purge",
+              .value = flag(),
+              .help = "Also delete the data of the removed nodes"},
+             {.name = "hosts",
+              .value = value(ValueKind::file, "FILE"),
+              .help = "For a cluster on several hosts: a hosts.yaml that includes the new nodes"},
+             {.name = "archives",
+              .value = value(ValueKind::folder, "DIR"),
+              .help = "For a cluster on several hosts: the directory for the host bundles"},
+             {.name = "dry-run",
+              .value = flag(),
+              .help = "Show what would change, and change nothing"},
+             wait_for_end(),
+             wait_timeout(),
+             output({"text", "json", "yaml"})},
+        .examples = {{"ballast scale kafka 5 --wait",
+                      "Scale out to 5 brokers and wait for the rebalance"},
+                     {"ballast scale kafka 3", "Scale down to 3 brokers"},
+                     {"ballast scale zookeeper 5", "Grow the ensemble; its size must be odd"},
+                     {"ballast scale kafka 4 --hosts hosts.yaml",
+                      "Add a broker to a cluster on several hosts"}},
+        .exit_codes = {
+            {0, "scaling is done; without --wait, replicas may still be moving to the new brokers"},
+            {1, "a step failed, or was paused, cancelled or interrupted"},
+            {3, kNoCoordinator},
+            {4, kOperationRefused},
+            {5,
+             "--timeout expired or a new node did not start in time; the message says how to "
+             "continue"}}};
 }
 
 CommandSpec rebalance() {
     return {
         .path = "rebalance",
-        .summary = "move replicas until brokers carry equal parts",
+        .summary = "Reassign partitions to balance the brokers",
         .text =
-            "By bytes, replicas and leaders, within 5 %, each partition's replicas in as many "
-            "racks as there are; and with hardly a byte more than that takes. A few partitions "
-            "move at a time, no faster than clients can bear. `ballast operations pause` and "
-            "`resume` work, and `cancel` moves partitions back, as far as their brokers "
-            "serve. Lowering a replication factor needs a confirmation.",
+            "Balances bytes, replicas and leaders across the brokers, aiming for a difference of "
+            "at most 5% from the target, and spreads the replicas of each partition over as many "
+            "racks as possible. The plan copies close to the minimum amount of data. A few "
+            "partitions are reassigned at a time, under a replication throttle.\nYou can pause and "
+            "resume the rebalance with `ballast operations pause` and `ballast operations resume`. "
+            "`ballast operations cancel` moves the partitions back if their brokers are serving. "
+            "Lowering a replication factor requires confirmation.",
         .options = with_choice(
             {{.name = "disks",
               .value = flag(),
-              .help = "only make the directories of each broker equally full; waits for the end"},
+              .help = "Only balance the log directories (JBOD) within each broker; implies --wait"},
              {.name = "empty",
               .value = value(ValueKind::text, "DIR"),
-              .help = "likewise, and this directory of brokers gives all it has to the others, "
-                      "before its disk goes; exits with 4 if the KRaft metadata log stays there"},
+              .help =
+                  "Like --disks, but also move all replicas out of this log directory so that its "
+                  "disk can be removed; exits with 4 if the KRaft metadata log stays there"},
              throttle(),
              operation_reason(),
              {.letter = 'y',
               .name = "yes",
               .value = flag(),
-              .help = "do not ask before lowering a replication factor"},
-             {.name = "dry-run", .value = flag(), .help = "only plan, as `ballast plan rebalance`"},
+              .help = "Do not ask before lowering a replication factor"},
+             {.name = "dry-run",
+              .value = flag(),
+              .help = "Only show the plan, like `ballast plan rebalance`"},
              wait_for_end(),
+             wait_timeout(),
              output({"text", "json", "yaml"})}),
-        .examples = {{"ballast rebalance --dry-run", ""},
-                     {"ballast rebalance --throttle 50MB/s --wait", ""},
-                     {"ballast rebalance --leave kafka-2", "before its machine goes"},
+        .examples = {{"ballast rebalance --dry-run", "Show what would move"},
+                     {"ballast rebalance --throttle 50MB/s --wait",
+                      "Rebalance at a fixed rate and follow the progress"},
+                     {"ballast rebalance --leave kafka-2",
+                      "Drain a broker before its host is retired"},
                      {"ballast rebalance --empty /mnt/disk2 --throttle 100MB/s",
-                      "before that disk is replaced"},
-                     {"ballast rebalance --topic orders --replication-factor 3", ""}},
-        .exit_codes = {{0, "begun, or nothing has to move; with --wait: done"},
-                       {1, "no such broker or topic; with --wait: it was paused or cancelled"},
-                       {3, kNoCoordinator},
-                       {4, "refused or not confirmed: the reason is printed"}}};
+                      "Drain a log directory before its disk is replaced"},
+                     {"ballast rebalance --topic orders --replication-factor 3",
+                      "Change the replication factor of a topic"}},
+        .exit_codes = {
+            {0, "the rebalance has started, or nothing has to move; with --wait, it is done"},
+            {1,
+             "there is no such broker, topic or file; with --wait, the operation was paused or "
+             "cancelled"},
+            {3, kNoCoordinator},
+            {4, "the request was refused or not confirmed; the reason is printed"},
+            {5, kOperationTimedOut}}};
 }
 
 CommandSpec plan_rebalance() {
     return {.path = "plan rebalance",
-            .summary = "which replicas a rebalance would move, with their bytes",
+            .summary = "Show what a rebalance would move",
             .text =
-                "Nothing is done. With -o json it is a file that kafka-reassign-partitions "
-                "reads, too.",
+                "Shows how many partitions would be reassigned and how much data would be copied, "
+                "and changes nothing. The output of -o json lists each partition, and is also a "
+                "valid input file for kafka-reassign-partitions.",
             .options = with_choice({output({"text", "json", "yaml"})}),
-            .examples = {{"ballast plan rebalance", ""},
-                         {"ballast plan rebalance --leave kafka-2 -o json", ""}},
-            .exit_codes = {{0, "printed"},
+            .examples = {{"ballast plan rebalance", "Show what a rebalance would move"},
+                         {"ballast plan rebalance --leave kafka-2 -o json",
+                          "Print a reassignment file that drains kafka-2"}},
+            .exit_codes = {{0, "the plan was printed"},
+                           {1, "there is no such broker, topic or file"},
                            {3, kNoCoordinator},
-                           {4, "refused: what stands in the way is printed"}}};
+                           {4, kOperationRefused}}};
 }
 
 }  // namespace

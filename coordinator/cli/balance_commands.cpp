@@ -16,8 +16,8 @@
 #include "coordinator/cli/interrupt_wait.hpp"
 #include "coordinator/cli/operation_show.hpp"
 #include "coordinator/cli/operation_watch.hpp"
-#include "coordinator/cli/overview/operation_pages.hpp"
 #include "coordinator/cli/overview/pages.hpp"
+#include "coordinator/cli/reassignment_file.hpp"
 #include "coordinator/cli/remaining_metadata.hpp"
 
 namespace ballast::cli {
@@ -25,33 +25,24 @@ namespace {
 
 // Reading all brokers' disks takes its time.
 constexpr std::chrono::seconds kPlanned{60};
-constexpr std::size_t kLargestPlan = std::size_t{4} << 20U;
-
-Json::Value texts(const std::vector<std::string>& all) {
-    Json::Value out(Json::arrayValue);
-    for (const auto& text : all) {
-        out.append(text);
-    }
-    return out;
-}
 
 Result<Json::Value> request_of(const RebalanceOptions& options) {
     Json::Value request;
-    request["leave"] = texts(options.leave);
-    request["exclude"] = texts(options.exclude);
+    request["leave"] = json_names(options.leave);
+    request["exclude"] = json_names(options.exclude);
     request["leaders"] = options.leaders;
     if (options.disks) {
         if (!options.leave.empty() || !options.topic.empty() || options.leaders ||
             !options.plan.empty()) {
             return fail(ErrorKind::invalid,
-                        "with --disks and --empty replicas stay on their brokers: --leave, "
-                        "--topic, --leaders and --plan are for another rebalance");
+                        "--disks and --empty move replicas only within a broker, so they cannot be "
+                        "combined with --leave, --topic, --leaders or --plan");
         }
         request["disks"] = true;
         request["empty"] = options.empty;
     }
     if (options.topic.empty() != (options.replicas == 0)) {
-        return fail(ErrorKind::invalid, "--topic and --replication-factor go together");
+        return fail(ErrorKind::invalid, "--topic and --replication-factor must be used together");
     }
     if (!options.topic.empty()) {
         request["topic"] = options.topic;
@@ -59,7 +50,7 @@ Result<Json::Value> request_of(const RebalanceOptions& options) {
     }
     if (!options.plan.empty()) {
         TRY(const auto text, read_file(options.plan, kLargestPlan));
-        auto plan = parse_json(text, {.bytes = kLargestPlan});
+        auto plan = parse_reassignment_file(text);
         if (!plan) {
             return std::unexpected(in_context(plan.error(), options.plan));
         }
@@ -69,7 +60,7 @@ Result<Json::Value> request_of(const RebalanceOptions& options) {
 }
 
 std::string percent(const Json::Value& part) {
-    return fmt::format("{:.0f} %", 100 * part.asDouble());
+    return fmt::format("{:.0f}%", 100 * part.asDouble());
 }
 
 std::string refusal_lines(const Json::Value& plan, const Terminal& terminal) {
@@ -101,26 +92,30 @@ std::string disks_page(const Json::Value& plan, const Terminal& terminal) {
                            rounded_size(move["bytes"].asInt64()), text_member(move, "from"),
                            text_member(move, "to"));
     }
-    return out.empty() ? "no replica has to move to another directory\n" : out;
+    return out.empty() ? "no replica has to move to another log directory\n" : out;
 }
 
 std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
     std::string out;
     if (plan["partitions"].empty() && plan["refused"].empty()) {
-        out = fmt::format("no replica has to move: brokers carry {} to {} of an even part\n",
+        out = fmt::format("no replica has to move: broker load is {} to {} of the target\n",
                           percent(plan["before"]["least"]), percent(plan["before"]["most"]));
     } else if (plan["refused"].empty()) {
-        out = fmt::format("{} partitions get other replicas or leaders, {} are copied",
-                          plan["partitions"].size(), rounded_size(plan["bytes"].asInt64()));
+        out = fmt::format("would reassign {} partitions and copy {}", plan["partitions"].size(),
+                          rounded_size(plan["bytes"].asInt64()));
         if (plan["least_bytes"].asInt64() > 0) {
-            out += fmt::format(" (no plan does with less than {})",
-                               rounded_size(plan["least_bytes"].asInt64()));
+            out +=
+                fmt::format(" (minimum possible: {})", rounded_size(plan["least_bytes"].asInt64()));
         }
-        out += fmt::format("\nbrokers carry {} to {} of an even part, and {} to {} afterwards\n",
-                           percent(plan["before"]["least"]), percent(plan["before"]["most"]),
-                           percent(plan["after"]["least"]), percent(plan["after"]["most"]));
+        out +=
+            fmt::format("\nbroker load relative to the target: {} to {} now, {} to {} afterwards\n",
+                        percent(plan["before"]["least"]), percent(plan["before"]["most"]),
+                        percent(plan["after"]["least"]), percent(plan["after"]["most"]));
         if (plan["later"].asInt64() > 0) {
-            out += fmt::format("{} more are left for the next one\n", plan["later"].asInt64());
+            out += fmt::format(
+                "{} more partitions exceed the limit of one operation; run the rebalance again to "
+                "move them\n",
+                plan["later"].asInt64());
         }
         out += warning_lines(plan);
     }
@@ -128,6 +123,14 @@ std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
 }
 
 }  // namespace
+
+Json::Value json_names(const std::vector<std::string>& all) {
+    Json::Value out(Json::arrayValue);
+    for (const auto& text : all) {
+        out.append(text);
+    }
+    return out;
+}
 
 Result<Json::Value> parse_throttle(const std::string& text) {
     if (text == "auto") {
@@ -142,8 +145,11 @@ Result<Json::Value> parse_throttle(const std::string& text) {
     }
     const auto rate = parse_size(size);
     if (!rate || *rate < 1024) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("--throttle: '{}' is neither auto nor a rate like 50MB/s", text));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format(
+                "--throttle: '{}' is neither auto nor a rate of at least 1 KiB/s, such as 50MB/s",
+                text));
     }
     return Json::Value(Json::Int64{*rate});
 }
@@ -164,11 +170,19 @@ int plan_rebalance(const Json::Value& request, OutputFormat output, const Cluste
     if (!answer) {
         return report_error(terminal, answer.error());
     }
+    add_to_result(*answer, terminal);
     print(*answer, output, request.isMember("disks") ? disks_page : rebalance_page, terminal);
-    return (*answer)["refused"].empty() ? kExitDone : kExitRefused;
+    const auto& refused = (*answer)["refused"];
+    if (refused.empty()) {
+        return kExitDone;
+    }
+    terminal.failure() = {.message = refused[0]["message"].asString(),
+                          .code = refused[0]["code"].asString(),
+                          .next = {}};
+    return kExitRefused;
 }
 
-int begin_rebalance(Json::Value request, bool wait, OutputFormat output,
+int begin_rebalance(Json::Value request, bool wait, const Deadline& deadline,
                     const ClusterChoice& choice, Terminal& terminal) {
     request["kind"] = "rebalance";
     const auto throttle = parse_throttle(request["throttle"].asString());
@@ -177,8 +191,8 @@ int begin_rebalance(Json::Value request, bool wait, OutputFormat output,
     }
     request["throttle"] = *throttle;
     const auto coordinator = coordinator_of(choice);
-    const auto operation =
-        coordinator ? begin_operation(*coordinator, request) : std::unexpected(coordinator.error());
+    const auto operation = coordinator ? begin_operation(*coordinator, request, terminal)
+                                       : std::unexpected(coordinator.error());
     if (!operation && operation.error().code == "NOTHING_TO_DO") {
         terminal.write(operation.error().message + "\n");
         return kExitDone;
@@ -186,12 +200,12 @@ int begin_rebalance(Json::Value request, bool wait, OutputFormat output,
     if (!operation) {
         return report_not_begun(operation.error(), terminal);
     }
-    if (wait) {
-        return show_operation(*coordinator, (*operation)["id"].asString(), output, Told::end,
-                              terminal);
-    }
-    print(*operation, output, operation_line, terminal);
-    return kExitDone;
+    return follow_operation(*coordinator, *operation, wait, OutputFormat::text, deadline, terminal);
+}
+
+void flatten_operation_result(Terminal& terminal) {
+    const auto operation = terminal.result()["operation"];
+    add_to_result(operation, terminal);
 }
 
 namespace {
@@ -202,7 +216,8 @@ constexpr int kMostRounds = 5;
 int empty_directory(const Json::Value& request, const RebalanceOptions& options,
                     const ClusterChoice& choice, Terminal& terminal) {
     for (int round = 1; round <= kMostRounds; ++round) {
-        if (const int code = begin_rebalance(request, true, options.output, choice, terminal);
+        if (const int code = begin_rebalance(request, true, options.deadline.followed_by(kRunAgain),
+                                             choice, terminal);
             code != kExitDone) {
             return code;
         }
@@ -214,10 +229,10 @@ int empty_directory(const Json::Value& request, const RebalanceOptions& options,
             return report_remaining_metadata(options.empty, choice, terminal);
         }
     }
-    return report_error(
-        terminal, {ErrorKind::refused,
-                   options.empty + " is not empty: new replicas keep coming there; run it again",
-                   {}});
+    return report_error(terminal, {ErrorKind::refused,
+                                   options.empty + " is not empty, because Kafka keeps placing new "
+                                                   "replicas in it; run this command again",
+                                   {}});
 }
 
 // By metadata and by their disks, where Kafka deletes a moment after the last replica has moved.
@@ -235,12 +250,12 @@ Result<void> prove_empty(const Json::Value& request, const ClusterChoice& choice
         }
         if (clock.steady() >= ends) {
             return fail(ErrorKind::refused,
-                        fmt::format("no broker was removed: {}; run it again",
+                        fmt::format("no broker was removed: {}; run this command again",
                                     held.empty() ? text_member(plan["refused"][0], "message")
-                                                 : "they still have " + join(held, ", ")));
+                                                 : "the brokers still hold " + join(held, ", ")));
         }
         if (interrupts.wait(kAgain)) {
-            return fail(ErrorKind::refused, "broken off: run it again to go on");
+            return fail(ErrorKind::refused, "the command was interrupted; run it again to resume");
         }
     }
 }
@@ -257,30 +272,32 @@ int confirm_fewer_replicas(Json::Value& request, const RebalanceOptions& options
     }
     terminal.write_error(warning_lines(*plan));
     if (!options.yes && !terminal.confirm("Replicas will be deleted.", "yes")) {
-        return report_error(terminal, {ErrorKind::refused, "not confirmed: nothing is changed", {}},
-                            "type yes when asked, or give --yes");
+        return report_error(
+            terminal,
+            {ErrorKind::refused, "the change was not confirmed, so nothing was changed", {}},
+            "type yes at the prompt, or add --yes");
     }
     request["accept_fewer_replicas"] = true;
     return kExitDone;
 }
 
 int rebalance_for(const ScaleOptions& options, Json::Value request, bool wait,
-                  const ClusterChoice& choice, Terminal& terminal) {
+                  const Deadline& deadline, const ClusterChoice& choice, Terminal& terminal) {
     request["throttle"] = options.throttle;
     request["reason"] = fmt::format("scale kafka {}", options.count);
-    return begin_rebalance(std::move(request), wait, options.output, choice, terminal);
+    return begin_rebalance(std::move(request), wait, deadline, choice, terminal);
 }
 
 }  // namespace
 
 Json::Value request_without(const std::vector<std::string>& brokers) {
     Json::Value request;
-    request["leave"] = texts(brokers);
+    request["leave"] = json_names(brokers);
     return request;
 }
 
 int fill_brokers(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    return rebalance_for(options, {}, options.wait, choice, terminal);
+    return rebalance_for(options, {}, options.wait, options.deadline, choice, terminal);
 }
 
 // New partitions may come to them while the others leave.
@@ -288,7 +305,8 @@ int empty_brokers(const std::vector<std::string>& brokers, const ScaleOptions& o
                   const ClusterChoice& choice, Terminal& terminal) {
     const auto request = request_without(brokers);
     for (int round = 1;; ++round) {
-        if (const int code = rebalance_for(options, request, true, choice, terminal);
+        if (const int code = rebalance_for(
+                options, request, true, options.deadline.followed_by(kRunAgain), choice, terminal);
             code != kExitDone) {
             return code;
         }
@@ -311,6 +329,8 @@ int run_rebalance(const RebalanceOptions& options, const ClusterChoice& choice,
     if (options.dry_run) {
         return plan_rebalance(*request, options.output, choice, terminal);
     }
+    terminal.collect_result();
+    start_operation_result(false, terminal);
     if (!options.topic.empty() || !options.plan.empty()) {
         if (const int code = confirm_fewer_replicas(*request, options, choice, terminal);
             code != kExitDone) {
@@ -319,11 +339,12 @@ int run_rebalance(const RebalanceOptions& options, const ClusterChoice& choice,
     }
     (*request)["throttle"] = options.throttle;
     (*request)["reason"] = options.reason;
-    if (!options.empty.empty()) {
-        return empty_directory(*request, options, choice, terminal);
-    }
-    return begin_rebalance(*std::move(request), options.wait || options.disks, options.output,
-                           choice, terminal);
+    const int code = options.empty.empty()
+                         ? begin_rebalance(*std::move(request), options.wait || options.disks,
+                                           options.deadline, choice, terminal)
+                         : empty_directory(*request, options, choice, terminal);
+    flatten_operation_result(terminal);
+    return code;
 }
 
 }  // namespace ballast::cli

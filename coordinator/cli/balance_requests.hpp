@@ -12,6 +12,9 @@
 
 namespace ballast::cli {
 
+// A JSON array, also if it is empty.
+Json::Value json_names(const std::vector<std::string>& all);
+
 // "auto", or bytes a second of "50MB/s". Errors: invalid.
 Result<Json::Value> parse_throttle(const std::string& text);
 
@@ -21,8 +24,10 @@ Result<Json::Value> ask_for_plan(const Json::Value& request, const ClusterChoice
 int plan_rebalance(const Json::Value& request, OutputFormat output, const ClusterChoice& choice,
                    Terminal& terminal);
 // `throttle` is as people write it.
-int begin_rebalance(Json::Value request, bool wait, OutputFormat output,
+int begin_rebalance(Json::Value request, bool wait, const Deadline& deadline,
                     const ClusterChoice& choice, Terminal& terminal);
+// `scale` and `rebalance` have the members of their last operation at the top of their result.
+void flatten_operation_result(Terminal& terminal);
 
 // The members of a plan in which these brokers hold nothing.
 Json::Value request_without(const std::vector<std::string>& brokers);

@@ -27,8 +27,8 @@ Result<void> check_no_replicas(const std::vector<int>& brokers, const ClusterCho
             const auto held = std::ranges::find_first_of(partition.replicas, brokers);
             if (topic.name != kafka::kCanaryTopic && held != partition.replicas.end()) {
                 return fail(ErrorKind::refused,
-                            fmt::format("kafka-{} got a replica of {}-{} after it was emptied, so "
-                                        "no broker is removed yet",
+                            fmt::format("kafka-{} received a replica of {}-{} after it was "
+                                        "drained, so no broker has been removed yet",
                                         *held, topic.name, partition.index),
                             kBrokerNotEmpty);
             }
@@ -55,10 +55,12 @@ Result<void> release_stopped_brokers(const document::Document& present,
                 return kafka::unregister_broker(exchange, id, limit);
             });
         if (!unregistered) {
-            print_warning(terminal,
-                          fmt::format("kafka-{} is still registered in Kafka ({}); the coordinator "
-                                      "keeps trying. Old agents need `ballast agent upgrade`",
-                                      id, unregistered.error().message));
+            print_warning(
+                terminal,
+                fmt::format(
+                    "kafka-{} is still registered in Kafka ({}); the coordinator keeps trying to "
+                    "unregister it. If the agents are outdated, run `ballast agent upgrade`",
+                    id, unregistered.error().message));
         }
     }
     return check_no_replicas(brokers, choice);

@@ -13,6 +13,16 @@ struct Maker {
     Command (*make)(const Reader&);
 };
 
+// `--wait`, or `--timeout`, which implies it.
+inline bool read_wait(const Reader& read) {
+    return read.flag("wait") || read.flag("timeout");
+}
+
+inline Deadline read_deadline(const Reader& read) {
+    return {.timeout =
+                read.flag("timeout") ? std::optional(read.duration("timeout")) : std::nullopt};
+}
+
 // Of the commands about the cluster's document.
 std::span<const Maker> document_makers();
 // Of those that move replicas.

@@ -1,5 +1,7 @@
 #include "coordinator/cli/coordinator_questions.hpp"
 
+#include <fmt/format.h>
+
 #include <utility>
 
 #include "coordinator/cli/answer.hpp"
@@ -24,6 +26,17 @@ void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& 
                                                   : terminal.suggested(page(answer, terminal)));
 }
 
+void add_to_result(const Json::Value& members, Terminal& terminal) {
+    for (const auto& name : members.getMemberNames()) {
+        terminal.result()[name] = members[name];
+    }
+}
+
+void start_operation_result(bool dry_run, Terminal& terminal) {
+    terminal.result()["dry_run"] = dry_run;
+    terminal.result()["operation"] = Json::Value();
+}
+
 Json::Value plan_request(const PlanRollOptions& options) {
     Json::Value request;
     request["kind"] = "roll";
@@ -41,7 +54,7 @@ Json::Value plan_request(const PlanRollOptions& options) {
 
 Result<NumberedDocument> present_document(const Coordinator& coordinator) {
     TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/document"}));
-    auto present = document::read_accepted(answer["text"].asString(), "the cluster's document");
+    auto present = document::read_accepted(answer["text"].asString(), "the cluster configuration");
     return present ? Result<NumberedDocument>({*std::move(present), answer["number"].asInt()})
                    : fail(ErrorKind::invalid, document::to_lines(present.error()));
 }
@@ -50,6 +63,16 @@ Result<document::Document> document_in_force(const ClusterChoice& choice) {
     TRY(const auto coordinator, coordinator_of(choice));
     TRY(auto present, present_document(coordinator));
     return std::move(present.document);
+}
+
+Result<Json::Value> get_revision(const Coordinator& coordinator, int number) {
+    return ask_coordinator(coordinator, {.target = fmt::format("/v1/revisions/{}", number)});
+}
+
+Result<document::Document> read_revision(const Json::Value& revision) {
+    auto document = document::read_accepted(revision["text"].asString(), "revision");
+    return document ? Result<document::Document>(*std::move(document))
+                    : fail(ErrorKind::invalid, document::to_lines(document.error()));
 }
 
 Result<document::Document> latest_known_document(const ClusterChoice& choice,

@@ -30,6 +30,10 @@ struct NumberedDocument {
 Result<NumberedDocument> present_document(const Coordinator& coordinator);
 Result<document::Document> document_in_force(const ClusterChoice& choice);
 
+// GET /v1/revisions/NUMBER, and the configuration in that answer.
+Result<Json::Value> get_revision(const Coordinator& coordinator, int number);
+Result<document::Document> read_revision(const Json::Value& revision);
+
 // On machines, `apply` does not update the operator's copy of the configuration, so that copy is
 // only used if the coordinator does not answer.
 Result<document::Document> latest_known_document(const ClusterChoice& choice,
@@ -37,6 +41,11 @@ Result<document::Document> latest_known_document(const ClusterChoice& choice,
 
 // As JSON, as YAML, or as the page makes it.
 void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal);
+
+// Copies the members of an object into the result that `-o json` prints at the end.
+void add_to_result(const Json::Value& members, Terminal& terminal);
+// Gives that result the members that every command has which may start an operation.
+void start_operation_result(bool dry_run, Terminal& terminal);
 
 // The body of POST /v1/plan, which is also the greater part of that of POST /v1/operations.
 Json::Value plan_request(const PlanRollOptions& options);

@@ -23,7 +23,8 @@ Command migrate(const Reader& read) {
                           .yes = goal == "finalize" && read.flag("yes"),
                           .allow_unavailable = read.flag("allow-unavailable"),
                           .hosts = read.text("hosts").value_or(""),
-                          .archives = read.text("archives").value_or("")};
+                          .archives = read.text("archives").value_or(""),
+                          .deadline = read_deadline(read)};
 }
 
 Command upgrade(const Reader& read) {
@@ -35,8 +36,9 @@ Command upgrade(const Reader& read) {
         .to = read.text("to").value_or(""),
         .reason = read.text("reason").value_or(""),
         .dry_run = read.flag("dry-run"),
-        .wait = read.flag("wait"),
-        .eligible_leaders = read.path().ends_with("finalize") && read.flag("eligible-leaders")};
+        .wait = read_wait(read),
+        .eligible_leaders = read.path().ends_with("finalize") && read.flag("eligible-leaders"),
+        .deadline = read_deadline(read)};
 }
 
 Command drift(const Reader& read) {
@@ -50,14 +52,16 @@ Command apply(const Reader& read) {
                         .allow_less_security = read.flag("allow-less-security"),
                         .supersede = read.flag("supersede"),
                         .dry_run = read.flag("dry-run"),
-                        .wait = read.flag("wait"),
-                        .yes = read.flag("yes")};
+                        .wait = read_wait(read),
+                        .yes = read.flag("yes"),
+                        .deadline = read_deadline(read)};
 }
 
 Command edit(const Reader& read) {
     return EditOptions{.reason = read.text("reason").value_or(""),
-                       .wait = read.flag("wait"),
-                       .yes = read.flag("yes")};
+                       .wait = read_wait(read),
+                       .yes = read.flag("yes"),
+                       .deadline = read_deadline(read)};
 }
 
 Command revisions(const Reader& read) {
@@ -66,6 +70,7 @@ Command revisions(const Reader& read) {
         options.numbers.push_back(static_cast<int>(parse_integer(number).value_or(0)));
     }
     options.is_diff = read.path() == "revisions diff";
+    options.is_show = read.path() == "revisions show";
     return options;
 }
 

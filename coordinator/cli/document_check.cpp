@@ -22,7 +22,7 @@ Result<Json::Value> ask_agent(const document::Document& document) {
     TRY(const auto agent, sibling_program("ballast-agent"));
     const TemporaryFolder temporary;
     if (temporary.path().empty()) {
-        return std::unexpected(system_error("cannot make a temporary folder", errno));
+        return std::unexpected(system_error("cannot create a temporary directory", errno));
     }
     const ClusterFolder folder{temporary.path()};
     TRY_VOID(write_cluster_document(folder, document));

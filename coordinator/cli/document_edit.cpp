@@ -97,9 +97,10 @@ Result<document::Reading> with_values(const document::Document& document,
         shown.push_back(document::without_secret(assignment));
         const auto equals = assignment.find('=');
         if (equals == std::string::npos || equals == 0) {
-            return fail(ErrorKind::invalid, fmt::format("--set {}: KEY=VALUE is wanted, like "
-                                                        "kafka.config.num.io.threads=16",
-                                                        assignment));
+            return fail(
+                ErrorKind::invalid,
+                fmt::format("--set {}: expected KEY=VALUE, such as kafka.config.num.io.threads=16",
+                            assignment));
         }
         const auto value = yaml::parse(assignment.substr(equals + 1));
         if (!value) {

@@ -38,7 +38,7 @@ Result<fs::path> new_file(const std::string& text) {
     auto name = (fs::temp_directory_path(error) / "ballast-edit-XXXXXX.yaml").string();
     const int fd = error ? -1 : ::mkstemps(name.data(), kSuffix);
     if (fd < 0) {
-        return std::unexpected(system_error("cannot make a file to edit", errno));
+        return std::unexpected(system_error("cannot create a temporary file to edit", errno));
     }
     ::close(fd);
     TRY_VOID(write_file_durably(name, text, kPrivateFile));
@@ -62,9 +62,10 @@ Result<void> run_editor(const fs::path& file) {
     while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
     }
     if (status != 0) {
-        return fail(ErrorKind::io, fmt::format("`{}` ended with an error, so nothing is changed: "
-                                               "EDITOR names the editor",
-                                               command));
+        return fail(ErrorKind::io,
+                    fmt::format("the editor `{}` exited with an error, so nothing was changed; set "
+                                "VISUAL or EDITOR to choose another editor",
+                                command));
     }
     return {};
 }
@@ -77,11 +78,12 @@ struct Draft {
 
 Result<Draft> make_draft(const ClusterChoice& choice) {
     TRY(const auto answer, ask(choice, {.target = "/v1/document"}));
-    Draft draft{.file = {},
-                .text = revision_text(answer["number"].asInt(),
-                                      ": what you save here is applied; save it unchanged to "
-                                      "leave all as it is",
-                                      answer["text"].asString())};
+    Draft draft{
+        .file = {},
+        .text = revision_text(
+            answer["number"].asInt(),
+            ": your changes are applied when you save and exit; leave the file unchanged to cancel",
+            answer["text"].asString())};
     TRY(draft.file, new_file(draft.text));
     return draft;
 }
@@ -89,6 +91,8 @@ Result<Draft> make_draft(const ClusterChoice& choice) {
 }  // namespace
 
 int run_edit(const EditOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    start_operation_result(false, terminal);
+    terminal.result()["changes"] = Json::arrayValue;
     const auto draft = make_draft(choice);
     if (!draft) {
         return report_error(terminal, draft.error());
@@ -108,13 +112,17 @@ int run_edit(const EditOptions& options, const ClusterChoice& choice, Terminal& 
         code = run_apply({.document = {.file = file, .set = {}},
                           .reason = options.reason,
                           .wait = options.wait,
-                          .yes = options.yes},
+                          .yes = options.yes,
+                          // The time in the editor does not count.
+                          .deadline = {.timeout = options.deadline.timeout}},
                          choice, terminal);
     }
     if (code == kExitDone) {
         fs::remove(file, ignored);
     } else {
-        terminal.write_error(fmt::format("your text is kept: ballast apply {}\n", file.string()));
+        terminal.result()["saved_file"] = file.string();
+        terminal.write_error(fmt::format(
+            "your edits were saved; to apply them, run `ballast apply {}`\n", file.string()));
     }
     return code;
 }

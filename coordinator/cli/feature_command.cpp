@@ -31,8 +31,9 @@ Result<void> check_no_operation(const ClusterChoice& choice) {
     TRY(const auto answer, ask(choice, {.target = "/v1/operations"}));
     for (const auto& operation : answer["operations"]) {
         if (operation["state"] != "DONE" && operation["state"] != "CANCELLED") {
-            return fail(ErrorKind::refused,
-                        operation["id"].asString() + " is under way: wait for its end");
+            return fail(ErrorKind::refused, operation["id"].asString() +
+                                                " is still in progress; finalize the upgrade when "
+                                                "it has finished (`ballast operations watch`)");
         }
     }
     return {};
@@ -42,17 +43,18 @@ Result<void> check_no_operation(const ClusterChoice& choice) {
 
 Result<void> raise_features(const UpgradeOptions& options, const document::Document& present,
                             const ClusterChoice& choice, Terminal& terminal) {
+    terminal.result()["changes"] = Json::arrayValue;
     TRY_VOID(check_no_operation(choice));
     TRY(const auto levels, ask_any_broker<FeatureLevels>(choice, ask_levels));
     const auto minor = document::minor_version(present.kafka.version);
     const auto higher = kafka::levels_above(kafka::release_levels(minor), levels);
     if (higher.empty()) {
-        terminal.write(fmt::format("all features are those of Kafka {} already\n", minor));
+        terminal.write(fmt::format("all feature levels are already those of Kafka {}\n", minor));
     }
     for (const auto& feature : higher) {
         if (feature.name == kafka::kEligibleLeaders && !options.eligible_leaders) {
-            terminal.write(
-                fmt::format("{} stays off: --eligible-leaders turns it on\n", feature.name));
+            terminal.write(fmt::format("{} stays disabled; add --eligible-leaders to enable it\n",
+                                       feature.name));
             continue;
         }
         const auto raise = [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
@@ -63,6 +65,11 @@ Result<void> raise_features(const UpgradeOptions& options, const document::Docum
             !raised) {
             return std::unexpected(in_context(raised.error(), feature.name));
         }
+        Json::Value change;
+        change["key"] = feature.name;
+        change["old"] = kafka::level_of(levels, feature.name);
+        change["new"] = feature.level;
+        terminal.result()["changes"].append(change);
         terminal.write(fmt::format("{}: {} -> {}{}\n", feature.name,
                                    kafka::level_of(levels, feature.name), feature.level,
                                    options.dry_run ? " (dry run)" : ""));

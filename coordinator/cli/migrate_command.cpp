@@ -34,7 +34,7 @@ struct Migration {
     document::Document document;
 
     NodeCount nodes(Role role, int count, bool purge = false) const {
-        return {role, count, purge, options.hosts, options.archives};
+        return {role, count, purge, options.hosts, options.archives, {}, options.deadline};
     }
     std::string reason() const { return "ballast migrate " + options.goal; }
 
@@ -58,7 +58,7 @@ Result<Json::Value> Migration::ask_steps() const {
     if (plan["refused"].empty()) {
         return plan["steps"];
     }
-    std::string words = "nothing is changed";
+    std::string words = "the migration cannot proceed, so nothing was changed:";
     for (const auto& blocker : plan["refused"]) {
         words += "\n  " + blocker.asString();
     }
@@ -87,16 +87,16 @@ Result<std::string> Migration::comparison() const {
     auto lost = coordinator::lost_since(before, present);
     if (lost.empty()) {
         return fmt::format(
-            "the controllers have all that ZooKeeper had: {} topics with their settings, {} "
-            "quotas, {} ACLs, {} SCRAM logins",
+            "the controllers have all the metadata that ZooKeeper had: {} topics with their "
+            "configurations, {} quotas, {} ACLs, {} SCRAM credentials",
             before.topics.size(), before.quotas.size(), before.acls ? before.acls->size() : 0,
             before.logins.size());
     }
     const auto count = lost.size();
     lost.resize(std::min(count, kNamed));
     return fmt::format(
-        "warning: {} gone or changed since the migration began (`ballast export --before "
-        "migration` has them):\n  {}",
+        "warning: {} items were deleted or changed since the migration started (`ballast export "
+        "--before migration` prints their earlier state):\n  {}",
         count, join(lost, "\n  "));
 }
 
@@ -104,7 +104,8 @@ void Migration::tell_comparison() const {
     const auto words = comparison();
     terminal.write(
         (words ? *words
-               : "warning: what ZooKeeper had cannot be compared: " + words.error().message) +
+               : "warning: cannot compare the metadata with its state before the migration: " +
+                     words.error().message) +
         "\n");
 }
 
@@ -121,10 +122,12 @@ int Migration::prepare() const {
     if (options.goal == "finalize" && phase != document::kFinalized.name) {
         tell_comparison();
         if (!options.yes &&
-            !terminal.confirm("ZooKeeper ends, and there is no way back.", document.name)) {
-            return report_error(terminal,
-                                {ErrorKind::refused, "not confirmed: nothing is changed", {}},
-                                "type the cluster's name when asked, or give --yes");
+            !terminal.confirm("This stops ZooKeeper. The migration cannot be reverted afterwards.",
+                              document.name)) {
+            return report_error(
+                terminal,
+                {ErrorKind::refused, "finalizing was not confirmed, so nothing was changed", {}},
+                "type the cluster name at the prompt, or add --yes");
         }
     }
     return kExitDone;
@@ -133,17 +136,20 @@ int Migration::prepare() const {
 int Migration::run_phases() const {
     const auto coordinator = coordinator_of(choice);
     if (const auto id = operation_under_way(); coordinator && !id.empty() && !options.dry_run) {
-        return show_operation(*coordinator, id, OutputFormat::text, Told::end, terminal);
+        return show_operation(*coordinator, id, OutputFormat::text, Told::end,
+                              options.deadline.followed_by(kRunAgain), terminal);
     }
     const auto steps = ask_steps();
     if (!steps) {
         return report_error(terminal, steps.error());
     }
+    terminal.result()["steps"] = *steps;
     for (const auto& step : *steps) {
-        terminal.write(fmt::format("to do: {}\n", step.asString()));
+        terminal.write(fmt::format("step: {}\n", step.asString()));
     }
     if (steps->empty() || options.dry_run) {
-        terminal.write(steps->empty() ? "no node has to restart for that\n" : "");
+        terminal.write(steps->empty() ? "no migration step remains, so no node has to restart\n"
+                                      : "");
         return kExitDone;
     }
     if (const int code = prepare(); code != kExitDone) {
@@ -154,19 +160,18 @@ int Migration::run_phases() const {
     request["goal"] = options.goal;
     request["reason"] = reason();
     request["allow_unavailable"] = options.allow_unavailable;
-    return run_operation(request, choice, terminal);
+    return run_operation(request, choice, options.deadline.followed_by(kRunAgain), terminal);
 }
 
 int Migration::finish() const {
     if (options.goal == "revert") {
-        terminal.write("the cluster has its metadata in ZooKeeper\n");
+        terminal.write("the cluster keeps its metadata in ZooKeeper\n");
         return is_migrating(document)
                    ? remove_nodes(nodes(Role::controller, 0, true), folder, terminal)
                    : kExitDone;
     }
-    if (options.goal == "finalize" || !has_zookeeper(document) ||
-        document.controllers.migration == document::kFinalized.name) {
-        terminal.write("the cluster needs no ZooKeeper any more\n");
+    if (options.goal == "finalize" || document.controllers.migration == document::kFinalized.name) {
+        terminal.write("the cluster runs in KRaft mode and no longer needs ZooKeeper\n");
         const bool has_servers =
             has_zookeeper(document) || std::filesystem::exists(folder.node("zookeeper-1").root);
         return has_servers && options.goal == "finalize"
@@ -174,7 +179,8 @@ int Migration::finish() const {
                    : kExitDone;
     }
     if (is_on_machines(folder)) {
-        terminal.write("a machine with an empty disk needs these archives from now on:\n");
+        terminal.write(
+            "from now on, use these host bundles to reinstall a host with an empty disk:\n");
         if (const auto written =
                 write_archives(nodes(Role::controller, kNewControllers), folder, terminal);
             !written) {
@@ -183,18 +189,25 @@ int Migration::finish() const {
     }
     tell_comparison();
     terminal.write(
-        "ZooKeeper still gets every change. There is a way back until:\n  ballast migrate "
-        "finalize\n");
+        "ZooKeeper still receives every metadata change. You can revert the migration until you "
+        "run:\n  ballast migrate finalize\n");
     return kExitDone;
 }
 
 }  // namespace
 
 int run_migrate(const MigrateOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    start_operation_result(options.dry_run, terminal);
+    terminal.result()["goal"] = options.goal;
+    terminal.result()["steps"] = Json::arrayValue;
     const auto folder = find_cluster(choice.name, choice.dir);
     const auto document = folder ? document_in_force(choice) : std::unexpected(folder.error());
     if (!document) {
         return report_error(terminal, document.error());
+    }
+    if (options.goal == "kraft" && !has_zookeeper(*document)) {
+        terminal.write("the cluster already runs in KRaft mode; there is nothing to migrate\n");
+        return kExitDone;
     }
     const Migration migration{options, choice, terminal, *folder, *document};
     const int code = migration.run_phases();

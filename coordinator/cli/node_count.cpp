@@ -18,6 +18,7 @@
 #include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/interrupt_wait.hpp"
+#include "coordinator/cli/operation_watch.hpp"
 #include "coordinator/cli/prepared_archives.hpp"
 
 namespace ballast::cli {
@@ -50,12 +51,20 @@ Result<void> add_on_machines(const NodeCount& wanted, const ClusterFolder& folde
                              Terminal& terminal) {
     TRY_VOID(write_archives(wanted, folder, terminal));
     terminal.write(
-        fmt::format("\n`ballast node install ARCHIVE`, on each machine with a new node and on the "
-                    "coordinator's\nwaiting until {} {} nodes serve ...\n",
+        fmt::format("\nrun `ballast node install ARCHIVE` on each host that has a new node, and on "
+                    "the coordinator's host\nwaiting until {} {} nodes are serving ...\n",
                     wanted.count, to_string(wanted.role)));
-    return repeat_until(kInstallation, [&] { return all_serve(wanted, folder); })
-               ? Result<void>()
-               : fail(ErrorKind::refused, "broken off: run it again to go on");
+    const auto limit =
+        std::chrono::ceil<std::chrono::seconds>(wanted.deadline.remaining_or(kInstallation));
+    if (repeat_until(limit, [&] { return all_serve(wanted, folder); })) {
+        return {};
+    }
+    if (wanted.deadline.has_expired()) {
+        return std::unexpected(
+            timeout_error(wanted.deadline, "the new nodes",
+                          std::string("install the host bundles, then ") + kRunAgain));
+    }
+    return fail(ErrorKind::refused, "the command was interrupted; run it again to resume");
 }
 
 }  // namespace
@@ -83,19 +92,20 @@ Result<void> write_archives(const NodeCount& wanted, const ClusterFolder& folder
 
 int add_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal) {
     if (const auto helm = helm_upgrade(wanted, folder); !helm.empty()) {
-        return report_error(
-            terminal,
-            {ErrorKind::refused,
-             "in Kubernetes the chart adds the pods; run this again once they are ready",
-             {}},
-            helm);
+        return report_error(terminal,
+                            {ErrorKind::refused,
+                             "in Kubernetes, the Helm chart adds the pods; upgrade the release, "
+                             "then run this command again when the pods are ready",
+                             {}},
+                            helm);
     }
     if (is_on_machines(folder)) {
         if (const auto added = add_on_machines(wanted, folder, terminal); !added) {
             return report_error(terminal, added.error());
         }
     } else {
-        UpOptions up{.name = {}, .dir = folder.root, .grows = true};
+        UpOptions up{.name = {}, .dir = folder.root, .grows = true, .only_new_nodes = true};
+        up.timeout = wanted.deadline.remaining_or(up.timeout);
         *ByRole<std::optional<int>*>{&up.brokers, &up.zookeepers, &up.controllers}[wanted.role] =
             wanted.count;
         if (const int code = run_up(up, terminal); code != kExitDone) {
@@ -109,8 +119,8 @@ int add_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& te
 int remove_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal,
                  const std::function<Result<void>()>& once_stopped) {
     if (const auto helm = helm_upgrade(wanted, folder); !helm.empty()) {
-        terminal.write(
-            fmt::format("the {} pods are not needed any more: {}\n", to_string(wanted.role), helm));
+        terminal.write(fmt::format("the {} pods are no longer needed; to remove them, run: {}\n",
+                                   to_string(wanted.role), helm));
         return kExitDone;
     }
     if (is_on_machines(folder)) {
@@ -118,8 +128,8 @@ int remove_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal&
             return report_error(terminal, written.error());
         }
         terminal.write(
-            "\n`ballast node install ARCHIVE`: first where a node goes, which ends it there, then "
-            "on the coordinator's machine\n");
+            "\nrun `ballast node install ARCHIVE` first on each host that loses a node, which "
+            "stops that node, and then on the coordinator's host\n");
     } else {
         const auto present = read_cluster_document(folder);
         const int code = present ? part_with(folder, wanted.role, wanted.applied_to(*present),
@@ -128,9 +138,9 @@ int remove_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal&
         if (code != kExitDone) {
             return code;
         }
-        terminal.write(
-            fmt::format("what the nodes that went had is {}\n",
-                        wanted.purge ? "deleted" : "in " + (folder.root / "removed").string()));
+        terminal.write(fmt::format(
+            "the data of the removed nodes {}\n",
+            wanted.purge ? "was deleted" : "is in " + (folder.root / "removed").string()));
     }
     offer_document(folder);
     return kExitDone;
@@ -153,8 +163,8 @@ Result<void> tell_zookeepers(const ClusterFolder& folder) {
         if (!answers[i]) {
             return answers[i].error().kind == ErrorKind::not_found
                        ? fail(ErrorKind::refused, nodes[i].name +
-                                                      " needs a newer agent: `ballast agent "
-                                                      "upgrade`, then run this again")
+                                                      " needs a newer agent; run `ballast agent "
+                                                      "upgrade`, then run this command again")
                        : std::unexpected(in_context(answers[i].error(), nodes[i].name));
         }
     }

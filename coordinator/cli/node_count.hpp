@@ -17,10 +17,11 @@ struct NodeCount {
     std::filesystem::path archives = {};  // likewise
 
     std::vector<std::string> named = {};  // brokers that go before the last ones do
+    Deadline deadline = {};
 
     static NodeCount of(Role role, const ScaleOptions& options) {
-        return {role,          options.count,    options.purge,
-                options.hosts, options.archives, options.remove};
+        return {role,           options.count,   options.purge, options.hosts, options.archives,
+                options.remove, options.deadline};
     }
     document::Document applied_to(const document::Document& present) const {
         return with_replicas(present, role, count, named);

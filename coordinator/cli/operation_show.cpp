@@ -1,10 +1,13 @@
 #include "coordinator/cli/operation_show.hpp"
 
+#include <fmt/format.h>
+
 #include <chrono>
 #include <optional>
 #include <utility>
 
 #include "common/clock.hpp"
+#include "common/text.hpp"
 #include "coordinator/cli/answer.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
@@ -36,11 +39,24 @@ class Watch {
           told_(told),
           terminal_(terminal) {}
 
-    int run() {
+    int run(const Deadline& deadline, std::string_view wanted_state) {
         LiveArea area(terminal_);
-        const auto end = watch_operation(coordinator_, id_, terminal_,
-                                         [&](const auto& operation) { show(operation, area); });
-        return !end ? end.error() : (*end)["state"] == "DONE" ? kExitDone : kExitNo;
+        const auto end = watch_operation(
+            coordinator_, id_, terminal_, [&](const auto& operation) { show(operation, area); },
+            deadline);
+        if (!end) {
+            return end.error();
+        }
+        const auto state = (*end)["state"].asString();
+        if (state == "DONE" || state == wanted_state) {
+            return kExitDone;
+        }
+        const auto message = (*end)["message"].asString();
+        terminal_.failure() = {.message = fmt::format("{} is {}{}", id_, to_lower(state),
+                                                      message.empty() ? "" : ": " + message),
+                               .code = (*end)["code"].asString(),
+                               .next = "ballast operations explain " + id_};
+        return kExitNo;
     }
 
   private:
@@ -54,6 +70,7 @@ class Watch {
     std::string last_;   // moment of the last line that was printed
     std::string waits_;  // codes, and since when
     std::optional<SteadyTime> waits_since_;
+    ProgressLog progress_;
 
     void show(const Json::Value& operation, LiveArea& area) {
         if (format_ != OutputFormat::text) {
@@ -69,6 +86,7 @@ class Watch {
         if (terminal_.is_tty()) {
             area.show(to_live_lines(operation_page(operation, terminal_)));
         } else if (is_moving(operation)) {
+            terminal_.write(progress_.next_line(operation, clock_.steady()));
             tell_lasting_waits(operation["waits"]);
         } else {
             terminal_.write(operation_line(operation, terminal_));
@@ -106,23 +124,36 @@ class Watch {
 }  // namespace
 
 int show_operation(const Coordinator& coordinator, const std::string& id, OutputFormat format,
-                   Told told, Terminal& terminal) {
-    return Watch(coordinator, id, format, told, terminal).run();
+                   Told told, const Deadline& deadline, Terminal& terminal,
+                   std::string_view wanted_state) {
+    return Watch(coordinator, id, format, told, terminal).run(deadline, wanted_state);
 }
 
-int run_operation(const Json::Value& request, const ClusterChoice& choice, Terminal& terminal) {
+int follow_operation(const Coordinator& coordinator, const Json::Value& operation, bool wait,
+                     OutputFormat format, const Deadline& deadline, Terminal& terminal,
+                     std::string_view wanted_state) {
+    if (wait) {
+        return show_operation(coordinator, operation["id"].asString(), format, Told::end, deadline,
+                              terminal, wanted_state);
+    }
+    print(operation, format, operation_line, terminal);
+    return kExitDone;
+}
+
+int run_operation(const Json::Value& request, const ClusterChoice& choice, const Deadline& deadline,
+                  Terminal& terminal) {
     const auto coordinator = coordinator_of(choice);
     if (!coordinator) {
         return report_not_begun(coordinator.error(), terminal);
     }
     Result<Json::Value> operation;
     repeat_until(std::chrono::minutes{1}, [&] {
-        operation = begin_operation(*coordinator, request);
-        return operation ||
+        operation = begin_operation(*coordinator, request, terminal);
+        return operation || deadline.has_expired() ||
                (operation.error().code != kNotKnown && !was_not_asked(operation.error()));
     });
     return operation ? show_operation(*coordinator, (*operation)["id"].asString(),
-                                      OutputFormat::text, Told::end, terminal)
+                                      OutputFormat::text, Told::end, deadline, terminal)
                      : report_not_begun(operation.error(), terminal);
 }
 

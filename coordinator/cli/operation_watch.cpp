@@ -19,14 +19,7 @@ constexpr std::chrono::seconds kCoordinatorAway{60};
 // Facts that are missing come within seconds, and the coordinator waits for them.
 constexpr std::chrono::seconds kBegin{30};
 
-}  // namespace
-
-bool is_moving(const Json::Value& operation) {
-    const auto state = operation["state"].asString();
-    return state == "RUNNING" || state == "PAUSING" || state == "CANCELLING";
-}
-
-Result<Json::Value> begin_operation(const Coordinator& coordinator, const Json::Value& body) {
+Result<Json::Value> post_operation(const Coordinator& coordinator, const Json::Value& body) {
     const http::ClientRequest request{.method = "POST",
                                       .target = "/v1/operations",
                                       .body = to_json(body),
@@ -45,9 +38,39 @@ Result<Json::Value> begin_operation(const Coordinator& coordinator, const Json::
         operation = ask_coordinator(coordinator, request, kBegin);
     }
     if (is_lost()) {
-        operation.error().message += "; it may have begun all the same: `ballast operations list`";
+        operation.error().message +=
+            "; the operation may have started anyway, so check `ballast operations list`";
     }
     return operation;
+}
+
+std::string operation_continues(const Deadline& deadline) {
+    return "the operation continues in the background" +
+           (deadline.follow_up.empty() ? "" : ". When it has finished, " + deadline.follow_up);
+}
+
+}  // namespace
+
+bool is_moving(const Json::Value& operation) {
+    const auto state = operation["state"].asString();
+    return state == "RUNNING" || state == "PAUSING" || state == "CANCELLING";
+}
+
+Result<Json::Value> begin_operation(const Coordinator& coordinator, const Json::Value& request,
+                                    Terminal& terminal) {
+    auto operation = post_operation(coordinator, request);
+    if (operation) {
+        terminal.result()["operation"] = *operation;
+    }
+    return operation;
+}
+
+Error timeout_error(const Deadline& deadline, std::string_view subject, std::string_view outcome) {
+    return {ErrorKind::timed_out,
+            fmt::format("timed out after {} while waiting for {}; {}",
+                        format_duration(deadline.timeout.value_or(std::chrono::milliseconds{0})),
+                        subject, outcome),
+            {}};
 }
 
 int report_not_begun(const Error& error, Terminal& terminal) {
@@ -60,15 +83,16 @@ int report_not_begun(const Error& error, Terminal& terminal) {
 std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
                                                 const std::string& id, Terminal& terminal,
                                                 const std::function<void(const Json::Value&)>& show,
-                                                std::optional<std::chrono::milliseconds> most) {
+                                                const Deadline& deadline) {
     InterruptWait interrupts;
     const SystemClock clock;
-    const auto begin = clock.steady();
-    auto heard = begin;
+    const auto watch_command = "ballast operations watch " + id;
+    auto heard = clock.steady();
     do {
         auto operation = ask_coordinator(coordinator, {.target = "/v1/operations/" + id});
         if (operation) {
             heard = clock.steady();
+            terminal.result()["operation"] = *operation;
             show(*operation);
             if (!is_moving(*operation)) {
                 return *std::move(operation);
@@ -77,16 +101,17 @@ std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
                    clock.steady() - heard > kCoordinatorAway) {
             return std::unexpected(report_error(terminal, operation.error()));
         }
-        if (most && clock.steady() - begin >= *most) {
-            return std::unexpected(report_error(
-                terminal,
-                {ErrorKind::timed_out,
-                 fmt::format("not done within {}; the operation goes on", format_duration(*most)),
-                 {}},
-                "ballast operations watch"));
+        if (deadline.has_expired()) {
+            return std::unexpected(
+                report_error(terminal, timeout_error(deadline, id, operation_continues(deadline)),
+                             watch_command));
         }
     } while (!terminal.reader_gone() && !interrupts.wait(kLookAgain));
-    terminal.write_error("the operation goes on: ballast operations watch\n");
+    terminal.failure() = {
+        .message = fmt::format("stopped watching {}; {}", id, operation_continues(deadline)),
+        .code = "INTERRUPTED",
+        .next = watch_command};
+    terminal.write_error(fmt::format("{}\nnext: {}\n", terminal.failure().message, watch_command));
     return std::unexpected(kExitNo);
 }
 

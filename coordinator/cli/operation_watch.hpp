@@ -3,13 +3,13 @@
 
 #include <json/value.h>
 
-#include <chrono>
 #include <expected>
 #include <functional>
-#include <optional>
 #include <string>
+#include <string_view>
 
 #include "common/result.hpp"
+#include "coordinator/cli/deadline.hpp"
 #include "coordinator/cli/overview/coordinator_client.hpp"
 #include "coordinator/cli/terminal.hpp"
 
@@ -20,17 +20,22 @@ bool is_moving(const Json::Value& operation);
 
 // POST /v1/operations. One whose answer got lost is asked for again, under the same key: it begins
 // once. Errors: as ask_coordinator(); the message says where it may have begun all the same.
-Result<Json::Value> begin_operation(const Coordinator& coordinator, const Json::Value& request);
+Result<Json::Value> begin_operation(const Coordinator& coordinator, const Json::Value& request,
+                                    Terminal& terminal);
 
 // Why none was begun, with what to look at; the exit code.
 int report_not_begun(const Error& error, Terminal& terminal);
 
 // Looks again and again and shows each answer, until the operation moves no more; gives that
-// answer. Or the exit code, where the watching ended earlier and said so: by Ctrl-C, after `most`,
-// or since no coordinator answers any more. The operation goes on.
+// answer. Or the exit code, where the watching ended earlier and said so: by Ctrl-C, at the
+// deadline, or since no coordinator answers any more. The operation goes on.
 std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
                                                 const std::string& id, Terminal& terminal,
                                                 const std::function<void(const Json::Value&)>& show,
-                                                std::optional<std::chrono::milliseconds> most = {});
+                                                const Deadline& deadline);
+
+// The error of a wait that `--timeout` ended. `subject` is what the command waited for, and
+// `outcome` says what happens now.
+Error timeout_error(const Deadline& deadline, std::string_view subject, std::string_view outcome);
 
 }  // namespace ballast::cli

@@ -6,118 +6,133 @@ namespace {
 
 CommandSpec health() {
     return {.path = "health",
-            .summary = "is the cluster well? what is wrong, what blocks a restart",
+            .summary = "Check the health of the cluster",
             .text =
-                "OK, DEGRADED (something is missing, nothing is at risk now), UNSAFE (data cannot "
-                "be written or read, or the next failure may lose some), UNKNOWN (not enough is "
-                "known). Each finding has a code, its words and the next step.",
+                "Prints a verdict, the findings behind it, and the nodes that are not safe to "
+                "restart. Each finding has a code, a message and the next step.\nThe verdict is "
+                "OK, DEGRADED (something is missing, but no data is at risk now), UNSAFE (data "
+                "cannot be written or read, or the next failure may lose data) or UNKNOWN (the "
+                "coordinator does not know enough about the cluster state).",
             .options = {output({"text", "json", "yaml"})},
-            .examples = {{"ballast health", ""},
-                         {"ballast health -o json | jq -r '.findings[].code'", "for an alert"}},
-            .exit_codes = {{0, "OK"}, {1, "DEGRADED or UNSAFE"}, {3, kNoCoordinator}}};
+            .examples = {{"ballast health", "Check the cluster"},
+                         {"ballast health -o json | jq -r '.findings[].code'",
+                          "List the finding codes, for example for an alert"}},
+            .exit_codes = {{0, "the verdict is OK"},
+                           {1, "the verdict is DEGRADED or UNSAFE"},
+                           {3, kNoCoordinator}}};
 }
 
 CommandSpec top() {
     return {.path = "top",
-            .summary = "brokers and ZooKeeper: leaders, partitions, ISR, latency, disk",
+            .summary = "Show leaders, ISR and disk usage for each node",
             .text =
-                "How old each node's facts are is in HEARD, in seconds; what is not known is a "
-                "dash.",
+                "Shows the leaders, partitions, ISR state and disk usage of each broker, followed "
+                "by the KRaft controller quorum, or by the ZooKeeper servers and their latency. "
+                "LAST-SEEN is the number of seconds since the coordinator last heard from the "
+                "node. A dash means that the value is unknown.",
             .options = {output({"table", "json", "yaml"}),
                         {.letter = 'w',
                          .name = "watch",
                          .value = flag(),
-                         .help = "look again each second, until Ctrl-C"}},
-            .examples = {{"ballast top --watch", ""}},
-            .exit_codes = {{0, "printed"}, {3, kNoCoordinator}}};
+                         .help = "Refresh every second until Ctrl-C"}},
+            .examples = {{"ballast top --watch", "Keep the tables up to date"}},
+            .exit_codes = {{0, "the tables were printed"}, {3, kNoCoordinator}}};
 }
 
 CommandSpec may_stop() {
-    return {
-        .path = "may-stop",
-        .summary = "may these nodes be stopped now, together? if not, why",
-        .text =
-            "Yes only where every partition keeps min.insync.replicas and ZooKeeper its "
-            "majority, by the word of Kafka and of the agents. What is not known is never a "
-            "yes.",
-        .arguments = {{.value = value(ValueKind::node, "NODE"),
-                       .help = "kafka-0, zookeeper-1, ...",
-                       .required = true,
-                       .many = true}},
-        .options = {output({"text", "json", "yaml"})},
-        .examples = {{"ballast may-stop kafka-1", ""},
-                     {"ballast may-stop kafka-1 && ballast node stop kafka-1", "a script's way"}},
-        .exit_codes = {{0, "yes"},
-                       {1, "there is no such node"},
-                       {3, kNoCoordinator},
-                       {4, "no: partitions or servers forbid it"}}};
+    return {.path = "may-stop",
+            .summary = "Check whether nodes can be stopped safely",
+            .text =
+                "Answers yes only if, with all of these nodes stopped together, every partition "
+                "keeps min.insync.replicas and the controller quorum or ZooKeeper ensemble keeps "
+                "its majority. The answer is based on what Kafka and the agents report, and is "
+                "never yes if that state is unknown. Any other answer lists its reasons.",
+            .arguments = {{.value = value(ValueKind::node, "NODE"),
+                           .help = "A node name, such as kafka-0 or zookeeper-1",
+                           .required = true,
+                           .many = true}},
+            .options = {output({"text", "json", "yaml"})},
+            .examples = {{"ballast may-stop kafka-1", "Check one broker"},
+                         {"ballast may-stop kafka-1 && ballast node stop kafka-1",
+                          "Stop a broker only if that is safe"}},
+            .exit_codes = {{0, "the nodes can be stopped"},
+                           {1, "there is no such node"},
+                           {3, kNoCoordinator},
+                           {4, "stopping the nodes would put partitions or the quorum at risk"}}};
 }
 
 CommandSpec plan_roll() {
-    return {
-        .path = "plan roll",
-        .summary = "in which batches a roll would go, and why each is safe",
-        .text =
-            "Nothing is done. Brokers go together where every partition can spare all of them at "
-            "once, the controller last; ZooKeeper servers one at a time, the leader last; never "
-            "both. Nodes that cannot be spared are refused, and their partitions named.",
-        .options = with_roll_options({output({"text", "json", "yaml"})}),
-        .examples = {{"ballast plan roll", "all nodes"},
-                     {"ballast plan roll --role kafka --max-parallel 1", "one by one"},
-                     {"ballast plan roll --node kafka-1 kafka-2 -o json", ""}},
-        .exit_codes = {{0, "every node has its place"},
-                       {1, "there is no such node"},
-                       {3, kNoCoordinator},
-                       {4, "some node is refused"}}};
+    return {.path = "plan roll",
+            .summary = "Show the batches of a rolling restart",
+            .text =
+                "Shows each batch and why it is safe, and changes nothing. Brokers share a batch "
+                "if every partition can spare all of them at once; the active controller restarts "
+                "last. ZooKeeper servers restart one at a time, the leader last, and never "
+                "together with brokers. Nodes that cannot be restarted safely are listed with the "
+                "affected partitions.",
+            .options = with_roll_options({output({"text", "json", "yaml"})}),
+            .examples = {{"ballast plan roll", "Plan a restart of all nodes"},
+                         {"ballast plan roll --role kafka --max-parallel 1",
+                          "Plan a restart of the brokers, one at a time"},
+                         {"ballast plan roll --node kafka-1 kafka-2 -o json",
+                          "Print the plan for two brokers as JSON"}},
+            .exit_codes = {{0, "every node can be restarted"},
+                           {1, "there is no such node"},
+                           {3, kNoCoordinator},
+                           {4, "at least one node cannot be restarted safely"}}};
 }
 
 CommandSpec canary_run() {
     return {
         .path = "canary run",
-        .summary = "measure what clients feel: failures, losses, latency, stalls",
+        .summary = "Measure client errors, data loss and latency",
         .text =
-            "Writes to the topic at a fixed rate, whatever the cluster does: idempotent producers "
-            "with acks=all, one for each watched partition. A latency counts from when a record "
-            "was "
-            "due. Two consumers read along, and at the end all is read back.\n"
-            "It makes no topic and leaves its records in the one it is given: make one for it. "
-            "With --before the first figures are of a time in which you do nothing; it says when "
-            "that is over. Ctrl-C ends the writing, a second one also the reading back.\n"
-            "One more producer gives its records 5 s instead of 30: what it loses is a failure, "
-            "too.",
-        .options = {{.name = "topic",
-                     .value = value(ValueKind::topic, "TOPIC"),
-                     .help = "the topic to write to",
-                     .required = true},
-                    {.name = "rate",
-                     .value = integer("N", 20, 10'000),
-                     .fallback = "200",
-                     .help = "records a second; one partition is watched for each 20 of them"},
-                    {.name = "for",
-                     .value = value(ValueKind::duration, "DURATION"),
-                     .help = "how long (default: until Ctrl-C)"},
-                    {.name = "before",
-                     .value = value(ValueKind::duration, "DURATION"),
-                     .help = "measure so long first, to compare with"},
-                    output({"text", "json", "yaml"})},
-        .examples = {{"ballast topic create canary --partitions 12", "a topic for it"},
+            "Produces to the topic at a fixed rate, regardless of how the cluster responds. Each "
+            "monitored partition has one idempotent producer with acks=all. Latency is measured "
+            "from the time when a record was due to be sent. Two consumers read during the run, "
+            "and all records are read back at the end.\nThe command does not create the topic and "
+            "leaves its records in it, so use a dedicated topic. With --before, it first measures "
+            "a baseline; leave the cluster alone until it reports that the baseline is complete. "
+            "Ctrl-C stops producing, and a second Ctrl-C also stops the final read.\nAn additional "
+            "producer uses a delivery timeout of 5 s instead of 30 s. Records that it cannot "
+            "deliver also count as failures.",
+        .options =
+            {{.name = "topic",
+              .value = value(ValueKind::topic, "TOPIC"),
+              .help = "The topic to produce to",
+              .required = true},
+             {.name = "rate",
+              .value = integer("N", 20, 10'000),
+              .fallback = "200",
+              .help =
+                  "Records per second; one partition is monitored for every 20 records per second"},
+             {.name = "for",
+              .value = value(ValueKind::duration, "DURATION"),
+              .help = "How long to run (default: until Ctrl-C)"},
+             {.name = "before",
+              .value = value(ValueKind::duration, "DURATION"),
+              .help = "Measure a baseline for this long first"},
+             output({"text", "json", "yaml"})},
+        .examples = {{"ballast topic create canary --partitions 12", "Create a dedicated topic"},
                      {"ballast canary run --topic canary --before 30s --for 5m",
-                      "then do what you want to know about"}},
-        .exit_codes = {{0, "nothing failed, nothing was lost"},
-                       {1, "something was, or there is no such topic"},
-                       {3, "no broker answered, or something could not be judged"},
-                       {5, "the cluster took no records within a minute, or you left"}}};
+                      "Measure a baseline, then the impact of your change"}},
+        .exit_codes = {
+            {0, "no request failed and no record was lost"},
+            {1, "a request failed, a record was lost, or there is no such topic"},
+            {3, "no broker answered, or part of the result could not be verified"},
+            {5, "the cluster accepted no records within a minute, or the run was interrupted"}}};
 }
 
 CommandSpec dashboard() {
     return {.path = "dashboard",
-            .summary = "print a link to the cluster's page, good for one browser",
+            .summary = "Print a one-time login link for the dashboard",
             .text =
-                "The page shows the map of the cluster, the verdict and partitions in trouble, "
-                "live. It is served on this machine only.",
+                "The dashboard shows a live map of the cluster, its health and the partitions that "
+                "have problems. The link logs in one browser. The coordinator of a local cluster "
+                "serves the dashboard only on this host.",
             .options = {output({"text", "json", "yaml"})},
-            .examples = {{"xdg-open \"$(ballast dashboard)\"", "open it"}},
-            .exit_codes = {{0, "printed"}, {3, kNoCoordinator}}};
+            .examples = {{"xdg-open \"$(ballast dashboard)\"", "Open the dashboard in a browser"}},
+            .exit_codes = {{0, "the link was printed"}, {3, kNoCoordinator}}};
 }
 
 }  // namespace

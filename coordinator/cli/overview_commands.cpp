@@ -27,16 +27,26 @@ Result<std::string> may_stop_target(const ClusterChoice& choice,
     return target;
 }
 
+// The table also shows the controller quorum, which only /v1/cluster has.
+Result<Json::Value> ask_top(const Coordinator& coordinator, OutputFormat format) {
+    TRY(auto nodes, ask_coordinator(coordinator, {.target = "/v1/nodes"}));
+    if (!is_structured(format)) {
+        TRY(const auto cluster, ask_coordinator(coordinator, {.target = "/v1/cluster"}));
+        nodes["controllers"] = cluster["controllers"];
+    }
+    return nodes;
+}
+
 int watch_top(const Coordinator& coordinator, const TopOptions& options, Terminal& terminal) {
     constexpr std::chrono::seconds kPeriod{1};
     InterruptWait interrupts;
     LiveArea area(terminal);
     do {
-        const auto nodes = ask_coordinator(coordinator, {.target = "/v1/nodes"});
+        const auto nodes = ask_top(coordinator, options.output);
         if (!nodes) {
             return report_error(terminal, nodes.error());
         }
-        if (options.output != OutputFormat::table) {
+        if (is_structured(options.output)) {
             terminal.write(stream_item(to_answer(*nodes), options.output));
         } else if (terminal.is_tty()) {
             area.show(to_live_lines(top_page(*nodes, terminal)));
@@ -70,7 +80,7 @@ int run_top(const TopOptions& options, const ClusterChoice& choice, Terminal& te
     if (options.watch) {
         return watch_top(*coordinator, options, terminal);
     }
-    const auto nodes = ask_coordinator(*coordinator, {.target = "/v1/nodes"});
+    const auto nodes = ask_top(*coordinator, options.output);
     if (!nodes) {
         return report_error(terminal, nodes.error());
     }

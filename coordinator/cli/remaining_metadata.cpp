@@ -44,9 +44,9 @@ Result<std::string> describe_remaining_metadata(const std::string& dir,
     for (std::size_t i = 0; i < all.size(); ++i) {
         const auto& name = all[i]->agent.name;
         if (!answers[i]) {
-            return std::unexpected(
-                in_context(answers[i].error(),
-                           fmt::format("cannot tell whether {} keeps metadata in {}", name, dir)));
+            return std::unexpected(in_context(
+                answers[i].error(),
+                fmt::format("cannot determine whether {} keeps metadata in {}", name, dir)));
         }
         if (const auto log = metadata_log_in(dir, *answers[i])) {
             lines += fmt::format(

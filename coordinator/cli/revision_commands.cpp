@@ -42,17 +42,16 @@ std::string differences_page(const Json::Value& answer, const Terminal& /*termin
     for (const auto& line : answer["differences"]) {
         page += line.asString() + "\n";
     }
-    return page.empty() ? "nothing differs\n" : page;
+    return page.empty() ? "no changes\n" : page;
 }
 
-Result<Json::Value> get_revision(const Coordinator& coordinator, int number) {
-    return ask_coordinator(coordinator, {.target = fmt::format("/v1/revisions/{}", number)});
-}
-
-Result<document::Document> read_revision(const Json::Value& revision) {
-    auto document = document::read_accepted(revision["text"].asString(), "revision");
-    return document ? Result<document::Document>(*std::move(document))
-                    : fail(ErrorKind::invalid, document::to_lines(document.error()));
+// Where revisions have no numbers, the answer has only the text and its hash.
+Result<Json::Value> get_current_revision(const Coordinator& coordinator) {
+    TRY(auto current, ask_coordinator(coordinator, {.target = "/v1/document"}));
+    if (!current.isMember("number")) {
+        return current;
+    }
+    return get_revision(coordinator, current["number"].asInt());
 }
 
 Result<Json::Value> compare(const Coordinator& coordinator, const std::vector<int>& numbers) {
@@ -97,20 +96,20 @@ int run_revisions(const RevisionsOptions& options, const ClusterChoice& choice,
     if (!coordinator) {
         return report_error(terminal, coordinator.error());
     }
-    auto answer = options.is_diff ? compare(*coordinator, options.numbers)
-                  : options.numbers.empty()
-                      ? ask_coordinator(*coordinator, {.target = "/v1/revisions"})
-                      : get_revision(*coordinator, options.numbers.front());
+    auto answer = options.is_diff    ? compare(*coordinator, options.numbers)
+                  : !options.is_show ? ask_coordinator(*coordinator, {.target = "/v1/revisions"})
+                  : options.numbers.empty() ? get_current_revision(*coordinator)
+                                            : get_revision(*coordinator, options.numbers.front());
     if (!answer) {
         return report_error(terminal, answer.error());
     }
-    if (!options.is_diff && !options.numbers.empty()) {
+    if (options.is_show) {
         hide_secrets_on_screen(*answer, terminal);
     }
     print(*answer, options.output,
-          options.is_diff           ? differences_page
-          : options.numbers.empty() ? list_page
-                                    : text_page,
+          options.is_diff   ? differences_page
+          : options.is_show ? text_page
+                            : list_page,
           terminal);
     return options.is_diff && !(*answer)["differences"].empty() ? kExitNo : kExitDone;
 }

@@ -34,7 +34,7 @@ Result<std::string> find_id(const Coordinator& coordinator, const std::string& g
     TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/operations"}));
     const auto& operations = answer["operations"];
     if (operations.empty()) {
-        return fail(ErrorKind::not_found, "there was no operation yet (ballast roll begins one)");
+        return fail(ErrorKind::not_found, "no operation has run on this cluster yet");
     }
     return operations[0]["id"].asString();  // only the newest can be one that is not over
 }
@@ -49,16 +49,12 @@ Json::Value operation_request(const RollOptions& options) {
 }
 
 int begin(const RollOptions& options, const Coordinator& coordinator, Terminal& terminal) {
-    const auto operation = begin_operation(coordinator, operation_request(options));
+    const auto operation = begin_operation(coordinator, operation_request(options), terminal);
     if (!operation) {
         return report_not_begun(operation.error(), terminal);
     }
-    if (options.wait) {
-        return show_operation(coordinator, (*operation)["id"].asString(), options.plan.output,
-                              Told::end, terminal);
-    }
-    print(*operation, options.plan.output, operation_line, terminal);
-    return kExitDone;
+    return follow_operation(coordinator, *operation, options.wait, options.plan.output,
+                            options.deadline, terminal);
 }
 
 }  // namespace
@@ -92,7 +88,8 @@ int run_operation(const OperationOptions& options, const ClusterChoice& choice,
         return report_error(terminal, id.error());
     }
     if (options.verb == "watch") {
-        return show_operation(*coordinator, *id, options.output, Told::each_change, terminal);
+        return show_operation(*coordinator, *id, options.output, Told::each_change,
+                              options.deadline, terminal);
     }
     const bool looks = options.verb == "show" || options.verb == "explain";
     http::ClientRequest request{.target = "/v1/operations/" + *id};
@@ -105,10 +102,14 @@ int run_operation(const OperationOptions& options, const ClusterChoice& choice,
     if (!operation) {
         return report_error(terminal, operation.error());
     }
-    print(*operation, options.output,
-          options.verb == "show"      ? operation_page
-          : options.verb == "explain" ? operation_story
-                                      : operation_line,
+    if (!looks) {
+        return follow_operation(*coordinator, *operation, options.wait, options.output,
+                                options.deadline, terminal,
+                                options.verb == "pause"    ? "PAUSED"
+                                : options.verb == "cancel" ? "CANCELLED"
+                                                           : "DONE");
+    }
+    print(*operation, options.output, options.verb == "show" ? operation_page : operation_story,
           terminal);
     return kExitDone;
 }

@@ -32,15 +32,16 @@ Json::Value judged_as_scale(Json::Value diff, const ScaleOptions& options,
     if (may_begin) {
         diff["changes"][0]["restarts"] = "none";
         diff["notes"].append(fmt::format(
-            "the same as `ballast scale {} {}`{}", options.role, options.count,
-            options.role == "zookeeper" ? ", which restarts brokers that know a single server"
-                                        : ""));
+            "this is the same as `ballast scale {} {}`{}", options.role, options.count,
+            options.role == "zookeeper"
+                ? ", which restarts brokers whose zookeeper.connect lists only one server"
+                : ""));
         const auto what = diff["changes"][0]["what"].asString();
         if (options.role == "kafka" &&
             (options.count < 3 || what.starts_with(key + " 1 ") || what.starts_with(key + " 2 "))) {
             diff["notes"].append(
-                "the default replication factor follows the number of brokers: nodes that have the "
-                "old one are restarted if that is safe");
+                "the default replication factor depends on the number of brokers; nodes that have "
+                "the old default are restarted if that is safe");
         }
     } else {
         refused.append(fmt::format("{} {}", key, may_begin.error().message));

@@ -35,20 +35,30 @@ bool is_on_this_machine(const ClusterFolder& folder) {
 
 int grow(const ScaleOptions& options, const ClusterChoice& choice, const ClusterFolder& folder,
          int present, Terminal& terminal) {
+    const std::string rebalance =
+        options.rebalance ? "run `ballast rebalance` to move replicas to the new brokers" : "";
     if (const int code = add_nodes(NodeCount::of(Role::kafka, options), folder, terminal);
         code != kExitDone) {
+        // The next run cannot tell a new broker that has started meanwhile from an old one.
+        const bool may_finish_starting =
+            code == kExitTimedOut && options.rebalance && !is_on_machines(folder);
         terminal.write_error(terminal.suggested(
-            fmt::format("to continue, run `ballast scale kafka {}` again\n", options.count)));
+            fmt::format("to continue, run `ballast scale kafka {}` again{}\n", options.count,
+                        may_finish_starting ? ", then " + rebalance : "")));
         return code;
     }
     // A command that resumes does not know how many brokers there were.
     if (present < kFullReplication || present == options.count) {
-        if (const int code = update_defaults(options.count, folder, terminal); code != kExitDone) {
+        if (const int code = update_defaults(options.count, folder,
+                                             options.deadline.followed_by(rebalance), terminal);
+            code != kExitDone) {
             return code;
         }
     }
     if (!options.rebalance) {
-        terminal.write("the new brokers have nothing yet: ballast rebalance\n");
+        terminal.write(
+            "the new brokers have no replicas yet; to move some to them, run `ballast "
+            "rebalance`\n");
         return kExitDone;
     }
     return fill_brokers(options, choice, terminal);
@@ -61,7 +71,8 @@ int shrink(const ScaleOptions& options, const ClusterChoice& choice, const Clust
     const auto wanted = NodeCount::of(Role::kafka, options);
     const auto leaving = wanted.leaving(document);
     for (int attempt = 1;; ++attempt) {
-        terminal.write(fmt::format("first others take the replicas of {}\n", join(leaving, ", ")));
+        terminal.write(fmt::format("reassigning the replicas of {} to the remaining brokers\n",
+                                   join(leaving, ", ")));
         // Whoever breaks off here runs it again: the operation goes on, and the brokers stay.
         if (const int code = empty_brokers(leaving, options, choice, terminal); code != kExitDone) {
             return code;
@@ -76,7 +87,7 @@ int shrink(const ScaleOptions& options, const ClusterChoice& choice, const Clust
         if (!got_replicas) {
             return code == kExitDone && options.count < kFullReplication &&
                            is_on_this_machine(folder)
-                       ? update_defaults(options.count, folder, terminal)
+                       ? update_defaults(options.count, folder, options.deadline, terminal)
                        : code;
         }
         terminal.write("starting the stopped brokers again\n");
@@ -112,26 +123,27 @@ int scale_brokers(const ScaleOptions& options, const ClusterChoice& choice,
     if (const auto joining = wanted.joining(document); options.dry_run && !joining.empty()) {
         const auto& first = joining.front();
         const auto& last = joining.back();
-        terminal.write(fmt::format("{} would join, with an equal part of all replicas\n",
-                                   first == last ? first : first + " to " + last));
+        terminal.write(fmt::format(
+            "{} would join the cluster{}\n", first == last ? first : first + " to " + last,
+            options.rebalance ? ", and the replicas would be rebalanced" : ""));
         if (present < kFullReplication) {
             terminal.write(
-                "the default replication factor would rise, for which the other nodes are "
-                "restarted if that is safe\n");
+                "the default replication factor would increase, and the other nodes would be "
+                "restarted to apply it if that is safe\n");
         }
         return kExitDone;
     }
     if (options.dry_run) {
-        return plan_rebalance(request_without(wanted.leaving(document)), options.output, choice,
+        return plan_rebalance(request_without(wanted.leaving(document)), OutputFormat::text, choice,
                               terminal);
     }
     // On machines it goes on with brokers that were installed after it was broken off.
     if (options.count == present && !is_on_machines(folder)) {
-        terminal.write(fmt::format("there are {} brokers already\n", present));
+        terminal.write(fmt::format("the cluster already has {} brokers\n", present));
         if (!is_on_this_machine(folder) || !has_unfinished_brokers(folder, document)) {
             return kExitDone;
         }
-        terminal.write("some of them have no partitions yet: resuming\n");
+        terminal.write("some of them are stopped and have no partitions; resuming the scale-out\n");
     }
     return options.count >= present ? grow(options, choice, folder, present, terminal)
                                     : shrink(options, choice, folder, document, terminal);
@@ -144,7 +156,8 @@ Result<void> check_voters(const document::Document& after, const ClusterFolder& 
         if (node.role == Role::kafka && !has_node(after, Role::kafka, node.id) &&
             node.quorum.has_controller(node.id)) {
             return fail(ErrorKind::refused,
-                        fmt::format("{} is a controller, too, and these {} stay as they are",
+                        fmt::format("cannot remove {}: it is one of the {} KRaft controllers, and "
+                                    "the quorum cannot be resized in combined mode",
                                     node.name, node.quorum.controllers.size()));
         }
     }
@@ -159,16 +172,17 @@ Result<void> check_count(const ScaleOptions& options, Role role,
     }
     if (is_migrating(document)) {
         return fail(ErrorKind::refused,
-                    "not during a migration: first `ballast migrate finalize`, or `ballast migrate "
-                    "revert`");
+                    "cannot scale ZooKeeper or the controllers during a migration to KRaft; run "
+                    "`ballast migrate finalize` or `ballast migrate revert` first");
     }
     if (present == 0) {
-        return fail(ErrorKind::refused,
-                    role == Role::zookeeper ? "this cluster has no ZooKeeper"
-                    : has_zookeeper(document)
-                        ? "this cluster has ZooKeeper: `ballast migrate kraft` gives it controllers"
-                        : "the controllers of this cluster are among its brokers, and stay as many "
-                          "as it was born with");
+        return fail(
+            ErrorKind::refused,
+            role == Role::zookeeper   ? "cannot scale ZooKeeper: this cluster runs in KRaft mode"
+            : has_zookeeper(document) ? "cannot scale the controllers: this cluster uses "
+                                        "ZooKeeper; `ballast migrate kraft` migrates it to KRaft"
+                                      : "cannot scale the controllers: in KRaft combined mode, "
+                                        "their number is fixed when the cluster is created");
     }
     const auto problems = document::check(with_replicas(document, role, options.count));
     return problems.empty() ? Result<void>()
@@ -181,16 +195,17 @@ Result<void> check_named(const ScaleOptions& options, Role role,
     const auto leaving = wanted.leaving(document);
     if (!leaving.empty() && !wanted.joining(document).empty()) {
         return fail(ErrorKind::refused,
-                    fmt::format("--remove names more than go where {} of {} stay", options.count,
-                                replicas_of(document, role)));
+                    fmt::format("--remove names too many nodes: {} of the current {} must remain",
+                                options.count, replicas_of(document, role)));
     }
     for (const auto& name : options.remove) {
         if (std::ranges::find(leaving, name) == leaving.end()) {
             return fail(ErrorKind::refused,
                         role == Role::kafka
                             ? "--remove: there is no broker " + name
-                            : fmt::format("{} stays, for the last ones go: {}", name,
-                                          leaving.empty() ? "none" : join(leaving, ", ")));
+                            : fmt::format("cannot remove {}: only the nodes with the highest IDs "
+                                          "can be removed (in this case: {})",
+                                          name, leaving.empty() ? "none" : join(leaving, ", ")));
         }
     }
     return {};
@@ -217,6 +232,16 @@ Result<Scaled> what_is_scaled(const ScaleOptions& options, const ClusterChoice& 
     return Scaled{folder, document, role};
 }
 
+void describe_scale(const ScaleOptions& options, const Scaled& scaled, Terminal& terminal) {
+    const auto wanted = NodeCount::of(scaled.role, options);
+    auto& result = terminal.result();
+    result["role"] = options.role;
+    result["replicas_before"] = replicas_of(scaled.document, scaled.role);
+    result["replicas"] = options.count;
+    result["joining"] = json_names(wanted.joining(scaled.document));
+    result["leaving"] = json_names(wanted.leaving(scaled.document));
+}
+
 }  // namespace
 
 Result<void> check_scale(const ScaleOptions& options, const ClusterChoice& choice) {
@@ -232,13 +257,21 @@ Result<void> check_scale(const ScaleOptions& options, const ClusterChoice& choic
 }
 
 int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    terminal.collect_result();
+    start_operation_result(options.dry_run, terminal);
     const auto scaled = what_is_scaled(options, choice);
     if (!scaled) {
         return report_error(terminal, scaled.error());
     }
     constexpr ByRole<decltype(&scale_brokers)> kScalers{
         .kafka = scale_brokers, .zookeeper = scale_zookeeper, .controller = scale_controllers};
-    return kScalers[scaled->role](options, choice, scaled->folder, scaled->document, terminal);
+    describe_scale(options, *scaled, terminal);
+    const int code =
+        kScalers[scaled->role](options, choice, scaled->folder, scaled->document, terminal);
+    if (is_structured(options.output)) {
+        flatten_operation_result(terminal);
+    }
+    return code;
 }
 
 }  // namespace ballast::cli

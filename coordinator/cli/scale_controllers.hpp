@@ -14,6 +14,6 @@ int scale_controllers(const ScaleOptions& options, const ClusterChoice& choice,
 
 // `kind`: "add-votes" or "remove-votes". Likewise.
 int change_votes(const char* kind, const std::vector<std::string>& nodes,
-                 const ClusterChoice& choice, Terminal& terminal);
+                 const ClusterChoice& choice, Terminal& terminal, const Deadline& deadline = {});
 
 }  // namespace ballast::cli

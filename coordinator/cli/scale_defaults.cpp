@@ -72,14 +72,14 @@ Result<std::vector<std::string>> nodes_of_older_revisions(const Coordinator& coo
 
 // The coordinator refuses a roll that would make a partition or the quorum unavailable.
 Result<Json::Value> begin_roll_for_defaults(int brokers, const Coordinator& coordinator,
-                                            const ClusterFolder& folder) {
+                                            const ClusterFolder& folder, Terminal& terminal) {
     TRY(const auto nodes, nodes_of_older_revisions(coordinator, folder));
     if (nodes.empty()) {
         return fail(ErrorKind::unreachable, "their agents do not answer");
     }
     auto request = plan_request({.role = "all", .nodes = nodes, .max_parallel = 1});
     request["reason"] = fmt::format("scale kafka {}: new replication defaults", brokers);
-    return begin_operation(coordinator, request);
+    return begin_operation(coordinator, request, terminal);
 }
 
 void print_topics_with_few_replicas(const ClusterChoice& choice, Terminal& terminal) {
@@ -104,14 +104,15 @@ void print_topics_with_few_replicas(const ClusterChoice& choice, Terminal& termi
     const auto more = names.size() - std::min(names.size(), kShownTopics);
     names.resize(names.size() - more);
     terminal.write(terminal.suggested(fmt::format(
-        "left to do: existing topics keep their replication factor, and these have fewer than {0} "
-        "replicas: {1}{2}\n  ballast rebalance --topic NAME --replication-factor {0}\n",
+        "action needed: existing topics keep their replication factor, and these have fewer than "
+        "{0} replicas: {1}{2}\n  ballast rebalance --topic NAME --replication-factor {0}\n",
         factor, join(names, ", "), more == 0 ? "" : fmt::format(" and {} more", more))));
 }
 
 }  // namespace
 
-int update_defaults(int brokers, const ClusterFolder& folder, Terminal& terminal) {
+int update_defaults(int brokers, const ClusterFolder& folder, const Deadline& deadline,
+                    Terminal& terminal) {
     const ClusterChoice choice{.dir = folder.root};
     const auto coordinator = coordinator_of(choice);
     if (!coordinator) {
@@ -119,18 +120,18 @@ int update_defaults(int brokers, const ClusterFolder& folder, Terminal& terminal
     }
     auto health = health_with_settings(*coordinator);
     if (health && !health_finding(*health, kDefaultsOutdated).isNull()) {
-        const auto roll = begin_roll_for_defaults(brokers, *coordinator, folder);
+        const auto roll = begin_roll_for_defaults(brokers, *coordinator, folder, terminal);
         if (roll) {
             terminal.write("restarting the nodes that have the old replication defaults:\n");
             if (const int code = show_operation(*coordinator, (*roll)["id"].asString(),
-                                                OutputFormat::text, Told::end, terminal);
+                                                OutputFormat::text, Told::end, deadline, terminal);
                 code != kExitDone) {
                 return code;
             }
             health = health_with_settings(*coordinator);
         } else {
             terminal.write(fmt::format(
-                "the nodes that have the old replication defaults are not restarted: {}\n",
+                "the nodes that have the old replication defaults were not restarted: {}\n",
                 roll.error().message));
         }
     }
@@ -143,7 +144,7 @@ int update_defaults(int brokers, const ClusterFolder& folder, Terminal& terminal
     print_topics_with_few_replicas(choice, terminal);
     for (const auto* const code : {kDefaultsOutdated, "MIN_ISR_HELD"}) {
         if (const auto finding = health_finding(*health, code); !finding.isNull()) {
-            terminal.write(terminal.suggested(fmt::format("left to do: {}\n  {}\n",
+            terminal.write(terminal.suggested(fmt::format("action needed: {}\n  {}\n",
                                                           finding["message"].asString(),
                                                           finding["next_step"].asString())));
         }

@@ -10,7 +10,8 @@ namespace ballast::cli {
 
 // After scaling to `brokers`: restarts the nodes that have the old defaults, if that is safe, and
 // prints what is left for the user to do. Returns the exit code.
-int update_defaults(int brokers, const ClusterFolder& folder, Terminal& terminal);
+int update_defaults(int brokers, const ClusterFolder& folder, const Deadline& deadline,
+                    Terminal& terminal);
 
 // The document's default replication factor while Kafka would still apply an outdated one. Empty
 // otherwise, and if the coordinator does not answer at once.

@@ -16,6 +16,7 @@
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/interrupt_wait.hpp"
 #include "coordinator/cli/node_count.hpp"
+#include "coordinator/cli/operation_watch.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -69,7 +70,7 @@ Result<Membership> change(const Ensemble& ensemble, zookeeper::MemberStep step, 
     }
     if (!step.confirms) {
         terminal.write(progress_line(terminal, name, Colour::green, step.votes ? "joined" : "left",
-                                     fmt::format("{} vote now", changed->voters())) +
+                                     fmt::format("the ensemble has {} voters", changed->voters())) +
                        "\n");
     }
     return changed;
@@ -79,7 +80,8 @@ Result<Membership> change(const Ensemble& ensemble, zookeeper::MemberStep step, 
 constexpr zookeeper::MemberStep kConfirm{.id = 1, .votes = true, .confirms = true};
 
 // One after the other, until the servers 1 to `count` are the members.
-Result<void> change_members(const ClusterFolder& folder, int count, Terminal& terminal) {
+Result<void> change_members(const ClusterFolder& folder, int count, const Deadline& deadline,
+                            Terminal& terminal) {
     TRY(const auto ensemble, read_ensemble(folder));
     const SystemClock clock;
     InterruptWait interrupts;
@@ -104,8 +106,12 @@ Result<void> change_members(const ClusterFolder& folder, int count, Terminal& te
             clock.steady() - moved > kJoins) {
             return std::unexpected(changed.error());
         }
+        if (deadline.has_expired()) {
+            return std::unexpected(
+                timeout_error(deadline, "the ZooKeeper ensemble to change", kRunAgain));
+        }
         if (interrupts.wait(kAgain)) {
-            return fail(ErrorKind::refused, "broken off: run it again to go on");
+            return fail(ErrorKind::refused, "the command was interrupted; run it again to resume");
         }
     }
 }
@@ -129,7 +135,8 @@ std::vector<std::string> dependent_brokers(const ClusterFolder& folder) {
 
 int add_servers(const ScaleOptions& options, const ClusterChoice& choice,
                 const ClusterFolder& folder, Terminal& terminal) {
-    if (const auto joined = change_members(folder, options.count, terminal); !joined) {
+    if (const auto joined = change_members(folder, options.count, options.deadline, terminal);
+        !joined) {
         return report_error(terminal, joined.error());
     }
     if (const auto told = tell_zookeepers(folder); !told) {
@@ -138,18 +145,22 @@ int add_servers(const ScaleOptions& options, const ClusterChoice& choice,
     const auto brokers =
         options.count == 1 ? std::vector<std::string>{} : dependent_brokers(folder);
     if (!brokers.empty()) {
-        terminal.write("brokers restart one by one, since they know one server only:\n");
+        terminal.write(
+            "restarting the brokers one at a time, because their zookeeper.connect lists only one "
+            "server:\n");
         return run_roll({.plan = {.role = "all", .nodes = brokers, .max_parallel = 1},
                          .reason = fmt::format("scale zookeeper {}", options.count),
                          .progress_deadline = std::chrono::minutes{10},
-                         .wait = true},
+                         .wait = true,
+                         .deadline = options.deadline},
                         choice, terminal);
     }
     return kExitDone;
 }
 
 int remove_servers(const ScaleOptions& options, const ClusterFolder& folder, Terminal& terminal) {
-    if (const auto left = change_members(folder, options.count, terminal); !left) {
+    if (const auto left = change_members(folder, options.count, options.deadline, terminal);
+        !left) {
         return report_error(terminal, left.error());
     }
     if (const int code = remove_nodes(NodeCount::of(Role::zookeeper, options), folder, terminal);
@@ -162,11 +173,11 @@ int remove_servers(const ScaleOptions& options, const ClusterFolder& folder, Ter
 
 std::string plan(int present, int wanted) {
     if (present == wanted) {
-        return fmt::format("there are {} servers already\n", present);
+        return fmt::format("the ensemble already has {} servers\n", present);
     }
     const auto first = node_name(Role::zookeeper, std::min(present, wanted) + 1);
     const auto last = node_name(Role::zookeeper, std::max(present, wanted));
-    return fmt::format("{} to {} would {} the ensemble, one by one\n", first, last,
+    return fmt::format("{} to {} would {} the ensemble, one at a time\n", first, last,
                        wanted > present ? "join" : "leave");
 }
 

@@ -16,13 +16,13 @@ namespace {
 
 using Phrases = std::array<std::pair<std::string_view, std::string_view>, 4>;
 
-constexpr Phrases kSources{{{"file", "its server.properties"},
+constexpr Phrases kSources{{{"file", "the broker's server.properties"},
                             {"default", "Kafka's default"},
-                            {"broker", "given to this broker while it ran"},
-                            {"cluster", "given to all brokers while they ran"}}};
-constexpr Phrases kChanges{{{"live", "while brokers run"},
-                            {"restart", "by a restart of the brokers, one after the other"},
-                            {"refused", "not now"},
+                            {"broker", "dynamic configuration of this broker"},
+                            {"cluster", "cluster-wide dynamic configuration"}}};
+constexpr Phrases kChanges{{{"live", "are applied dynamically, without a restart"},
+                            {"restart", "need a rolling restart of the brokers"},
+                            {"refused", "are refused at present"},
                             {}}};
 
 std::string_view phrase(const Phrases& phrases, const Json::Value& word) {
@@ -57,13 +57,13 @@ std::string explain_page(const Json::Value& setting, const Terminal& terminal) {
     const auto value = shown_value(setting);
     const auto document = setting["document"];
     auto page =
-        fmt::format("{}\n  value     {}\n  from      {}\n  document  {}\n  changes   {}\n",
+        fmt::format("{}\n  value       {}\n  source      {}\n  configured  {}\n  changes     {}\n",
                     terminal.paint(Colour::bold, setting["name"].asString()),
                     value.empty() ? "(not set)" : value, phrase(kSources, setting["source"]),
-                    document.isNull() ? "(says nothing)" : document.asString(),
+                    document.isNull() ? "(not in the cluster configuration)" : document.asString(),
                     phrase(kChanges, setting["changes"]));
     if (const auto why = setting["why"].asString(); !why.empty()) {
-        page += fmt::format("            {}\n", why);
+        page += fmt::format("              {}\n", why);
     }
     return page + "\n" + without_marks(setting["explanation"].asString()) + "\n";
 }

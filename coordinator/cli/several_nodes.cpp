@@ -51,7 +51,7 @@ int report_end(const Json::Value& operation, Terminal& terminal) {
     int code = kExitDone;
     for (const auto& node : operation["nodes"]) {
         if (node["turn"] == "done" && node["note"] != "") {
-            print_problem(terminal, fmt::format("{} was left out: {}", node["name"].asString(),
+            print_problem(terminal, fmt::format("{} was skipped: {}", node["name"].asString(),
                                                 node["note"].asString()));
             code = kExitNo;
         } else if (node["turn"] == "waiting" && node["began"].isNull()) {
@@ -68,9 +68,10 @@ int report_end(const Json::Value& operation, Terminal& terminal) {
     terminal.write_error(
         state == "CANCELLED"
             ? std::string("next: ballast events --since 10m\n")
-            : fmt::format("next: ballast operations resume {0}, or cancel {0}\n", id));
+            : fmt::format("next: ballast operations resume {0}, or ballast operations cancel {0}\n",
+                          id));
     if (!untouched.empty()) {
-        terminal.write_error(fmt::format("not touched: {}\n", join(untouched, ", ")));
+        terminal.write_error(fmt::format("not processed: {}\n", join(untouched, ", ")));
     }
     const auto* const exit =
         std::ranges::find(kExits, failure, &std::pair<std::string_view, int>::first);
@@ -80,7 +81,7 @@ int report_end(const Json::Value& operation, Terminal& terminal) {
 std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& nodes,
                              Terminal& terminal) {
     const auto coordinator = coordinator_of(choice);
-    const auto operation = coordinator ? begin_operation(*coordinator, nodes.request)
+    const auto operation = coordinator ? begin_operation(*coordinator, nodes.request, terminal)
                                        : std::unexpected(coordinator.error());
     if (!operation) {
         // The request is right: who calls it wrong is an older coordinator.
@@ -89,8 +90,8 @@ std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& no
             return report_not_begun(error, terminal);
         }
         print_warning(terminal,
-                      "no coordinator carries this out, so it goes from here and ends with this "
-                      "command: " +
+                      "the coordinator cannot run this operation, so this command runs it "
+                      "directly, and interrupting the command stops it: " +
                           error.message);
         return std::nullopt;
     }
@@ -98,7 +99,7 @@ std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& no
     std::set<std::string> told;
     const auto end = watch_operation(
         *coordinator, (*operation)["id"].asString(), terminal,
-        [&](const auto& now) { show(now, nodes, told, area, terminal); }, nodes.most);
+        [&](const auto& now) { show(now, nodes, told, area, terminal); }, {.timeout = nodes.most});
     area.clear();
     return end ? report_end(*end, terminal) : end.error();
 }

@@ -40,7 +40,7 @@ Error explain(Error error, const Coordinator& coordinator) {
         error.message = fmt::format(
             "the coordinator of {0} does not answer ({1}); {2}", coordinator.cluster, error.message,
             coordinator.context
-                ? fmt::format("on its machine: systemctl status ballast-{}-coordinator",
+                ? fmt::format("on its host, run `systemctl status ballast-{}-coordinator`",
                               coordinator.cluster)
                 : fmt::format("`ballast up --name {}` starts it", coordinator.cluster));
     }
@@ -64,7 +64,7 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
     const auto text = read_file(file);
     if (!text && text.error().kind == ErrorKind::not_found) {
         return fail(ErrorKind::not_found,
-                    "the cluster has no coordinator yet: `ballast up` makes and starts it");
+                    "the cluster has no coordinator yet; `ballast up` creates and starts it");
     }
     if (!text) {
         return std::unexpected(text.error());
@@ -92,7 +92,7 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
     TRY(coordinator.token, read_token(token));
     struct stat status{};
     if (::stat(token.c_str(), &status) != 0) {
-        return std::unexpected(system_error("cannot look at " + token.string(), errno));
+        return std::unexpected(system_error("cannot access " + token.string(), errno));
     }
     coordinator.owner = status.st_uid;
     coordinator.stopped = clean_stop_of(folder);
@@ -102,18 +102,19 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
 Result<void> check_listener(const Coordinator& coordinator,
                             const std::optional<Listener>& listener) {
     if (!listener) {
-        return fail(ErrorKind::unreachable, "nobody listens there");
+        return fail(ErrorKind::unreachable, "no process is listening on its port");
     }
     if (listener->belongs_to(coordinator.owner)) {
         return {};
     }
-    return fail(ErrorKind::unreachable,
-                fmt::format("a program of user {} listens on {}:{}, where the coordinator of {} "
-                            "should: nothing was sent to it. `ss -ltnp` as root shows it: stop it, "
-                            "then `ballast up --name {}` starts the coordinator",
-                            listener->uid, coordinator.endpoint.address, coordinator.endpoint.port,
-                            coordinator.cluster, coordinator.cluster),
-                kStrangerListens);
+    return fail(
+        ErrorKind::unreachable,
+        fmt::format("a process of user {} is listening on {}:{}, the address of the coordinator of "
+                    "{}, so no request was sent. Find the process with `ss -ltnp` as root and stop "
+                    "it, then run `ballast up --name {}` to start the coordinator",
+                    listener->uid, coordinator.endpoint.address, coordinator.endpoint.port,
+                    coordinator.cluster, coordinator.cluster),
+        kStrangerListens);
 }
 
 // A certificate says who a coordinator elsewhere is; here its listener's owner does.

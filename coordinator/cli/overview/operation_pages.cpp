@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <chrono>
+#include <utility>
 
 #include "common/units.hpp"
 #include "coordinator/cli/display_width.hpp"
@@ -39,11 +40,17 @@ std::string time_left(const Json::Value& operation) {
 
 // Of replicas that move: how far, and how fast.
 std::string moved(const Json::Value& moves) {
-    if (!moves.isObject() || moves["bytes"].asInt64() == 0) {
+    if (!moves.isObject()) {
         return {};
     }
+    const auto partitions = fmt::format(", {} of {} partitions", moves["partitions_done"].asInt64(),
+                                        moves["partitions"].asInt64());
+    if (moves["bytes"].asInt64() == 0) {
+        return moves["partitions"].asInt64() == 0 ? std::string() : partitions;
+    }
     const auto rate = moves["rate"].asInt64();
-    return fmt::format(", {} of {} copied{}", rounded_size(moves["bytes_done"].asInt64()),
+    return fmt::format("{}, {} of {} copied{}", partitions,
+                       rounded_size(moves["bytes_done"].asInt64()),
                        rounded_size(moves["bytes"].asInt64()),
                        rate > 0 ? fmt::format(" at {}/s", rounded_size(rate)) : "");
 }
@@ -63,18 +70,20 @@ std::string note_of(const Json::Value& node, const Json::Value& operation) {
 std::string felt(const Json::Value& operation) {
     const auto longest = operation["longest_wait_ms"].asInt64();
     return longest < 100 ? std::string()
-                         : fmt::format(", clients waited {:.1f} s at most",
+                         : fmt::format(", longest client stall {:.1f} s",
                                        static_cast<double>(longest) / 1000);
 }
 
 // Where only a person takes it further.
 std::string next_step(const std::string& id, const std::string& state) {
-    return state == "HALTED" ? fmt::format(
-                                   "next: mend that node (ballast node show NODE), then ballast "
-                                   "operations resume {0}; or cancel {0}\n",
-                                   id)
+    return state == "HALTED"
+               ? fmt::format(
+                     "next: fix the failed node (see `ballast node show NODE`), then run `ballast "
+                     "operations resume {0}`; or run `ballast operations cancel {0}`\n",
+                     id)
            : state == "PAUSED"
-               ? fmt::format("next: ballast operations resume {0}, or cancel {0}\n", id)
+               ? fmt::format(
+                     "next: ballast operations resume {0}, or ballast operations cancel {0}\n", id)
                : std::string();
 }
 
@@ -83,7 +92,7 @@ std::string next_step(const std::string& id, const std::string& state) {
 std::string wait_lines(const Json::Value& waits, const Terminal& terminal) {
     std::string out;
     for (const auto& wait : waits) {
-        out += fmt::format("  waits: {}  {}\n",
+        out += fmt::format("  waiting: {}  {}\n",
                            terminal.paint(Colour::yellow, text_member(wait, "code")),
                            text_member(wait, "message"));
     }
@@ -92,12 +101,12 @@ std::string wait_lines(const Json::Value& waits, const Terminal& terminal) {
 
 std::string operation_list_page(const Json::Value& answer, const Terminal& terminal) {
     if (answer["operations"].empty()) {
-        return "there was no operation yet (ballast roll begins one)\n";
+        return "no operation has run on this cluster yet\n";
     }
     Table table({{.title = "ID"},
                  {.title = "STATE"},
                  {.title = "NODES", .right = true},
-                 {.title = "BEGAN"},
+                 {.title = "STARTED"},
                  {.title = "BY"},
                  {.title = "REASON"}});
     for (const auto& operation : answer["operations"]) {
@@ -156,6 +165,22 @@ std::vector<std::string> history_lines(const Json::Value& operation, const std::
         }
     }
     return lines;
+}
+
+std::string ProgressLog::next_line(const Json::Value& operation, SteadyTime now) {
+    constexpr std::chrono::seconds kInterval{5};
+    const auto progress = moved(operation["moves"]);
+    if (progress.empty() || (printed_at_ && now - *printed_at_ < kInterval)) {
+        return {};
+    }
+    auto line = fmt::format("{}: {}{}{}\n", text_member(operation, "id"),
+                            text_member(operation, "state"), progress, time_left(operation));
+    if (line == printed_) {
+        return {};
+    }
+    printed_ = std::move(line);
+    printed_at_ = now;
+    return printed_;
 }
 
 }  // namespace ballast::cli

@@ -3,9 +3,11 @@
 
 #include <json/value.h>
 
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "common/clock.hpp"
 #include "coordinator/cli/terminal.hpp"
 
 namespace ballast::cli {
@@ -23,5 +25,16 @@ std::string wait_lines(const Json::Value& waits, const Terminal& terminal);
 
 // Its history since that moment (RFC 3339 as in the answer; empty: all), a line for each step.
 std::vector<std::string> history_lines(const Json::Value& operation, const std::string& after);
+
+// The progress of a reassignment for a log, where nothing can be redrawn.
+class ProgressLog {
+  public:
+    // Empty if the operation moves no replicas, nothing has changed, or the last line is recent.
+    std::string next_line(const Json::Value& operation, SteadyTime now);
+
+  private:
+    std::string printed_;
+    std::optional<SteadyTime> printed_at_;
+};
 
 }  // namespace ballast::cli

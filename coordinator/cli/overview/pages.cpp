@@ -35,9 +35,9 @@ std::string seconds(const Json::Value& value, const char* name) {
 }
 
 std::string facts_age(const Json::Value& answer) {
-    return answer["age_seconds"].isNumeric()
-               ? fmt::format("facts at most {:.1f} s old", answer["age_seconds"].asDouble())
-               : std::string("nothing is known yet");
+    return answer["age_seconds"].isNumeric() ? fmt::format("cluster state is at most {:.1f} s old",
+                                                           answer["age_seconds"].asDouble())
+                                             : std::string("cluster state is not known yet");
 }
 
 Colour verdict_colour(const std::string& verdict) {
@@ -103,6 +103,28 @@ void add_server(Table& table, const Json::Value& node) {
     table.add(std::move(cells));
 }
 
+void add_controller(Table& table, const Json::Value& node, const Json::Value& quorum) {
+    auto cells = common_cells(node);
+    cells.insert(cells.end(), {{quorum["leader"] == node["name"] ? "leader" : ""},
+                               {disk(node)},
+                               {tenths(node, "heard_seconds_ago")}});
+    table.add(std::move(cells));
+}
+
+// Empty for a cluster without KRaft controllers.
+std::string quorum_line(const Json::Value& quorum) {
+    if (quorum["wanted"].asInt() == 0) {
+        return {};
+    }
+    const auto leader = text_member(quorum, "leader");
+    return fmt::format("controller quorum: {} of {} controllers serving, {}{}\n",
+                       number(quorum, "serving"), number(quorum, "wanted"),
+                       leader.empty() ? "no known leader" : "leader " + leader,
+                       quorum["synced_followers"].isIntegral()
+                           ? ", followers in sync: " + number(quorum, "synced_followers")
+                           : "");
+}
+
 // What `plan roll` would say, in a line.
 std::string restart_line(const Json::Value& health) {
     constexpr std::size_t kShown = 6;
@@ -114,14 +136,14 @@ std::string restart_line(const Json::Value& health) {
         }
     }
     if (!health["restart_blocked"].asBool()) {
-        return "each node may be restarted now, in turn (ballast plan roll shows the order)\n";
+        return "a rolling restart is safe now (`ballast plan roll` shows the order)\n";
     }
     if (nodes.empty()) {  // an older coordinator's
-        return "some nodes must not be stopped now (ballast may-stop NODE tells which)\n";
+        return "some nodes must not be stopped now (check a node with `ballast may-stop NODE`)\n";
     }
     const auto all = nodes.size();
     nodes.resize(std::min(all, kShown));
-    return fmt::format("not to be restarted now: {}{} (ballast plan roll says why)\n",
+    return fmt::format("not safe to restart now: {}{} (`ballast plan roll` shows why)\n",
                        fmt::join(nodes, ", "),
                        all > kShown ? fmt::format(" and {} more", all - kShown) : "");
 }
@@ -160,7 +182,7 @@ std::string top_page(const Json::Value& nodes, const Terminal& terminal) {
                    {.title = "UNDER-MIN-ISR", .right = true},
                    {.title = "DISK", .right = true},
                    {.title = "RACK"},
-                   {.title = "HEARD", .right = true}});
+                   {.title = "LAST-SEEN", .right = true}});
     Table servers({{.title = "SERVER"},
                    {.title = "STATE"},
                    {.title = "CODE"},
@@ -171,16 +193,30 @@ std::string top_page(const Json::Value& nodes, const Terminal& terminal) {
                    {.title = "CONNECTIONS", .right = true},
                    {.title = "OUTSTANDING", .right = true},
                    {.title = "DISK", .right = true},
-                   {.title = "HEARD", .right = true}});
+                   {.title = "LAST-SEEN", .right = true}});
+    Table controllers({{.title = "CONTROLLER"},
+                       {.title = "STATE"},
+                       {.title = "CODE"},
+                       {.title = "ROLE"},
+                       {.title = "DISK", .right = true},
+                       {.title = "LAST-SEEN", .right = true}});
+    bool has_controllers = false;
+    bool has_servers = false;
     for (const auto& node : nodes["nodes"]) {
         if (node["role"] == "kafka") {
             add_broker(brokers, node);
+        } else if (node["role"] == "controller") {
+            add_controller(controllers, node, nodes["controllers"]);
+            has_controllers = true;
         } else {
             add_server(servers, node);
+            has_servers = true;
         }
     }
-    return fmt::format("{}\n{}\n{}\n", brokers.render(terminal), servers.render(terminal),
-                       facts_age(nodes));
+    return fmt::format("{}\n{}{}{}{}\n", brokers.render(terminal),
+                       has_controllers ? controllers.render(terminal) + "\n" : "",
+                       has_servers ? servers.render(terminal) + "\n" : "",
+                       quorum_line(nodes["controllers"]), facts_age(nodes));
 }
 
 std::string may_stop_page(const Json::Value& answer, const Terminal& terminal) {
@@ -195,8 +231,8 @@ std::string may_stop_page(const Json::Value& answer, const Terminal& terminal) {
     return fmt::format(
         "{}: {} {} ({})\n{}", terminal.paint(said == "no" ? Colour::red : Colour::yellow, said),
         names(answer["nodes"]),
-        said == "no" ? (one ? "must not be stopped now" : "must not be stopped now together")
-                     : "cannot be judged",
+        said == "no" ? (one ? "must not be stopped now" : "must not be stopped together now")
+                     : "may or may not be safe to stop",
         facts_age(answer),
         blocker_lines(answer["blockers"], terminal, said == "no" ? Colour::red : Colour::yellow));
 }
@@ -221,7 +257,7 @@ std::string plan_page(const Json::Value& plan, const Terminal& terminal) {
                            text_member(plan["last"], "why"));
     }
     if (!plan["costs"].empty()) {
-        out += "\nunavailable meanwhile, as allowed:\n" +
+        out += "\nunavailable during the restart (allowed by --allow-unavailable):\n" +
                blocker_lines(plan["costs"], terminal, Colour::yellow);
     }
     if (!plan["refused"].empty()) {
@@ -235,8 +271,8 @@ std::string plan_page(const Json::Value& plan, const Terminal& terminal) {
         }
     }
     return out + (plan["batches"].empty()
-                      ? fmt::format("\nno node is stopped by this plan ({})\n", facts_age(plan))
-                      : fmt::format("\nexpected: {} in all ({})\n",
+                      ? fmt::format("\nthis plan restarts no node ({})\n", facts_age(plan))
+                      : fmt::format("\nexpected duration: {} ({})\n",
                                     seconds(plan, "expected_seconds"), facts_age(plan)));
 }
 

@@ -96,9 +96,11 @@ TEST_F(SettleRack, AsksBeforeEachStart) {
     EXPECT_FALSE(settle());
     EXPECT_EQ(kept(), "");
     EXPECT_THAT(asked_by_, ElementsAre("kafka-0", "kafka-0", "kafka-0", "kafka-0"));
-    EXPECT_THAT(told_, ElementsAre("its machine is in rack eu-1a",
-                                   "its machine is in rack eu-1b, and was in rack eu-1a",
-                                   "its machine is in no rack, and was in rack eu-1b"));
+    EXPECT_THAT(
+        told_, ElementsAre(
+                   "the broker's Kubernetes node is in rack eu-1a",
+                   "the broker's Kubernetes node is in rack eu-1b; previously it was in rack eu-1a",
+                   "the broker's Kubernetes node is in no rack; previously it was in rack eu-1b"));
 }
 
 TEST_F(SettleRack, WaitsForTheFirstAnswer) {
@@ -108,8 +110,8 @@ TEST_F(SettleRack, WaitsForTheFirstAnswer) {
     ASSERT_TRUE(waits);
     EXPECT_EQ(waits->step, StartStep::wait);
     EXPECT_EQ(waits->finding.code, "RACK_UNKNOWN");
-    EXPECT_THAT(waits->finding.reason,
-                AllOf(HasSubstr("which rack its machine is in"), HasSubstr("needs the verb get")));
+    EXPECT_THAT(waits->finding.reason, AllOf(HasSubstr("the rack of this broker's Kubernetes node"),
+                                             HasSubstr("needs the verb get")));
     EXPECT_GT(waits->look_again.count(), 0);
     EXPECT_FALSE(kept());
 }

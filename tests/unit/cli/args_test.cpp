@@ -232,6 +232,39 @@ TEST(Args, TakesWordsAboutTheDocument) {
     EXPECT_EQ(command<SettingOptions>("config get kafka-0 log.dirs").key, "log.dirs");
 }
 
+TEST(Args, TimeoutImpliesWaitOnEveryCommandThatStartsAnOperation) {
+    const auto check = [](const auto& options) {
+        EXPECT_TRUE(options.wait);
+        EXPECT_EQ(options.deadline.timeout, std::chrono::minutes(5));
+    };
+    check(command<RollOptions>("roll --timeout 5m"));
+    check(command<ScaleOptions>("scale kafka 4 --timeout 5m"));
+    check(command<RebalanceOptions>("rebalance --timeout 5m"));
+    check(command<ApplyOptions>("apply c.yaml --timeout 5m -o json"));
+    check(command<EditOptions>("edit --timeout 5m -o json"));
+    for (const std::string step : {"--to 4.4.0", "finalize", "revert"}) {
+        check(command<UpgradeOptions>("upgrade " + step + " --timeout 5m -o json"));
+    }
+    for (const std::string verb : {"rollback", "resume", "cancel", "pause", "watch"}) {
+        check(command<OperationOptions>("operations " + verb + " --timeout 5m"));
+    }
+    for (const std::string goal : {"kraft", "revert", "finalize"}) {
+        EXPECT_EQ(
+            command<MigrateOptions>("migrate " + goal + " --timeout 5m -o json").deadline.timeout,
+            std::chrono::minutes(5));
+    }
+    const auto unlimited = command<OperationOptions>("operations rollback --wait");
+    EXPECT_TRUE(unlimited.wait);
+    EXPECT_FALSE(unlimited.deadline.timeout);
+    EXPECT_FALSE(command<RollOptions>("roll").wait);
+}
+
+TEST(Args, ShowsTheCurrentRevisionWithoutANumber) {
+    const auto current = command<RevisionsOptions>("revisions show");
+    EXPECT_TRUE(current.is_show && current.numbers.empty());
+    EXPECT_FALSE(command<RevisionsOptions>("revisions").is_show);
+}
+
 TEST(Args, TakesAcls) {
     const auto acl = command<AclOptions>(
         "acl remove ann read write --topic a --topic b --prefix --host 10.0.0.7 --deny");

@@ -59,8 +59,8 @@ TEST(DocumentEdit, SaysWhatIsWrong) {
         const auto changed = with_values({}, std::vector{assignment});
         return changed ? std::string() : changed.error().message;
     };
-    EXPECT_THAT(says("num.io.threads"), HasSubstr("KEY=VALUE is wanted"));
-    EXPECT_THAT(says("=3"), HasSubstr("KEY=VALUE is wanted"));
+    EXPECT_THAT(says("num.io.threads"), HasSubstr("expected KEY=VALUE"));
+    EXPECT_THAT(says("=3"), HasSubstr("expected KEY=VALUE"));
     EXPECT_THAT(says("kafka.replica=3"), HasSubstr("did you mean"));
     EXPECT_THAT(says("kafka.replicas=many"), HasSubstr("kafka.replicas"));
     EXPECT_THAT(says("kafka.jvm.options=["), HasSubstr("--set"));

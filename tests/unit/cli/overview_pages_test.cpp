@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "coordinator/cli/overview/operation_pages.hpp"
 #include "tests/unit/cli/page_fixture.hpp"
 
 namespace ballast::cli {
@@ -22,26 +23,26 @@ TEST_F(OverviewPages, HealthHasTheVerdictItsReasonsAndWhatToDo) {
                     {"code":"RF_ONE","severity":"info","message":"1 partition","next_step":""}]})"),
                                   terminal_);
     EXPECT_EQ(page,
-              "demo: DEGRADED (facts at most 1.2 s old)\n"
+              "demo: DEGRADED (cluster state is at most 1.2 s old)\n"
               "\nwarning  AT_MIN_ISR  6 partitions (a-0) wait\n"
               "    next: wait until they are back\n"
               "\ninfo  RF_ONE  1 partition\n"
-              "\nsome nodes must not be stopped now (ballast may-stop NODE tells which)\n");
+              "\nsome nodes must not be stopped now (check a node with `ballast may-stop NODE`)\n");
 }
 
 TEST_F(OverviewPages, HealthNamesWhomAPlanRefuses) {
     EXPECT_THAT(health_page(json(R"({"restart_blocked":false,"restart_blockers":[]})"), terminal_),
-                HasSubstr("\neach node may be restarted now, in turn (ballast plan roll"));
+                HasSubstr("\na rolling restart is safe now (`ballast plan roll`"));
     EXPECT_THAT(health_page(json(R"({"restart_blocked":true,"restart_blockers":[
                     {"node":"kafka-0","code":"RF_ONE"},{"node":"kafka-0","code":"RF_AT_MIN_ISR"},
                     {"node":"kafka-1","code":"RF_ONE"}]})"),
                             terminal_),
-                HasSubstr("\nnot to be restarted now: kafka-0, kafka-1 (ballast plan roll"));
+                HasSubstr("\nnot safe to restart now: kafka-0, kafka-1 (`ballast plan roll`"));
     EXPECT_THAT(health_page(json(R"({"restart_blocked":true,"restart_blockers":[{"node":"a"},
                     {"node":"b"},{"node":"c"},{"node":"d"},{"node":"e"},{"node":"f"},{"node":"g"},
                     {"node":"h"}]})"),
                             terminal_),
-                HasSubstr("a, b, c, d, e, f and 2 more (ballast"));
+                HasSubstr("a, b, c, d, e, f and 2 more (`ballast"));
 }
 
 TEST_F(OverviewPages, TopHasATableForEachRoleAndDashesForTheUnknown) {
@@ -59,25 +60,63 @@ TEST_F(OverviewPages, TopHasATableForEachRoleAndDashesForTheUnknown) {
                       "latency_avg_ms":0.5,"latency_max_ms":7,"connections":4,"outstanding":0}}]})"),
                                terminal_);
     EXPECT_THAT(page, AllOf(HasSubstr("kafka-0"), HasSubstr("controller"), HasSubstr("75%"),
-                            HasSubstr("leader"), HasSubstr("facts at most 0.5 s old")));
+                            HasSubstr("leader"), HasSubstr("cluster state is at most 0.5 s old")));
     EXPECT_THAT(page, HasSubstr("kafka-1  UNKNOWN  -"));
+}
+
+TEST_F(OverviewPages, TopShowsTheControllerQuorumInKraftMode) {
+    auto nodes = json(R"({"nodes":[{"name":"kafka-0","role":"kafka","state":"SERVING"}],
+        "controllers":{"wanted":3,"serving":2,"leader":"kafka-0","synced_followers":1}})");
+    EXPECT_THAT(top_page(nodes, terminal_),
+                AllOf(HasSubstr("controller quorum: 2 of 3 controllers serving, leader kafka-0, "
+                                "followers in sync: 1\n"),
+                      Not(HasSubstr("SERVER")), Not(HasSubstr("CONTROLLER"))));
+    nodes["nodes"].append(json(R"({"name":"controller-1","role":"controller","state":"SERVING"})"));
+    nodes["controllers"]["leader"] = "controller-1";
+    EXPECT_THAT(
+        top_page(nodes, terminal_),
+        AllOf(HasSubstr("CONTROLLER"), testing::ContainsRegex("controller-1 +SERVING +- +leader"),
+              Not(HasSubstr("SERVER"))));
+}
+
+TEST_F(OverviewPages, AReassignmentIsLoggedWhenItChangesAndAtMostEveryFiveSeconds) {
+    using std::chrono::seconds;
+    auto operation = json(R"({"id":"rebalance-3","state":"RUNNING","eta_seconds":30,"moves":{
+        "partitions":8,"partitions_done":2,"bytes":41943040,"bytes_done":10485760,
+        "rate":1048576}})");
+    ProgressLog log;
+    const SteadyTime start;
+    EXPECT_EQ(log.next_line(operation, start),
+              "rebalance-3: RUNNING, 2 of 8 partitions, 10 MiB of 40 MiB copied at 1 MiB/s, about "
+              "30s left\n");
+    EXPECT_EQ(log.next_line(operation, start + seconds{6}), "");
+    operation["moves"]["partitions_done"] = 3;
+    EXPECT_THAT(log.next_line(operation, start + seconds{7}), HasSubstr("3 of 8 partitions"));
+    operation["moves"]["partitions_done"] = 4;
+    EXPECT_EQ(log.next_line(operation, start + seconds{11}), "");
+    EXPECT_THAT(log.next_line(operation, start + seconds{12}), HasSubstr("4 of 8 partitions"));
+    EXPECT_EQ(ProgressLog().next_line(json(R"({"id":"roll-1","state":"RUNNING"})"), start), "");
 }
 
 TEST_F(OverviewPages, MayStopSaysYesNoOrThatItCannotBeJudged) {
     EXPECT_EQ(may_stop_page(json(R"({"answer":"yes","nodes":["kafka-1"],"blockers":[],
                                      "age_seconds":0.2})"),
                             terminal_),
-              "yes: kafka-1 may be stopped now (facts at most 0.2 s old)\n");
+              "yes: kafka-1 may be stopped now (cluster state is at most 0.2 s old)\n");
     EXPECT_EQ(may_stop_page(json(R"({"answer":"no","nodes":["kafka-0","kafka-1"],"age_seconds":1,
                                      "blockers":[{"code":"UNDER_MIN_ISR","message":"because"}]})"),
                             terminal_),
-              "no: kafka-0, kafka-1 must not be stopped now together (facts at most 1.0 s old)\n"
+              "no: kafka-0, kafka-1 must not be stopped together now (cluster state is at most 1.0 "
+              "s old)\n"
               "  UNDER_MIN_ISR  because\n");
-    EXPECT_THAT(may_stop_page(json(R"({"answer":"unknown","nodes":["kafka-1"],"age_seconds":null,
+    EXPECT_THAT(
+        may_stop_page(json(R"({"answer":"unknown","nodes":["kafka-1"],"age_seconds":null,
                                        "blockers":[{"code":"NO_SNAPSHOT","message":"none"}]})"),
-                              terminal_),
-                AllOf(HasSubstr("unknown: kafka-1 cannot be judged (nothing is known yet)"),
-                      HasSubstr("NO_SNAPSHOT  none")));
+                      terminal_),
+        AllOf(
+            HasSubstr(
+                "unknown: kafka-1 may or may not be safe to stop (cluster state is not known yet)"),
+            HasSubstr("NO_SNAPSHOT  none")));
 }
 
 TEST_F(OverviewPages, APlanHasItsBatchesAndItsRefusals) {
@@ -88,11 +127,14 @@ TEST_F(OverviewPages, APlanHasItsBatchesAndItsRefusals) {
         "costs":[{"code":"RF_ONE","message":"one is away"}],
         "refused":[{"node":"kafka-2","code":"RF_AT_MIN_ISR","message":"cannot be written"}]})"),
                                 terminal_);
-    EXPECT_THAT(page, AllOf(HasSubstr("kafka-1, kafka-4"), HasSubstr("1m5s"),
-                            HasSubstr("last: kafka-0: it is the controller"),
-                            HasSubstr("unavailable meanwhile, as allowed:\n  RF_ONE"),
-                            HasSubstr("refused:\n  kafka-2  RF_AT_MIN_ISR  cannot be written")));
-    EXPECT_THAT(page, HasSubstr("expected: 1m35s in all (facts at most 0.3 s old)"));
+    EXPECT_THAT(
+        page,
+        AllOf(
+            HasSubstr("kafka-1, kafka-4"), HasSubstr("1m5s"),
+            HasSubstr("last: kafka-0: it is the controller"),
+            HasSubstr("unavailable during the restart (allowed by --allow-unavailable):\n  RF_ONE"),
+            HasSubstr("refused:\n  kafka-2  RF_AT_MIN_ISR  cannot be written")));
+    EXPECT_THAT(page, HasSubstr("expected duration: 1m35s (cluster state is at most 0.3 s old)"));
 }
 
 TEST_F(OverviewPages, WhatAnotherVersionLeavesOutDoesNotHurt) {

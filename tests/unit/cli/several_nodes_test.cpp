@@ -38,13 +38,13 @@ TEST_F(Ended, WellSaysNothing) {
 
 TEST_F(Ended, WithoutANodeIsNoSuccess) {
     EXPECT_EQ(report("DONE", "", "", "it was stopped on purpose meanwhile"), 1);
-    EXPECT_EQ(fake.err, "error: kafka-0 was left out: it was stopped on purpose meanwhile\n");
+    EXPECT_EQ(fake.err, "error: kafka-0 was skipped: it was stopped on purpose meanwhile\n");
 }
 
 TEST_F(Ended, ByAFailureNamesItAndWhoWasNotTouched) {
     EXPECT_EQ(report("CANCELLED", "NODE_FAILED", "kafka-1 is HELD"), 1);
     EXPECT_EQ(fake.err,
-              "error: kafka-1 is HELD\nnext: ballast events --since 10m\nnot touched: kafka-2\n");
+              "error: kafka-1 is HELD\nnext: ballast events --since 10m\nnot processed: kafka-2\n");
 }
 
 TEST_F(Ended, HasTheExitCodesOfOneNode) {
