@@ -70,6 +70,9 @@ int report_end(const Json::Value& operation, Terminal& terminal) {
             ? std::string("next: ballast events --since 10m\n")
             : fmt::format("next: ballast operations resume {0}, or ballast operations cancel {0}\n",
                           id));
+    for (const auto& name : untouched) {
+        terminal.result()["not_processed"].append(name);
+    }
     if (!untouched.empty()) {
         terminal.write_error(fmt::format("not processed: {}\n", join(untouched, ", ")));
     }
