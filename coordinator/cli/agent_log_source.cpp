@@ -74,7 +74,7 @@ class AgentLogSource final : public LogSource {
                       read_log({.address = node.address, .port = node.ports.control}, context_,
                                target_of(path_, query), on_chunk),
                       [&result](const std::exception_ptr& failure, Result<void> ended) {
-                          result = failure ? fail(ErrorKind::internal, "reading the log failed")
+                          result = failure ? fail(ErrorKind::internal, "cannot read the log")
                                            : std::move(ended);
                       });
         io.run();

@@ -14,6 +14,7 @@
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/interrupt_wait.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
+#include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/several_nodes.hpp"
 
 namespace ballast::cli {
@@ -29,7 +30,9 @@ Result<UpgradeRequest> request_of(const AgentUpgradeOptions& options) {
                     fmt::format("{}: {}", options.binary.string(), error.message()));
     }
     if (!std::filesystem::is_regular_file(binary, error) || ::access(binary.c_str(), X_OK) != 0) {
-        return fail(ErrorKind::not_found, binary.string() + " is not a program that you may run");
+        return fail(
+            ErrorKind::not_found,
+            binary.string() + " is not an executable file, or you lack permission to run it");
     }
     TRY(const std::string content, read_file(binary, kLargestBinary));
     return UpgradeRequest{
@@ -63,11 +66,15 @@ std::optional<int> upgrade_by_coordinator(const UpgradeRequest& request, const C
     const auto before = look(agents, chosen.nodes);
     const auto line = [&](const std::string& name, SteadyTime::duration took) {
         const auto node = std::ranges::find(chosen.nodes, name, &NodeIdentity::name);
-        return upgraded_line(
-            terminal, name,
-            {.before = before.at(name), .after = look(agents, {*node}).at(name), .took = took});
+        const UpgradeOutcome outcome{
+            .before = before.at(name), .after = look(agents, {*node}).at(name), .took = took};
+        record_node(terminal,
+                    {.name = name, .state = outcome.after.state, .message = describe(outcome)});
+        return upgraded_line(terminal, name, outcome);
     };
-    return have_done(choice, {.request = body, .most = {}, .line = line}, terminal);
+    // The timeout is per node. The extra one lets the coordinator report a stuck node first.
+    const auto most = request.timeout * (std::ssize(chosen.nodes) + 1);
+    return have_done(choice, {.request = body, .most = most, .line = line}, terminal);
 }
 
 }  // namespace

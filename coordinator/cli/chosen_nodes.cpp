@@ -25,8 +25,8 @@ Result<ChosenNodes> find_nodes_of(const ClusterChoice& choice,
     for (const auto& node : chosen.nodes) {
         if (!names.empty() && role != "all" && role != to_string(node.role)) {
             return fail(ErrorKind::invalid,
-                        fmt::format("--role {} and --node {} exclude each other: leave one out",
-                                    role, node.name));
+                        fmt::format("--role {} conflicts with --node {}: omit one of them", role,
+                                    node.name));
         }
     }
     return chosen;
@@ -45,11 +45,12 @@ Result<void> check_bootstrap(const std::string& bootstrap, const ClusterChoice& 
             return {};
         }
     }
-    return fail(ErrorKind::invalid,
-                fmt::format("{} is no broker of {} ({}): leave it out, choose another cluster with "
-                            "--name, or use `ballast kafka TOOL --bootstrap-server {}`",
-                            bootstrap, cluster.nodes.front().cluster, bootstrap_of(cluster.nodes),
-                            bootstrap));
+    return fail(
+        ErrorKind::invalid,
+        fmt::format("{} is not a broker of cluster {} ({}): omit the address, select another "
+                    "cluster with --name, or use `ballast kafka TOOL --bootstrap-server {}`",
+                    bootstrap, cluster.nodes.front().cluster, bootstrap_of(cluster.nodes),
+                    bootstrap));
 }
 
 }  // namespace ballast::cli

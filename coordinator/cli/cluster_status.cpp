@@ -53,29 +53,29 @@ NodeStatus node_status(const NodeIdentity& node, const Result<agent_api::NodeRep
                        const InitSighting& init) {
     if (!report && report.error().kind == ErrorKind::invalid) {
         return unknown(node, "BAD_ANSWER",
-                       "its agent's answer is wrong: " + report.error().message);
+                       "its agent sent an invalid response: " + report.error().message);
     }
     if (!report && !init.lives && init.lost_jvm != 0) {
         auto row = unknown(node, "INIT_LOST",
-                           fmt::format("its ballast-init was killed and its JVM, process {}, goes "
-                                       "on with nobody to look after it; `ballast up` puts that "
-                                       "right",
+                           fmt::format("its ballast-init was killed, and its JVM (process {}) is "
+                                       "running unsupervised; run `ballast up` to fix this",
                                        init.lost_jvm));
         row.pid = init.lost_jvm;
         return row;
     }
     if (!report && !init.lives && !init.stopped.empty()) {
-        auto row = unknown(node, "NODE_DOWN", "stopped by `ballast down`, `ballast up` starts it");
+        auto row =
+            unknown(node, "NODE_DOWN", "stopped by `ballast down`; run `ballast up` to start it");
         row.state = "STOPPED";
         row.since = init.stopped;
         return row;
     }
     if (!report && !init.lives) {
-        return unknown(node, "NODE_DOWN", "its ballast-init does not run");
+        return unknown(node, "NODE_DOWN", "its ballast-init is not running");
     }
     if (!report) {
         return unknown(node, "AGENT_UNREACHABLE",
-                       "its agent does not answer: " + report.error().message);
+                       "its agent is not responding: " + report.error().message);
     }
     return to_status(node, *report);
 }

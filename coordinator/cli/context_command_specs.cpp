@@ -7,50 +7,63 @@ namespace {
 CommandSpec context_add() {
     return {
         .path = "context add",
-        .summary = "give a cluster elsewhere a name here",
+        .summary = "Register a remote cluster under a local name",
         .text =
-            "In Kubernetes `ballast COMMAND --name NAME` does it there from then on, by `kubectl "
-            "exec` in the coordinator's pod: whoever may do that may do this. Machines are asked "
-            "directly, with the keys of the operator's archive.",
-        .arguments = {{.value = value(ValueKind::text, "NAME"), .help = "as --name has it"}},
+            "Afterward, `ballast COMMAND --name NAME` runs against that cluster.\nFor a cluster in "
+            "Kubernetes, each command runs in the coordinator's pod through `kubectl exec`, so "
+            "anyone who is allowed to exec into that pod can manage the cluster. For a cluster on "
+            "dedicated hosts, Ballast connects directly, using the keys in the operator bundle.",
+        .arguments = {{.value = value(ValueKind::text, "NAME"),
+                       .help = "The name to use with --name"}},
         .options = {{.name = "kubernetes",
                      .value = flag(),
-                     .help = "it was installed by its Helm chart"},
+                     .help = "The cluster was installed with the Helm chart"},
                     {.name = "archive",
                      .value = value(ValueKind::file, "FILE"),
-                     .help = "it is on machines: NAME-operator.tar.gz of `ballast nodes prepare`"},
+                     .help = "For a cluster on dedicated hosts, the operator bundle "
+                             "NAME-operator.tar.gz from `ballast nodes prepare`"},
                     {.letter = 'n',
                      .name = "namespace",
                      .value = value(ValueKind::text, "NAMESPACE"),
-                     .help = "where it is (default: kubectl's own)"},
+                     .help = "Kubernetes namespace (default: kubectl's current namespace)"},
                     {.name = "release",
                      .value = value(ValueKind::text, "RELEASE"),
-                     .help = "its Helm release (default: NAME)"},
+                     .help = "Helm release name (default: NAME)"},
                     {.name = "kubectl-context",
                      .value = value(ValueKind::text, "CONTEXT"),
-                     .help = "of kubectl's configuration (default: whichever is current)"}},
-        .examples = {{"ballast context add demo --kubernetes -n default", ""},
-                     {"ballast context add demo --archive demo-operator.tar.gz", "on machines"},
-                     {"ballast health --name demo", "asks it"}},
-        .exit_codes = {{0, "kept"}, {4, "refused: the name is another cluster's"}}};
+                     .help =
+                         "The kubectl context to use (default: the current one at each command)"},
+                    result_output()},
+        .examples = {{"ballast context add demo --kubernetes -n default",
+                      "Register the Helm release demo"},
+                     {"ballast context add demo --archive demo-operator.tar.gz",
+                      "Register a cluster on dedicated hosts"},
+                     {"ballast health --name demo", "Check the health of the registered cluster"}},
+        .exit_codes = {{0, "the context was added"},
+                       {1, "a file could not be read or written"},
+                       {4, "refused: the name already refers to another cluster"}}};
 }
 
 CommandSpec context_list() {
     return {.path = "context list",
-            .summary = "show the named clusters in Kubernetes",
-            .text = "Those of this machine are in `ballast names clusters`.",
+            .summary = "List the registered Kubernetes clusters",
+            .text =
+                "Lists the contexts that were added with --kubernetes. To list local clusters and "
+                "clusters on dedicated hosts, run `ballast names clusters`.",
             .options = {output({"table", "json", "yaml"})},
-            .examples = {{"ballast context list", ""}},
-            .exit_codes = {{0, "shown"}}};
+            .examples = {{"ballast context list", "List all Kubernetes contexts"}},
+            .exit_codes = {{0, "the contexts were listed"}}};
 }
 
 CommandSpec context_remove() {
     return {.path = "context remove",
-            .summary = "forget a name; its cluster is not touched",
-            .text = "",
-            .arguments = {{.value = value(ValueKind::text, "NAME"), .help = "of `context list`"}},
-            .examples = {{"ballast context remove demo", ""}},
-            .exit_codes = {{0, "forgotten"}, {1, "there is no such name"}}};
+            .summary = "Remove a Kubernetes context",
+            .text = "Removes only the local name. The cluster itself is not changed.",
+            .arguments = {{.value = value(ValueKind::text, "NAME"),
+                           .help = "A name from `ballast context list`"}},
+            .options = {result_output()},
+            .examples = {{"ballast context remove demo", "Remove the context demo"}},
+            .exit_codes = {{0, "the context was removed"}, {1, "the context does not exist"}}};
 }
 
 }  // namespace

@@ -40,6 +40,13 @@ std::string render(const std::vector<Context>& contexts, OutputFormat format,
                                           : table.render(terminal);
 }
 
+int report_added(const std::string& name, const char* platform, Terminal& terminal) {
+    terminal.result()["name"] = name;
+    terminal.result()["platform"] = platform;
+    terminal.write(fmt::format("context {0} was added; next: ballast health --name {0}\n", name));
+    return 0;
+}
+
 // Of files of this machine, or of `ballast` itself.
 template <class... Local>
 bool is_one_of(const Command& command) {
@@ -50,18 +57,18 @@ bool is_one_of(const Command& command) {
 
 int run_context_add(const ContextAddOptions& options, Terminal& terminal) {
     if (options.archive.empty() == !options.kubernetes) {
-        return report_error(terminal, {ErrorKind::invalid,
-                                       "say where it runs: --kubernetes, or --archive FILE "
-                                       "of `ballast nodes prepare`",
-                                       {}});
+        return report_error(terminal,
+                            {ErrorKind::invalid,
+                             "specify where the cluster runs: either --kubernetes, or --archive "
+                             "FILE with the operator bundle from `ballast nodes prepare`",
+                             {}});
     }
     if (!options.archive.empty()) {
         const auto added = add_cluster_of(options.archive, options.name);
         if (!added) {
             return report_error(terminal, added.error());
         }
-        terminal.write(fmt::format("{0} is kept; next: ballast health --name {0}\n", options.name));
-        return 0;
+        return report_added(options.name, "hosts", terminal);
     }
     const auto contexts = own_contexts();
     const Context context{.name = options.name,
@@ -72,8 +79,10 @@ int run_context_add(const ContextAddOptions& options, Terminal& terminal) {
     if (!added) {
         return report_error(terminal, added.error());
     }
-    terminal.write(fmt::format("{0} is kept; next: ballast health --name {0}\n", options.name));
-    return 0;
+    terminal.result()["release"] = context.release;
+    terminal.result()["namespace"] = context.name_space;
+    terminal.result()["kubectl_context"] = context.kubectl;
+    return report_added(options.name, "kubernetes", terminal);
 }
 
 int run_context_list(const ContextListOptions& options, Terminal& terminal) {
@@ -90,6 +99,8 @@ int run_context_remove(const ContextRemoveOptions& options, Terminal& terminal) 
     const auto contexts = own_contexts();
     const auto removed =
         contexts ? contexts->remove(options.name) : std::unexpected(contexts.error());
+    terminal.result()["name"] = options.name;
+    terminal.result()["removed"] = removed.has_value();
     return removed ? 0 : report_error(terminal, removed.error());
 }
 
@@ -123,12 +134,11 @@ std::optional<int> run_in_context(const Invocation& invocation, std::span<const 
     argv.push_back(nullptr);
     std::signal(SIGPIPE, SIG_DFL);
     ::execvp(argv.front(), argv.data());
-    return report_error(terminal,
-                        {ErrorKind::not_found,
-                         fmt::format("{} is in Kubernetes, and kubectl cannot be started: "
-                                     "{}",
-                                     name, std::generic_category().message(errno)),
-                         {}});
+    return report_error(
+        terminal, {ErrorKind::not_found,
+                   fmt::format("cluster {} runs in Kubernetes, but kubectl cannot be started: {}",
+                               name, std::generic_category().message(errno)),
+                   {}});
 }
 
 }  // namespace ballast::cli

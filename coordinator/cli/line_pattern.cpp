@@ -20,8 +20,9 @@ Result<LinePattern> LinePattern::make(const std::string& text) {
         pattern.expression_ =
             std::make_shared<Expression>(Expression{boost::regex(text, boost::regex::perl)});
     } catch (const boost::regex_error& error) {
-        return fail(ErrorKind::invalid, fmt::format("--grep: '{}' is not a regular expression: {}",
-                                                    text, error.what()));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("--grep: '{}' is not a valid regular expression: {}", text, error.what()));
     }
     return pattern;
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "common/text.hpp"
+#include "coordinator/cli/balance_requests.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/helm_release.hpp"
 #include "coordinator/cli/commands.hpp"
@@ -18,17 +19,27 @@ namespace {
 std::string in_words(const InstalledMachine& made) {
     std::string out;
     if (!made.ended.empty()) {
-        out +=
-            fmt::format("ended, since the cluster has them no more: {}\n", join(made.ended, ", "));
+        out += fmt::format("stopped because they are no longer part of the cluster: {}\n",
+                           join(made.ended, ", "));
     }
     if (!made.has_part) {
         return out + fmt::format(
-                         "This machine has no part in the cluster any more. What its nodes "
-                         "left is in {}: delete it when nobody needs it.\n",
+                         "This host is no longer part of the cluster. The data of its nodes "
+                         "remains in {}; delete it when you no longer need it.\n",
                          made.home.string());
     }
-    return out + (made.started.empty() ? "all of it runs already\n"
+    return out + (made.started.empty() ? "all services on this host are already running\n"
                                        : fmt::format("started: {}\n", join(made.started, ", ")));
+}
+
+Json::Value installed_result(const InstalledMachine& made) {
+    Json::Value out;
+    out["dir"] = made.home.string();
+    out["started"] = json_names(made.started);
+    out["removed"] = json_names(made.ended);
+    out["in_cluster"] = made.has_part;
+    out["systemd"] = made.kept_by_systemd;
+    return out;
 }
 
 }  // namespace
@@ -44,14 +55,14 @@ int run_nodes_prepare(const NodesPrepareOptions& options, const ClusterChoice& c
     if (!made) {
         return report_error(terminal, made.error());
     }
+    terminal.result() = bundles_result(*made);
     terminal.write(archive_table(*made, terminal));
     terminal.write(fmt::format(
-        "\nOn each machine, with its own archive:  ballast node install ARCHIVE\n"
-        "Then, here:  ballast status --name {0}\n"
-        "On another machine:  ballast context add {0} --archive {1}\n"
-        "The archives hold private keys. Machines reach each other, and clients the brokers, on "
-        "the "
-        "ports that docs/machines.md lists: in clear, so keep others out of that network.\n",
+        "\nOn each host, install its bundle:  ballast node install ARCHIVE\nThen check from here:  "
+        "ballast status --name {0}\nTo manage the cluster from elsewhere:  ballast context add {0} "
+        "--archive {1}\nThe bundles contain private keys. Hosts and clients use the ports listed "
+        "in docs/install-hosts.md. Kafka and ZooKeeper traffic is plaintext unless you configure "
+        "TLS, so restrict access to that network.\n",
         made->layout.cluster.cluster, made->archives.back().filename().string()));
     return 0;
 }
@@ -65,8 +76,8 @@ int run_coordinator_move(const CoordinatorMoveOptions& options, const ClusterCho
     if (!is_on_machines(*folder)) {
         return report_error(terminal,
                             {ErrorKind::refused,
-                             folder->root.string() + " is a cluster of this machine alone: its "
-                                                     "coordinator stays where the nodes are",
+                             folder->root.string() +
+                                 " is a single-host cluster, so its coordinator cannot be moved",
                              {}});
     }
     const auto in_force = document_in_force(choice);  // its machine may be lost
@@ -82,11 +93,12 @@ int run_coordinator_move(const CoordinatorMoveOptions& options, const ClusterCho
     if (!made) {
         return report_error(terminal, made.error());
     }
+    terminal.result() = bundles_result(*made);
     terminal.write(archive_table(*made, terminal));
     terminal.write(fmt::format(
-        "\n`ballast node install ARCHIVE` moves it: on the machine that had it, then on "
-        "{}, then on the others.\nOperators elsewhere: ballast context add {} "
-        "--archive {}\n",
+        "\nTo move the coordinator, run `ballast node install ARCHIVE` first on its current host, "
+        "then on {}, then on the other hosts.\nOn other operator workstations, run: ballast "
+        "context add {} --archive {}\n",
         options.machine, made->layout.cluster.cluster, made->archives.back().filename().string()));
     return 0;
 }
@@ -101,10 +113,12 @@ int run_node_install(const NodeInstallOptions& options, const ClusterChoice& cho
     if (!made) {
         return report_error(terminal, made.error());
     }
+    terminal.result() = installed_result(*made);
     terminal.write(in_words(*made));
     if (!made->kept_by_systemd && made->has_part) {
         terminal.write(
-            "There is no systemd to start it after a boot: run this command again then.\n");
+            "This host does not run systemd, so the services will not start at boot. Run this "
+            "command again after each reboot.\n");
     }
     return 0;
 }

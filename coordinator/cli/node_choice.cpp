@@ -14,13 +14,12 @@ Result<std::vector<NodeIdentity>> choose_nodes(const std::vector<NodeIdentity>& 
     std::ranges::transform(nodes, std::back_inserter(known), &NodeIdentity::name);
     for (const std::string& name : names) {
         if (std::ranges::find(known, name) == known.end()) {
-            return fail(
-                ErrorKind::not_found,
-                known.empty()
-                    ? fmt::format("there is no node {}: the cluster has none yet; "
-                                  "`ballast up` makes them",
-                                  name)
-                    : fmt::format("there is no node {}; there are: {}", name, join(known, ", ")));
+            return fail(ErrorKind::not_found,
+                        known.empty() ? fmt::format("there is no node {}: the cluster has no nodes "
+                                                    "yet; run `ballast up` to create them",
+                                                    name)
+                                      : fmt::format("there is no node {}; known nodes: {}", name,
+                                                    join(known, ", ")));
         }
     }
     std::vector<NodeIdentity> chosen;

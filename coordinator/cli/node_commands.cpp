@@ -87,12 +87,17 @@ int run_node_unit(const NodeUnitOptions& options, const ClusterChoice& choice, T
     if (!unit) {
         return report_error(terminal, unit.error());
     }
-    terminal.write(*unit);
+    terminal.result()["node"] = input->node.name;
+    terminal.result()["user"] = input->user;
+    terminal.result()["unit"] = *unit;
+    if (!terminal.collects_result()) {
+        terminal.write(*unit);
+    }
     if (input->node.secrets_dir.string().starts_with("/run/user/")) {
-        terminal.write_error(fmt::format(
-            "note: the node's secrets lie in {}, which is there only while {} is logged in\n"
-            "next: loginctl enable-linger {}\n",
-            input->node.secrets_dir.string(), input->user, input->user));
+        terminal.write_error(
+            fmt::format("note: the node's secrets are stored in {}, which exists only while {} is "
+                        "logged in\nnext: loginctl enable-linger {}\n",
+                        input->node.secrets_dir.string(), input->user, input->user));
     }
     return 0;
 }

@@ -42,7 +42,7 @@ Result<void> NodeLogReader::read_from(LogSource& source, bool follow, const std:
             auto line = parse_log_line(text);
             if (!line) {
                 if (!std::exchange(told, true)) {
-                    inbox_.note(lane_, "a line that is no log entry was left out");
+                    inbox_.note(lane_, "skipped a line that is not a log entry");
                 }
                 return true;
             }
@@ -55,7 +55,8 @@ Result<void> NodeLogReader::read_offline(const Error& why, const std::stop_token
     if (sources_.offline == nullptr) {
         return std::unexpected(why);
     }
-    inbox_.note(lane_, "its agent does not answer (" + why.message + "); reading its files");
+    inbox_.note(lane_,
+                "its agent is not responding (" + why.message + "); reading its files instead");
     return read_from(*sources_.offline, false, stop);
 }
 

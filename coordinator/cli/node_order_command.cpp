@@ -13,6 +13,7 @@
 #include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/interrupt_wait.hpp"
+#include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/orders.hpp"
 #include "coordinator/cli/overview/pages.hpp"
 #include "coordinator/cli/several_nodes.hpp"
@@ -28,8 +29,8 @@ std::optional<UsageError> usage_problem(const NodeOrderOptions& options) {
         return UsageError{path, "--force-after must be from 1s to 24h", {}};
     }
     if (!options.wait && options.verb == "restart" && options.nodes.size() > 1) {
-        return UsageError{path, "several nodes are restarted one after the other, which waits",
-                          "leave out --no-wait, or name one node"};
+        return UsageError{path, "a restart of several nodes must wait for each node in turn",
+                          "omit --no-wait, or specify a single node"};
     }
     return std::nullopt;
 }
@@ -63,7 +64,8 @@ void warn_if_needed_by_cluster(const agent_api::Agents& agents, const ChosenNode
         return;
     }
     auto warning =
-        fmt::format("stopping {} although `ballast may-stop` says no:", join(running, ", "));
+        fmt::format("stopping {} although `ballast may-stop` reports that it is not safe:",
+                    join(running, ", "));
     for (const auto& blocker : (*answer)["blockers"]) {
         warning += fmt::format("\n  {}  {}", text_member(blocker, "code"),
                                text_member(blocker, "message"));
@@ -81,6 +83,7 @@ std::optional<int> restart_by_coordinator(const NodeOrderOptions& options,
         body["nodes"].append(node.name);
     }
     const auto line = [&](const std::string& name, SteadyTime::duration took) {
+        record_node(terminal, {.name = name, .state = "SERVING", .message = "restarted"});
         return progress_line(terminal, name, Colour::green, "SERVING",
                              "restarted, " + seconds_text(took));
     };

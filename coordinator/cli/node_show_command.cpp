@@ -33,12 +33,13 @@ NodeStatus silent_node(const NodeIdentity& node, const ClusterFolder& folder,
 std::string next_step(const NodeIdentity& node, const ClusterFolder& folder,
                       const InitSighting& init) {
     if (const auto release = read_release(folder).value_or(std::nullopt)) {
-        return fmt::format("`kubectl describe pod {} -n {}` says how its pod is",
+        return fmt::format("run `kubectl describe pod {} -n {}` to check its pod",
                            host_of(node.address), release->name_space);
     }
-    return init.lives ? "ballast events and ballast logs read its files; ballast-init starts a "
-                        "dead agent again by itself"
-                      : "ballast up starts what is down; ballast events reads its files";
+    return init.lives ? "`ballast events` and `ballast logs` can still read the node's files; "
+                        "ballast-init restarts a crashed agent automatically"
+                      : "run `ballast up` to start nodes that are down; `ballast events` can still "
+                        "read the node's files";
 }
 
 void print(const Answer& answer, OutputFormat format, Terminal& terminal) {

@@ -13,13 +13,13 @@ namespace {
 
 // Why the settings are as they are stands in the unit itself: there a person will look.
 constexpr const char* kUnit = R"([Unit]
-Description=Ballast: {name} of the cluster {cluster}
+Description=Ballast: {name} of cluster {cluster}
 Wants=network-online.target
 After=network-online.target
-# A boot does not wait for disks that are mounted with nofail.
+# Wait for the data disks, even if they are mounted with nofail.
 RequiresMountsFor={mounts}
-# Started again for ever, but not after `ballast down`: the agent inside holds back what must not
-# start.
+# Restart without limit, except after `ballast down`. The agent blocks any JVM start that would be
+# unsafe.
 StartLimitIntervalSec=0
 
 [Service]
@@ -30,21 +30,21 @@ WorkingDirectory=/
 Restart=on-failure
 RestartSec=1s
 
-# Only ballast-init is ever signalled: on TERM it has its agent drain and stop the JVM. When it dies
-# itself the JVM goes on serving, and the agent of the next ballast-init ends that in order: killed,
-# a broker would read all its logs again.
+# Signal only ballast-init. On SIGTERM, its agent drains and stops the JVM. If ballast-init dies,
+# the JVM keeps serving until the agent of the next ballast-init shuts it down gracefully. Killing a
+# broker would force log recovery at its next start.
 KillMode=process
-# A broker hands over its partitions and closes its logs before it ends.
+# A broker needs time to transfer partition leadership and close its logs.
 TimeoutStopSec=15min
-# One JVM out of memory is the agent's to handle; it is no reason to stop the whole unit.
+# The agent handles an OOM kill of the JVM, so systemd must not stop the whole unit.
 OOMPolicy=continue
 
-# In another locale a JVM does not find a folder whose name has letters beyond ASCII.
+# Without a UTF-8 locale, the JVM cannot open paths that contain non-ASCII characters.
 Environment=LC_ALL=C.UTF-8
 # A broker keeps every segment and connection open.
 LimitNOFILE=1000000
 TasksMax=infinity
-# Secrets must not get into a core file.
+# Core dumps could contain secrets.
 LimitCORE=0
 
 NoNewPrivileges=yes
@@ -86,8 +86,9 @@ std::string prepare_lines(const UnitInput& input) {
     std::string out;
     if (!input.runtime_folder.empty()) {
         out += fmt::format(
-            "# Secrets, in memory; a JVM that outlives its ballast-init still needs them.\n"
-            "RuntimeDirectory={}\nRuntimeDirectoryMode=0700\nRuntimeDirectoryPreserve=yes\n",
+            "# Secrets are kept in memory and preserved, because a JVM can outlive its "
+            "ballast-init.\nRuntimeDirectory={}\nRuntimeDirectoryMode="
+            "0700\nRuntimeDirectoryPreserve=yes\n",
             plain(input.runtime_folder));
     }
     for (std::size_t i = 0; i < input.before.size(); ++i) {
@@ -132,13 +133,13 @@ Result<std::string> render_unit(const UnitInput& input) {
     for (const auto& text : texts) {
         if (text.empty() || !fits_in_line(text)) {
             return fail(ErrorKind::invalid,
-                        fmt::format("'{}' cannot stand in a systemd unit", text));
+                        fmt::format("'{}' cannot be used in a systemd unit", text));
         }
     }
     if (input.init.native().find_first_of("\"'\\") != std::string::npos) {
         return fail(ErrorKind::invalid,
-                    fmt::format("systemd starts no program with a quote or backslash in its path: "
-                                "move {} to another folder",
+                    fmt::format("systemd cannot start a program whose path contains a quote or "
+                                "backslash: move {} to another directory",
                                 input.init.parent_path().string()));
     }
     return fmt::format(

@@ -122,12 +122,12 @@ Result<void> OfflineLogSource::read(const NodeIdentity& node, const LogQuery& qu
     std::array<int, 2> out{};
     std::array<int, 2> err{};
     if (::pipe2(out.data(), O_CLOEXEC) != 0) {
-        return std::unexpected(system_error("cannot make a pipe", errno));
+        return std::unexpected(system_error("cannot create a pipe", errno));
     }
     Fd out_read(out[0]);
     Fd out_write(out[1]);
     if (::pipe2(err.data(), O_CLOEXEC) != 0) {
-        return std::unexpected(system_error("cannot make a pipe", errno));
+        return std::unexpected(system_error("cannot create a pipe", errno));
     }
     const Fd err_read(err[0]);
     Fd err_write(err[1]);

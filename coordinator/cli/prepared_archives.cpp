@@ -7,6 +7,7 @@
 #include "common/document/members.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/text.hpp"
+#include "coordinator/cli/balance_requests.hpp"
 #include "coordinator/cli/table.hpp"
 #include "coordinator/cli/topic_access.hpp"
 
@@ -30,20 +31,37 @@ std::vector<std::string> partitions_outside(const std::vector<int>& staying,
     return names;
 }
 
+std::string bundle_name(const PreparedMachines& made, const std::string& host) {
+    return fmt::format("{}-{}.tar.gz", made.layout.cluster.cluster, host);
+}
+
 }  // namespace
 
 std::string archive_table(const PreparedMachines& made, const Terminal& terminal) {
-    Table table({{"MACHINE"}, {"NODES"}, {"ARCHIVE"}});
+    Table table({{"HOST"}, {"NODES"}, {"BUNDLE"}});
     for (const auto& [machine, nodes] : made.layout.nodes) {
         auto names = join(nodes, ", ");
         if (machine == made.layout.coordinator) {
             names += names.empty() ? "coordinator" : ", coordinator";
         }
-        table.add({{machine},
-                   {names.empty() ? "none any more" : names},
-                   {fmt::format("{}-{}.tar.gz", made.layout.cluster.cluster, machine)}});
+        table.add({{machine}, {names.empty() ? "(none)" : names}, {bundle_name(made, machine)}});
     }
     return table.render(terminal);
+}
+
+Json::Value bundles_result(const PreparedMachines& made) {
+    const auto& operator_bundle = made.archives.back();
+    Json::Value out;
+    out["name"] = made.layout.cluster.cluster;
+    out["coordinator_host"] = made.layout.coordinator;
+    out["operator_bundle"] = operator_bundle.string();
+    for (const auto& [host, nodes] : made.layout.nodes) {
+        auto& entry = out["hosts"].append(Json::objectValue);
+        entry["name"] = host;
+        entry["nodes"] = json_names(nodes);
+        entry["bundle"] = (operator_bundle.parent_path() / bundle_name(made, host)).string();
+    }
+    return out;
 }
 
 Result<void> release_brokers(const ClusterFolder& folder, const document::Document& after) {
@@ -58,8 +76,8 @@ Result<void> release_brokers(const ClusterFolder& folder, const document::Docume
         const auto count = names.size();
         names.resize(std::min(count, kNamed));
         return fail(ErrorKind::refused,
-                    fmt::format("the brokers that would go hold {} partition(s): {}{}; `ballast "
-                                "scale kafka {}` moves them to others first",
+                    fmt::format("the brokers to be removed still hold {} partition(s): {}{}; run "
+                                "`ballast scale kafka {}`, which reassigns them first",
                                 count, join(names, ", "), count > kNamed ? " ..." : "",
                                 after.kafka.replicas));
     }

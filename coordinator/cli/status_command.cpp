@@ -34,19 +34,19 @@ std::string coordinator_line(const ClusterFolder& folder, const std::string& clu
                             (health.error().kind == ErrorKind::unreachable ||
                              health.error().kind == ErrorKind::timed_out);
         return at + ": " +
-               (silent
-                    ? coordinator->context
-                          ? fmt::format(
-                                "does not answer; there: systemctl status ballast-{}-coordinator",
-                                cluster)
-                          : fmt::format("does not answer; ballast up{} starts it",
-                                        name_option(cluster))
-                    : health.error().message);
+               (silent ? coordinator->context
+                             ? fmt::format("not responding; on that host, run systemctl status "
+                                           "ballast-{}-coordinator",
+                                           cluster)
+                             : fmt::format("not responding; run `ballast up{}` to start it",
+                                           name_option(cluster))
+                       : health.error().message);
     }
-    return fmt::format("{}: {}{}", at, (*health)["verdict"].asString(),
-                       (*health)["verdict"] == "OK"
-                           ? ""
-                           : fmt::format(", ballast health{} says why", name_option(cluster)));
+    return fmt::format(
+        "{}: {}{}", at, (*health)["verdict"].asString(),
+        (*health)["verdict"] == "OK"
+            ? ""
+            : fmt::format("; run `ballast health{}` for details", name_option(cluster)));
 }
 
 // Everything that is asked again at each look: nodes may come and go while it is watched.

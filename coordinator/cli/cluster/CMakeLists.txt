@@ -9,5 +9,5 @@ ballast_library(cli_cluster
           process_find.cpp process_start.cpp program_folder.cpp progress.cpp purge.cpp readiness_verdict.cpp
           readiness_wait.cpp replication_choice.cpp revisions.cpp start_plan.cpp stopper.cpp suggestion.cpp takeover.cpp up.cpp wanted_cluster.cpp
           ../overview/coordinator_client.cpp
-          offline_upgrade.cpp
+          offline_upgrade.cpp up_report.cpp
   DEPS ballast_cli_bootstrap ballast_init_protocol ballast_http ballast_base ballast_cli_terminal ballast_agent_client ballast_document ballast_kafka ballast_coordinator_version_check ballast_cli_secret_mask ballast_jvm_options jsoncpp_lib IO)

@@ -50,7 +50,7 @@ Result<std::optional<StrangersFile>> read_strangers_file(const std::filesystem::
 
 Error taken_by(int block, const BlockClaim& claim) {
     return {ErrorKind::refused,
-            fmt::format("the addresses 127.{}.x.y belong to the cluster {} of user {} in {}", block,
+            fmt::format("the addresses 127.{}.x.y are in use by cluster {} of user {} in {}", block,
                         claim.name, claim.uid, claim.dir.string()),
             "ADDRESSES_TAKEN"};
 }
@@ -78,7 +78,8 @@ std::filesystem::path AddressClaims::file(int block) const {
 Result<void> AddressClaims::prepare_folder() const {
     if (::mkdir(folder_.c_str(), 0700) == 0) {
         if (::chmod(folder_.c_str(), kShared) != 0) {  // mkdir's mode is cut by the umask
-            return std::unexpected(system_error("cannot share " + folder_.string(), errno));
+            return std::unexpected(
+                system_error("cannot set the permissions of " + folder_.string(), errno));
         }
         return {};
     }
@@ -89,7 +90,8 @@ Result<void> AddressClaims::prepare_folder() const {
     if (!S_ISDIR(status.st_mode)) {
         return fail(
             ErrorKind::io,
-            folder_.string() + " is not a folder: remove it, Ballast makes it with mode 1777");
+            folder_.string() +
+                " is not a directory: remove it, and Ballast will recreate it with mode 1777");
     }
     if ((status.st_mode & 07777) == kShared) {
         return {};
@@ -99,8 +101,8 @@ Result<void> AddressClaims::prepare_folder() const {
         return {};
     }
     return fail(ErrorKind::io,
-                fmt::format("{} has mode {:o}: its owner or root must run `chmod "
-                            "1777 {}`, so that all users' clusters can share it",
+                fmt::format("{} has mode {:o}: its owner or root must run `chmod 1777 {}` so that "
+                            "the clusters of all users can share it",
                             folder_.string(), status.st_mode & 07777U, folder_.string()));
 }
 
@@ -222,12 +224,12 @@ Result<int> AddressClaims::claim(const std::string& name, const std::filesystem:
             return block;
         }
         if (wanted != 0) {
-            return fail(ErrorKind::refused, "another user took the addresses just now");
+            return fail(ErrorKind::refused, "another user has just claimed these addresses");
         }
     }
     return fail(ErrorKind::refused,
-                fmt::format("no block of addresses 127.{}.x.y to 127.{}.x.y is free: each is "
-                            "claimed in {} or something listens there",
+                fmt::format("no address block from 127.{}.x.y to 127.{}.x.y is free: each one is "
+                            "claimed in {} or has a process listening on it",
                             kFirstBlock, kLastBlock, folder_.string()));
 }
 

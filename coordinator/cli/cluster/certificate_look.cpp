@@ -15,7 +15,7 @@ namespace {
 Result<WallTime> time_of(const ASN1_TIME* time) {
     tm parts{};
     if (ASN1_TIME_to_tm(time, &parts) != 1) {
-        return fail(ErrorKind::invalid, "the certificate has no valid times");
+        return fail(ErrorKind::invalid, "the certificate has an invalid validity period");
     }
     return std::chrono::system_clock::from_time_t(::timegm(&parts));
 }
@@ -28,7 +28,7 @@ Result<CertificateLook> look_at_certificate(std::string_view certificate, std::s
     const auto issuer = tls::parse_certificate(authority);
     const auto own = tls::parse_key(key);
     if (!leaf) {
-        return fail(ErrorKind::invalid, "that is not a certificate in PEM");
+        return fail(ErrorKind::invalid, "the data is not a PEM certificate");
     }
     CertificateLook look;
     TRY(look.begins, time_of(X509_get0_notBefore(leaf.get())));

@@ -194,11 +194,12 @@ std::vector<std::string> ending_certificates(const ClusterFolder& folder, WallTi
         std::chrono::days early;
         std::string next;
     };
-    const std::string renew = "`ballast up` makes a new one, also while the cluster runs";
+    const std::string renew =
+        "run `ballast up` to renew it, which also works while the cluster is running";
     const Row rows[] = {
-        {"the cluster's certificate authority", folder.ca_certificate(), kAuthorityToldEarly,
-         "every certificate ends with it; `ballast certificates rotate --ca` makes a new one while "
-         "all runs"},
+        {"the cluster's CA certificate", folder.ca_certificate(), kAuthorityToldEarly,
+         "all certificates of the cluster expire with it; run `ballast certificates rotate --ca` "
+         "to rotate the CA without downtime"},
         {"the operator's certificate", folder.operator_certificate(), kToldEarly, renew},
         {"the coordinator's certificate", folder.coordinator().certificate(), kToldEarly, renew}};
     std::vector<std::string> lines;
@@ -208,10 +209,10 @@ std::vector<std::string> ending_certificates(const ClusterFolder& folder, WallTi
             continue;  // what is missing or unreadable, `up` says
         }
         const auto left = std::chrono::duration_cast<std::chrono::seconds>(*ends - now);
-        lines.push_back(
-            left.count() > 0
-                ? fmt::format("{} ends in {}: {}", row.whose, format_duration(left), row.next)
-                : fmt::format("{} ended {} ago: {}", row.whose, format_duration(-left), row.next));
+        lines.push_back(left.count() > 0 ? fmt::format("{} expires in {}: {}", row.whose,
+                                                       format_duration(left), row.next)
+                                         : fmt::format("{} expired {} ago: {}", row.whose,
+                                                       format_duration(-left), row.next));
     }
     return lines;
 }

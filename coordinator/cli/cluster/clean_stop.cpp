@@ -56,8 +56,8 @@ std::string clean_stop_of(const ClusterFolder& folder) {
 }
 
 std::string stopped_words(std::string_view cluster, std::string_view since) {
-    return fmt::format("{} is stopped by `ballast down` at {}, `ballast up{}` starts it", cluster,
-                       since, name_option(cluster));
+    return fmt::format("{} was stopped by `ballast down` at {}; run `ballast up{}` to start it",
+                       cluster, since, name_option(cluster));
 }
 
 }  // namespace ballast::cli

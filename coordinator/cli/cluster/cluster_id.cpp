@@ -96,9 +96,9 @@ Result<std::string> keep_cluster_id(const ClusterFolder& folder, FileCalls& call
         }
     }
     if (ids.size() != 1) {
-        return fail(ErrorKind::not_found, ids.empty()
-                                              ? "the nodes' files name no cluster id"
-                                              : "the nodes' files name several cluster ids");
+        return fail(ErrorKind::not_found,
+                    ids.empty() ? "no cluster ID was found in the nodes' files"
+                                : "the nodes' files contain more than one cluster ID");
     }
     TRY_VOID(write_file_durably(folder.cluster_id(), *ids.begin() + "\n", 0600, calls));
     return *ids.begin();

@@ -46,9 +46,9 @@ Result<ClusterFolder> find_in_folder(const std::string& name, const std::filesys
     ClusterFolder folder{canonical_folder(dir)};
     TRY(const auto record, read_record(folder));
     if (!name.empty() && record.name != name) {
-        return fail(ErrorKind::invalid, "--dir " + dir.string() + " holds the cluster " +
+        return fail(ErrorKind::invalid, "--dir " + dir.string() + " contains cluster " +
                                             record.name + ", not " + name +
-                                            ": leave one of --dir and --name out");
+                                            ": omit either --dir or --name");
     }
     return folder;
 }
@@ -61,7 +61,8 @@ Result<UserFolders> user_folders() {
     auto cache = environment_path("XDG_CACHE_HOME");
     if (home.empty() && (data.empty() || cache.empty())) {
         return fail(ErrorKind::invalid,
-                    "there is no home folder: set HOME, or XDG_DATA_HOME and XDG_CACHE_HOME");
+                    "cannot determine the home directory: set HOME, or both XDG_DATA_HOME and "
+                    "XDG_CACHE_HOME");
     }
     if (data.empty()) {
         data = home / ".local" / "share";
@@ -93,9 +94,10 @@ Result<std::vector<IndexEntry>> ClusterIndex::load() const {
     };
     auto entries = parse();
     if (!entries) {
-        return std::unexpected(in_context(
-            entries.error(), file().string() + " is damaged (it may be removed; clusters made with "
-                                               "--dir are then found by --dir only)"));
+        return std::unexpected(
+            in_context(entries.error(), file().string() +
+                                            " is corrupt (you can delete it, but clusters created "
+                                            "with --dir can then be found only with --dir)"));
     }
     return entries;
 }
@@ -136,10 +138,10 @@ Result<void> ClusterIndex::add(const IndexEntry& entry) {
     TRY(const auto present, list());
     for (const auto& other : present) {
         if (other.name == entry.name && other.dir != canonical_folder(entry.dir)) {
-            return fail(ErrorKind::refused, "a cluster named " + entry.name + " is already in " +
-                                                other.dir.string() +
-                                                ": choose another --name, or --dir " +
-                                                other.dir.string() + " for that one");
+            return fail(ErrorKind::refused, "a cluster named " + entry.name +
+                                                " already exists in " + other.dir.string() +
+                                                ": choose another --name, or use --dir " +
+                                                other.dir.string() + " to select that cluster");
         }
     }
     TRY(auto entries, load());
@@ -180,16 +182,17 @@ Result<ClusterFolder> find_cluster(const std::string& name, const std::filesyste
         const std::string source = name.empty() ? " (from $BALLAST_CLUSTER)" : "";
         return fail(ErrorKind::not_found,
                     "there is no cluster " + wanted + source +
-                        (entries.empty() ? "; `ballast up --name " + wanted + "` makes it"
-                                         : "; there are:" + listing(entries)));
+                        (entries.empty() ? "; run `ballast up --name " + wanted + "` to create it"
+                                         : "; known clusters:" + listing(entries)));
     }
     if (entries.empty()) {
-        return fail(ErrorKind::not_found, "there is no cluster yet; `ballast up` makes one");
+        return fail(ErrorKind::not_found,
+                    "there is no cluster yet; run `ballast up` to create one");
     }
     if (entries.size() > 1) {
-        return fail(
-            ErrorKind::invalid,
-            "say which cluster with --name (or $BALLAST_CLUSTER); there are:" + listing(entries));
+        return fail(ErrorKind::invalid,
+                    "select a cluster with --name (or $BALLAST_CLUSTER); known clusters:" +
+                        listing(entries));
     }
     return ClusterFolder{entries.front().dir};
 }

@@ -46,8 +46,8 @@ std::vector<std::string> ClusterStart::make_archives(const std::function<bool()>
             warnings.push_back(outcomes[i].error().message);
         } else if (outcomes[i]->status != 0) {
             warnings.push_back(
-                fmt::format("no class-data archive for {} (starts take a second "
-                            "longer): {}",
+                fmt::format("cannot create the CDS archive for {} (startup takes about a second "
+                            "longer without it): {}",
                             to_string(roles[i]), outcomes[i]->output));
         }
     }
@@ -70,8 +70,8 @@ Result<void> ClusterStart::accept_document(const std::function<bool()>& broken_o
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
         if (!outcomes[i] || outcomes[i]->status != 0) {
             refusals += fmt::format(
-                "{}{} does not accept the document: {}", refusals.empty() ? "" : "\n", names[i],
-                outcomes[i] ? outcomes[i]->output : outcomes[i].error().message);
+                "{}{} rejected the cluster configuration: {}", refusals.empty() ? "" : "\n",
+                names[i], outcomes[i] ? outcomes[i]->output : outcomes[i].error().message);
         }
     }
     return refusals.empty() ? Result<void>() : fail(ErrorKind::refused, refusals);

@@ -14,10 +14,11 @@ Result<void> ClusterStart::read_variables() {
     for (const auto& node : nodes_) {
         auto kept = load_variables(place_.folder.node(node.name).variables());
         if (!kept && kept.error().kind != ErrorKind::not_found && starts_node(node)) {
-            return fail(ErrorKind::refused,
-                        fmt::format("{}: what the JVM of {} was started with is not known: remove "
-                                    "that file, and set its variables again",
-                                    kept.error().message, node.name));
+            return fail(
+                ErrorKind::refused,
+                fmt::format("{}: cannot determine the environment variables that the JVM of {} was "
+                            "started with: delete that file and set the variables again",
+                            kept.error().message, node.name));
         }
         variables_.push_back({node.name, node.role, starts_node(node),
                               kept ? std::optional(*std::move(kept)) : std::nullopt});

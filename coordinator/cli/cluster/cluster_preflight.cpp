@@ -16,8 +16,8 @@ namespace ballast::cli {
 namespace {
 
 Finding missing_binary(const std::filesystem::path& file) {
-    return {true, fmt::format("{} is missing: it is built and installed with `ballast` and has to "
-                              "lie beside it",
+    return {true, fmt::format("{} is missing: it is built and installed with `ballast` and must be "
+                              "in the same directory",
                               file.string())};
 }
 
@@ -99,7 +99,7 @@ std::vector<Finding> ClusterStart::preflight() {
     add(judge_storage(wanted_));
     if (const auto jars = plugin_jars(wanted_.kafka.plugins); !jars) {
         const bool stood = present_ && present_->kafka.plugins == wanted_.kafka.plugins;
-        add({{!stood, jars.error().message + "; each broker reads it when it starts"}});
+        add({{!stood, jars.error().message + "; every broker needs it at startup"}});
     }
     add(judge_new_directories(new_directories(wanted_, present_),
                               is_new_ ? "" : keep_cluster_id(place_.folder).value_or("")));

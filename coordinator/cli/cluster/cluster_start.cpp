@@ -37,8 +37,8 @@ Result<void> ClusterStart::open() {
         options_.kafka = find_kafka_version(*options_.kafka, folders_.cache);
         if (std::ranges::count(*options_.kafka, '.') != 2) {
             return fail(ErrorKind::not_found,
-                        fmt::format("Kafka {0} is not on this machine: run `./quickstart --kafka "
-                                    "{0} --no-up`, or name a whole version, like 4.4.0",
+                        fmt::format("Kafka {0} is not installed on this host: run `./quickstart "
+                                    "--kafka {0} --no-up`, or specify a full version such as 4.4.0",
                                     *options_.kafka));
         }
     }
@@ -81,8 +81,8 @@ Result<void> ClusterStart::open() {
     TRY_VOID(make_folders(place_.folder.root, kPrivateFolder));
     auto lock = FileLock::take(place_.folder.lock());
     if (!lock) {
-        return std::unexpected(
-            in_context(std::move(lock).error(), "another `up` or `down` works on this cluster"));
+        return std::unexpected(in_context(
+            std::move(lock).error(), "another `up` or `down` is already running for this cluster"));
     }
     lock_ = *std::move(lock);
     return look();
@@ -236,8 +236,8 @@ Result<int> ClusterStart::write_files() {
         const auto other = std::ranges::find(entries, place_.name, &IndexEntry::name);
         if (other != entries.end() && other->dir != place_.folder.root) {
             return fail(ErrorKind::refused,
-                        fmt::format("a cluster named {} is already in {}: choose another --name, "
-                                    "or leave --dir out to start that one",
+                        fmt::format("a cluster named {} already exists in {}: choose another "
+                                    "--name, or omit --dir to start that cluster",
                                     place_.name, other->dir.string()));
         }
         record_.created = to_rfc3339(clock_.wall());
@@ -270,8 +270,8 @@ Result<int> ClusterStart::renew_certificates() {
     const auto authority = place_.folder.ca_certificate();
     if (starts() == 0 && !std::filesystem::exists(authority)) {
         return fail(ErrorKind::refused,
-                    fmt::format("{} is missing while the nodes run, and they know no other: put it "
-                                "back, or `ballast down`, then `ballast up`",
+                    fmt::format("{} is missing, and the running nodes trust no other CA: restore "
+                                "the file, or run `ballast down` and then `ballast up`",
                                 authority.string()));
     }
     TRY(const int made,

@@ -94,8 +94,8 @@ boost::asio::awaitable<Result<void>> await_coordinator(std::string address, cons
         const bool strange = listener && *listener && !(*listener)->belongs_to(::getuid());
         if (strange && clock.steady() >= deadline) {  // until then ours may still take the port
             co_return fail(ErrorKind::unreachable,
-                           fmt::format("a program of user {} has its port {}:{}", (*listener)->uid,
-                                       endpoint.address, endpoint.port));
+                           fmt::format("a process of user {} is listening on its port {}:{}",
+                                       (*listener)->uid, endpoint.address, endpoint.port));
         }
         if (!strange) {
             const auto answer =
@@ -129,7 +129,7 @@ Result<void> stop_init(const NodeFolder& folder, const std::string& name, Proces
         }
         if (clock.steady() >= deadline) {
             return fail(ErrorKind::timed_out,
-                        fmt::format("{} was told to end and still runs: process {}", name,
+                        fmt::format("{} was asked to stop but is still running as process {}", name,
                                     init.process.pid));
         }
         ::poll(nullptr, 0, static_cast<int>(kPause.count()));

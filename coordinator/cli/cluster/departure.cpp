@@ -36,7 +36,7 @@ Result<void> stop(const ClusterFolder& folder, std::vector<StopTarget> targets,
                     .processes = processes,
                     .clock = clock,
                     .terminal = terminal,
-                    .reason = "`ballast scale` takes it out of the cluster",
+                    .reason = "removed from the cluster by `ballast scale`",
                     .deadline = begin + kStop,
                     .patience = begin,
                     .hurry = [] { return false; },
@@ -55,8 +55,9 @@ Result<void> stop(const ClusterFolder& folder, std::vector<StopTarget> targets,
         const auto& failure = result.failures.front();
         return fail(failure.kind, failure.node + ": " + failure.message);
     }
-    return result.broken_off ? fail(ErrorKind::refused, "broken off: run it again to go on")
-                             : Result<void>();
+    return result.broken_off
+               ? fail(ErrorKind::refused, "interrupted: run the command again to resume")
+               : Result<void>();
 }
 
 Result<void> leave(const ClusterFolder& folder, Role role, const document::Document& after,
@@ -66,8 +67,8 @@ Result<void> leave(const ClusterFolder& folder, Role role, const document::Docum
     SystemProcesses processes;
     auto lock = FileLock::take(folder.lock());
     if (!lock) {
-        return std::unexpected(
-            in_context(std::move(lock).error(), "another `up` or `down` works on this cluster"));
+        return std::unexpected(in_context(
+            std::move(lock).error(), "another `up` or `down` is already running for this cluster"));
     }
     TRY(auto nodes, read_nodes(folder));
     const auto leaves = [&](const NodeIdentity& node) {

@@ -71,14 +71,14 @@ bool Down::confirm(const PurgeList& list) {
         return true;
     }
     terminal_.write_error(
-        fmt::format("This deletes the cluster {} with all its records, for good:\n", record_.name));
+        fmt::format("This permanently deletes cluster {} and all of its data:\n", record_.name));
     for (const auto& path : list.doomed) {
         if (path.parent_path() == folder_.nodes() || path.parent_path() == folder_.root ||
             !path.string().starts_with(folder_.root.string())) {
             terminal_.write_error("  " + path.string() + "\n");
         }
     }
-    return terminal_.confirm("Type the cluster's name to go on: ", record_.name);
+    return terminal_.confirm("Type the cluster name to confirm: ", record_.name);
 }
 
 int Down::stop(std::vector<StopTarget> targets) {
@@ -109,19 +109,25 @@ int Down::stop(std::vector<StopTarget> targets) {
 
 int Down::tell(const StopResult& result, SteadyTime begin) {
     warn_of_unclean(result.stopped);
+    for (const auto& node : result.stopped) {
+        terminal_.result()["stopped"].append(node);
+    }
     int code = kExitDone;
     for (const auto& failure : result.failures) {
+        auto& entry = terminal_.result()["failed"].append(Json::objectValue);
+        entry["name"] = failure.node;
+        entry["message"] = failure.message;
         print_problem(terminal_, failure.node + ": " + failure.message);
         code = std::max(code, exit_code_of({failure.kind, {}, {}}));
     }
     if (result.broken_off) {
         print_problem(terminal_,
-                      "broken off: nodes that were asked to stop go on stopping; run it again for "
-                      "the others");
+                      "interrupted: nodes that were already asked to stop will finish stopping; "
+                      "run the command again to stop the others");
         return kExitNo;
     }
     if (code == kExitDone) {
-        terminal_.write(fmt::format("{} is down, in {}\n", record_.name,
+        terminal_.write(fmt::format("{} is down (took {})\n", record_.name,
                                     seconds_text(clock_.steady() - begin)));
     }
     return code;
@@ -132,7 +138,7 @@ void Down::warn_of_next_up(const std::vector<StopTarget>& targets) {
     std::vector<NodeIdentity> running;
     std::ranges::transform(targets, std::back_inserter(running), &StopTarget::identity);
     for (const auto& obstacle : obstacles_to_next_up(folder_, record_, running)) {
-        print_warning(terminal_, "the next `ballast up` will not do as things are: " + obstacle);
+        print_warning(terminal_, "the next `ballast up` is expected to fail: " + obstacle);
     }
 }
 
@@ -170,8 +176,8 @@ void Down::warn_of_unclean(const std::vector<std::string>& stopped) {
                 !std::filesystem::exists(entry.path() / ".kafka_cleanshutdown", error)) {
                 print_warning(
                     terminal_,
-                    fmt::format("{} did not stop cleanly ({} has no .kafka_cleanshutdown): its "
-                                "next start reads its logs again",
+                    fmt::format("{} did not shut down cleanly ({} has no .kafka_cleanshutdown): it "
+                                "will run log recovery at its next start",
                                 name, entry.path().string()));
             }
         }
@@ -191,18 +197,28 @@ int Down::purge_all() {
         return print_error(terminal_, purged.error());
     }
     for (const auto& [path, reason] : list->strangers) {
+        auto& entry = terminal_.result()["not_deleted"].append(Json::objectValue);
+        entry["path"] = path.string();
+        entry["reason"] = reason;
         terminal_.write_error(
-            fmt::format("left alone: {}: {}\n", printable(path.string()), reason));
+            fmt::format("not deleted: {}: {}\n", printable(path.string()), reason));
     }
-    terminal_.write(fmt::format("{} is deleted\n", record_.name));
+    terminal_.result()["purged"] = true;
+    terminal_.write(fmt::format("{} was deleted\n", record_.name));
     return kExitDone;
 }
 
 int Down::run() {
+    terminal_.result()["name"] = record_.name;
+    terminal_.result()["purged"] = false;
+    for (const auto* member : {"stopped", "failed", "not_deleted"}) {
+        terminal_.result()[member] = Json::arrayValue;
+    }
     auto lock = FileLock::take(folder_.lock());
     if (!lock) {
-        return print_error(terminal_, in_context(std::move(lock).error(),
-                                                 "another `up` or `down` works on this cluster"));
+        return print_error(
+            terminal_, in_context(std::move(lock).error(),
+                                  "another `up` or `down` is already running for this cluster"));
     }
     // Before anything is deleted; where no broker has served there is no id and nothing of it.
     (void)keep_cluster_id(folder_);
@@ -212,11 +228,10 @@ int Down::run() {
         return print_error(terminal_, !nodes ? nodes.error() : list.error());
     }
     if (options_.purge && !confirm(*list)) {
-        return print_error(terminal_,
-                           {ErrorKind::refused,
-                            "not confirmed, nothing was done: type the cluster's name, or give "
-                            "--yes in a script",
-                            {}});
+        return print_error(terminal_, {ErrorKind::refused,
+                                       "the purge was not confirmed, so nothing was changed: type "
+                                       "the cluster name when prompted, or pass --yes in a script",
+                                       {}});
     }
     std::vector<StopTarget> targets;
     for (const auto& node : *nodes) {
@@ -232,7 +247,7 @@ int Down::run() {
     warn_of_lost_quorum(targets);
     const bool was_up = !targets.empty();
     if (!was_up) {
-        terminal_.write(fmt::format("nothing of {} is running\n", record_.name));
+        terminal_.write(fmt::format("no node of {} is running\n", record_.name));
     } else if (const int code = stop(std::move(targets)); code != kExitDone) {
         return code;
     }

@@ -64,7 +64,7 @@ Result<FileLock> FileLock::take(const std::filesystem::path& file) {
         }
         const auto holder = read_file(file, 64).value_or("");
         return fail(ErrorKind::refused,
-                    "process " + std::string(trim(holder)) + " holds " + file.string());
+                    "process " + std::string(trim(holder)) + " holds the lock " + file.string());
     }
     const std::string pid = std::to_string(::getpid()) + "\n";
     // Over what is there, then cut: that needs no room on a full disk.

@@ -26,20 +26,20 @@ std::string helm_command(const HelmRelease& release, LocalCommand command) {
     const auto& [name, name_space] = release;
     switch (command) {
         case LocalCommand::up:
-            return fmt::format("`helm upgrade {} CHART -n {}` changes it", name, name_space);
+            return fmt::format("change it with `helm upgrade {} CHART -n {}`", name, name_space);
         case LocalCommand::down:
-            return fmt::format("`helm uninstall {} -n {}` stops it and keeps its volumes", name,
-                               name_space);
+            return fmt::format("stop it with `helm uninstall {} -n {}`, which keeps its volumes",
+                               name, name_space);
         case LocalCommand::purge:
             return fmt::format(
-                "`helm uninstall {0} -n {1}` stops it, then `kubectl delete pvc -n {1} -l "
-                "app.kubernetes.io/instance={0}` deletes its records for good",
+                "stop it with `helm uninstall {0} -n {1}`, then permanently delete its data with "
+                "`kubectl delete pvc -n {1} -l app.kubernetes.io/instance={0}`",
                 name, name_space);
         case LocalCommand::scale:
             return fmt::format(
-                "`helm upgrade {} CHART -n {} --set kafka.replicas=N` changes the number of its "
-                "brokers, controllers.replicas that of its controllers; that of its ZooKeeper "
-                "servers cannot change yet",
+                "change the number of brokers with `helm upgrade {} CHART -n {} --set "
+                "kafka.replicas=N`, or the number of controllers with controllers.replicas; the "
+                "number of ZooKeeper servers cannot be changed yet",
                 name, name_space);
     }
     return {};
@@ -48,17 +48,16 @@ std::string helm_command(const HelmRelease& release, LocalCommand command) {
 std::string machines_command(const std::string& name, LocalCommand command) {
     switch (command) {
         case LocalCommand::up:
-            return "`ballast nodes prepare` makes what changes it, `ballast node install` takes "
-                   "that "
-                   "on each machine";
+            return "to change it, create new host bundles with `ballast nodes prepare`, then run "
+                   "`ballast node install` on each host";
         case LocalCommand::down:
             return fmt::format(
-                "on each machine `systemctl disable --now 'ballast-{}-*'` stops it, "
-                "ZooKeeper's last",
+                "to stop it, run `systemctl disable --now 'ballast-{}-*'` on each host, and stop "
+                "ZooKeeper last",
                 name);
         case LocalCommand::purge:
             return fmt::format(
-                "stop it on its machines, then delete their folders (by default "
+                "stop it on each host, then delete its directory there (by default "
                 "/var/lib/ballast/{})",
                 name);
         case LocalCommand::scale:
@@ -104,7 +103,7 @@ Result<void> check_is_local(const ClusterFolder& folder, LocalCommand command) {
     if (is_on_machines(folder)) {
         const auto name = folder.root.filename().string();
         return fail(ErrorKind::refused,
-                    fmt::format("the cluster {} runs on machines of its own: {}", name,
+                    fmt::format("cluster {} runs on dedicated hosts: {}", name,
                                 machines_command(name, command)),
                     "RUNS_ON_MACHINES");
     }
@@ -113,7 +112,7 @@ Result<void> check_is_local(const ClusterFolder& folder, LocalCommand command) {
         return {};
     }
     return fail(ErrorKind::refused,
-                fmt::format("the cluster {} runs in Kubernetes: {}", release->name,
+                fmt::format("cluster {} runs in Kubernetes: {}", release->name,
                             helm_command(*release, command)),
                 "RUNS_IN_KUBERNETES");
 }

@@ -14,8 +14,8 @@ namespace ballast::cli {
 namespace {
 
 constexpr std::string_view kInstall =
-    "install one (`apt-get install openjdk-17-jre-headless`), or name one with --java-home or "
-    "jvm.home";
+    "install Java (`apt-get install openjdk-17-jre-headless`), or specify its directory with "
+    "--java-home or jvm.home";
 
 bool has_java(const std::filesystem::path& home) {
     return ::access((home / "bin" / "java").c_str(), X_OK) == 0;
@@ -120,7 +120,7 @@ Result<Java> find_java(const JavaChoices& choices) {
     if (const auto home = home_in_path(); !home.empty() && has_java(home)) {
         return require_java(home, "PATH");
     }
-    return fail(ErrorKind::not_found, fmt::format("no Java was found in JAVA_HOME, {} and PATH; {}",
+    return fail(ErrorKind::not_found, fmt::format("Java was not found in JAVA_HOME, {} or PATH; {}",
                                                   choices.machine.string(), kInstall));
 }
 

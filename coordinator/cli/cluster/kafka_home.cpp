@@ -68,11 +68,12 @@ Result<std::filesystem::path> find_kafka_home(const std::string& version,
         const auto other = kafka_version_in(home);
         return fail(ErrorKind::not_found,
                     other.empty()
-                        ? fmt::format("--kafka-home {} has no libs/kafka_2.13-{}.jar: name the "
-                                      "folder of an unpacked Kafka {} distribution",
+                        ? fmt::format("--kafka-home {} does not contain libs/kafka_2.13-{}.jar: "
+                                      "specify the directory of an unpacked Kafka {} distribution",
                                       home.string(), version, version)
-                        : fmt::format("--kafka-home {} is Kafka {}, and the document wants {}: "
-                                      "say `kafka: {{version: {}}}` there, or name another folder",
+                        : fmt::format("--kafka-home {} contains Kafka {}, but the cluster "
+                                      "configuration specifies {}: set `kafka: {{version: {}}}` in "
+                                      "the configuration, or specify another directory",
                                       home.string(), other, version, other));
     }
     const char* preset = std::getenv("KAFKA_HOME");
@@ -86,9 +87,9 @@ Result<std::filesystem::path> find_kafka_home(const std::string& version,
         }
     }
     return fail(ErrorKind::not_found,
-                fmt::format("Kafka {0} is not on this machine (looked in {1}, {2}{3}): install the "
-                            "package ballast-kafka-{0}, run `./quickstart --kafka {0}`, or name an "
-                            "unpacked distribution with --kafka-home",
+                fmt::format("Kafka {0} is not installed on this host (searched {1}, {2}{3}): "
+                            "install the package ballast-kafka-{0}, run `./quickstart --kafka "
+                            "{0}`, or specify an unpacked distribution with --kafka-home",
                             version, cached.string(), packaged.string(),
                             preset == nullptr ? "" : std::string(", ") + preset));
 }

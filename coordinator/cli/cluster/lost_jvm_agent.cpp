@@ -41,7 +41,7 @@ Result<std::unique_ptr<LostJvmAgent>> LostJvmAgent::start(const std::filesystem:
                                                           const ProcessIdentity& jvm) {
     std::array<int, 2> ends{};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
-        return std::unexpected(system_error("cannot make a socket", errno));
+        return std::unexpected(system_error("cannot create a socket", errno));
     }
     const auto hello = init::encode(init::Hello{
         .init_pid = static_cast<std::uint32_t>(::getpid()),

@@ -85,7 +85,7 @@ Result<std::vector<LeftJvm>> take_over(const std::vector<std::string>& nodes, Lo
                 break;
             }
             if (!with.wait(node, answer.why)) {
-                return fail(ErrorKind::refused, "broken off");
+                return fail(ErrorKind::refused, "interrupted");
             }
         }
     }

@@ -52,8 +52,8 @@ std::string held_next_start(const agent_api::NodeReport& report) {
         return {};
     }
     const auto& [code, reason, next_step] = *report.next_start;
-    return printable(fmt::format("{} would not start again: {}: {}{}{}", report.name, code, reason,
-                                 next_step.empty() ? "" : "; ", next_step));
+    return printable(fmt::format("{} would fail to start again: {}: {}{}{}", report.name, code,
+                                 reason, next_step.empty() ? "" : "; ", next_step));
 }
 
 std::vector<std::string> obstacles_to_next_up(const ClusterFolder& folder,

@@ -119,10 +119,10 @@ Result<std::filesystem::path> secrets_folder(const std::string& cluster, int blo
         return std::unexpected(system_error("cannot create " + shared.string(), errno));
     }
     if (!is_private_memory(shared)) {
-        return fail(ErrorKind::io, shared.string() +
-                                       " is not a folder of yours with mode 0700 in "
-                                       "memory: remove it, or set XDG_RUNTIME_DIR to "
-                                       "a tmpfs folder");
+        return fail(ErrorKind::io,
+                    shared.string() +
+                        " is not an in-memory directory with mode 0700 that you own: remove it, or "
+                        "set XDG_RUNTIME_DIR to a tmpfs directory");
     }
     return shared / leaf;
 }

@@ -31,25 +31,25 @@ bool collide(const OptionPort& one, const OptionPort& other) {
 
 std::string way_out(const OptionPort& port) {
     if (port.source == kJmxPort) {
-        return "choose another one, or none: `ballast jmx` needs no port";
+        return "choose another port, or unset it: `ballast jmx` does not need one";
     }
     if (port.source == kListeners) {
-        return "brokers of one machine listen on the port plus their id: leave so much room "
-               "between ports";
+        return "brokers on the same host listen on the configured port plus their ID, so leave "
+               "enough room between listener ports";
     }
     if (port.use == "JMX") {
         return fmt::format(
-            "leave it out, since `ballast jmx` and `ballast metrics` need no port, "
-            "or set {}={} instead, which each JVM opens on its node's own address",
+            "remove the option, since `ballast jmx` and `ballast metrics` do not need a port, or "
+            "set {}={} instead, which each JVM opens on its own node's address",
             kJmxPort, port.port);
     }
     if (port.use.ends_with(".jar")) {
         return fmt::format(
-            "leave it out: each node has these metrics on port {}, by the same rule files "
-            "(metrics.rules in the document)",
+            "remove the option: every node already serves these metrics on port {} and supports "
+            "the same rule files (metrics.rules in the cluster configuration)",
             ports::kMetrics);
     }
-    return "leave its address= out: each JVM takes a free port then, and its log names it";
+    return "remove its address= parameter, so that each JVM picks a free port and logs it";
 }
 
 // They are judged like ports of options: each is one for the whole machine.
@@ -121,8 +121,8 @@ std::vector<PortProblem> port_problems(const std::vector<NodeOptions>& nodes) {
         if (!takers.empty()) {
             problems.push_back(
                 {claim.port,
-                 fmt::format("{}: port {} ({}) is wanted by {} and by {}, and only one process of "
-                             "this machine can have it: {}",
+                 fmt::format("{}: port {} ({}) is requested by {} and by {}, but only one process "
+                             "on this host can bind it: {}",
                              claim.port.source, claim.port.port, printable(claim.port.use),
                              claim.node, join(takers, ", "), way_out(claim.port))});
         }
@@ -167,12 +167,11 @@ std::vector<Finding> judge_open_and_blind(const std::vector<NodeOptions>& nodes)
     };
     for (const auto& node : nodes) {
         if (const auto port = jmx_port(node.variables); !port.empty()) {
-            add(
-                fmt::format("{0}={1}: the JVMs that are started now let every user of this machine "
-                            "in there without a password, and JMX can do anything to them. "
-                            "`{0}= ballast up` closes it at their next start: `ballast jmx` needs "
-                            "no port",
-                            kJmxPort, printable(port)));
+            add(fmt::format(
+                "{0}={1}: the JVMs being started accept unauthenticated JMX connections from every "
+                "user of this host, and JMX gives full control over a JVM. Run `{0}= ballast up` "
+                "to close the port at their next start; `ballast jmx` does not need it",
+                kJmxPort, printable(port)));
         }
         for (const auto& blind : blind_options(node.options)) {
             add(fmt::format("{}; {}", describe(blind), remedy(blind)));

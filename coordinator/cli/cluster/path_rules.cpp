@@ -19,13 +19,13 @@ struct Unfit {
 
 // The JVM's placeholders are those of -Xlog (JDK 17 to 25), which has no escape for them.
 constexpr std::array kUnfit{
-    Unfit{",", "a broker would take it for two log directories"},
-    Unfit{"${", "a broker would replace it by another text"},
-    Unfit{"%p", "a JVM would put its process id there"},
-    Unfit{"%t", "a JVM would put the time there"},
-    Unfit{"%hn", "a JVM would put the machine's name there"},
-    Unfit{"\"", "the option for the JVM's GC log cannot hold it"},
-    Unfit{"\\", "ZooKeeper would lose it when it writes its own zoo.cfg"},
+    Unfit{",", "a broker would read it as two log directories"},
+    Unfit{"${", "a broker would expand it as a variable"},
+    Unfit{"%p", "the JVM would replace it with its process ID"},
+    Unfit{"%t", "the JVM would replace it with a timestamp"},
+    Unfit{"%hn", "the JVM would replace it with the hostname"},
+    Unfit{"\"", "it cannot be used in the JVM's GC log option"},
+    Unfit{"\\", "ZooKeeper would drop it when it rewrites zoo.cfg"},
 };
 
 }  // namespace
@@ -34,15 +34,15 @@ std::string path_problem(const std::filesystem::path& path) {
     const auto& text = path.native();
     for (const auto& [unfit, reason] : kUnfit) {
         if (text.contains(unfit)) {
-            return fmt::format("'{}' in it: {}", unfit, reason);
+            return fmt::format("'{}' in its path: {}", unfit, reason);
         }
     }
     const auto is_control = [](char c) { return (c >= 0 && c < 0x20) || c == 0x7F; };
     if (std::ranges::any_of(text, is_control)) {
-        return "a control character in it: it would end a line of a configuration";
+        return "a control character in its path: it would break a line in a configuration file";
     }
     if (!is_valid_utf8(text)) {
-        return "bytes that are no UTF-8 in it: a JVM would not find it";
+        return "invalid UTF-8 in its path: the JVM would not be able to open it";
     }
     return {};
 }

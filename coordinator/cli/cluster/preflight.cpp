@@ -27,14 +27,14 @@ std::string mebibytes(std::int64_t bytes) {
 
 void judge_memory(const MachineFacts& facts, const Demand& demand, std::vector<Finding>& findings) {
     if (!facts.memory_known) {
-        findings.push_back({false, "memory: /proc/meminfo cannot be read, so it is not checked"});
+        findings.push_back(
+            {false, "memory: cannot read /proc/meminfo, so available memory was not checked"});
     } else if (demand.memory > facts.available_memory) {
         findings.push_back(
             {!demand.ran_before,
-             fmt::format("memory: {} nodes need about {} (1.5 times their heaps), and {} are "
-                         "available: stop other programs, start fewer nodes (--brokers, "
-                         "--zookeepers), or set smaller heaps (kafka.jvm.heap, "
-                         "zookeeper.jvm.heap)",
+             fmt::format("memory: {} nodes need about {} (1.5 times their heap sizes), but only {} "
+                         "is available: stop other programs, start fewer nodes (--brokers, "
+                         "--zookeepers), or set smaller heaps (kafka.jvm.heap, zookeeper.jvm.heap)",
                          demand.nodes, mebibytes(demand.memory),
                          mebibytes(facts.available_memory))});
     }
@@ -47,18 +47,19 @@ void judge_open_files(const MachineFacts& facts, std::vector<Finding>& findings)
     const bool fatal = facts.open_files_limit < kOpenFilesNeeded;
     findings.push_back(
         {fatal, fmt::format("open files: the hard limit is {}, {}: raise `nofile` in "
-                            "/etc/security/limits.conf (or LimitNOFILE= of the service) to {}",
+                            "/etc/security/limits.conf (or the service's LimitNOFILE=) to {}",
                             facts.open_files_limit,
-                            fatal ? fmt::format("and a broker needs {}", kOpenFilesNeeded)
-                                  : "enough for a few thousand partitions only",
+                            fatal ? fmt::format("but a broker needs {}", kOpenFilesNeeded)
+                                  : "which is enough for only a few thousand partitions",
                             kOpenFilesWanted)});
 }
 
 std::string words(const BusyPort& busy) {
     return fmt::format(
         "port {}:{} ({} of {}): {}{}", busy.address, busy.port, busy.use, busy.node, busy.error,
-        busy.holder.empty() ? "; `ss -ltnp` as root shows who has it: stop that program"
-                            : fmt::format(": {} has it: stop that program", busy.holder));
+        busy.holder.empty()
+            ? "; run `ss -ltnp` as root to find the process that uses it, and stop that process"
+            : fmt::format(": {} is using it; stop that process", busy.holder));
 }
 
 void judge_ports(const MachineFacts& facts, std::vector<Finding>& findings) {
@@ -92,12 +93,13 @@ std::vector<Finding> judge_disks(const std::vector<DiskFact>& disks, const Deman
         if (room.free < room.nodes * kDiskPerNode) {
             findings.push_back(
                 {!demand.ran_before,
-                 fmt::format("disk: {} has {} free, and {} nodes should have 1 GiB each: {}",
-                             room.folders, mebibytes(room.free), room.nodes,
-                             demand.ran_before
-                                 ? "make room; a node that cannot start with what there is says so"
-                                 : "make room, or choose another place with --dir or "
-                                   "kafka.storage.dirs")});
+                 fmt::format(
+                     "disk: {} has {} free, but {} nodes should have 1 GiB each: {}", room.folders,
+                     mebibytes(room.free), room.nodes,
+                     demand.ran_before
+                         ? "free up space; a node that has too little space to start will report it"
+                         : "free up space, or choose another location with --dir or "
+                           "kafka.storage.dirs")});
         }
     }
     return findings;
@@ -116,9 +118,9 @@ std::vector<Finding> judge_memory_maps(const std::vector<SegmentCount>& counts, 
     for (const auto& [node, segments] : counts) {
         if (are_maps_short(maps_for_segments(segments), most)) {
             findings.push_back(
-                {false, fmt::format("memory maps: {} has {} log segments, which take two each, and "
-                                    "the kernel allows a process {} (vm.max_map_count), without "
-                                    "more the broker ends: {}",
+                {false, fmt::format("memory maps: {} has {} log segments, each of which needs two "
+                                    "maps, and the kernel allows {} per process "
+                                    "(vm.max_map_count); the broker crashes if it runs out: {}",
                                     node, segments, most, kRaiseMaps)});
         }
     }
@@ -128,18 +130,19 @@ std::vector<Finding> judge_memory_maps(const std::vector<SegmentCount>& counts, 
 std::vector<Finding> judge_java(const Java& java) {
     const auto found = fmt::format("Java: {} ({}) is ", java.home.string(), java.source);
     if (java.version == 0) {
-        return {{true, found + "not a Java whose version can be read: `bin/java -version` failed; "
-                               "name another one with --java-home"}};
+        return {{true, found + "of an unknown version because `bin/java -version` failed; specify "
+                               "another Java with --java-home"}};
     }
     if (java.version < kOldestJava) {
-        return {{true, fmt::format("{}Java {}, and Kafka needs {} or newer: install "
-                                   "openjdk-17-jre-headless, or name another one with --java-home",
-                                   found, java.version, kOldestJava)}};
+        return {
+            {true, fmt::format("{}Java {}, but Kafka requires {} or newer: install "
+                               "openjdk-17-jre-headless, or specify another Java with --java-home",
+                               found, java.version, kOldestJava)}};
     }
     if (java.version > kNewestProvenJava) {
-        return {
-            {false, fmt::format("{}Java {}, newer than what Kafka 3.x is tested with ({} to {})",
-                                found, java.version, kOldestJava, kNewestProvenJava)}};
+        return {{false, fmt::format("{}Java {}, which is newer than the versions that Kafka 3.x is "
+                                    "tested with ({} to {})",
+                                    found, java.version, kOldestJava, kNewestProvenJava)}};
     }
     return {};
 }
@@ -149,9 +152,9 @@ std::vector<Finding> judge_storage(const document::Document& document) {
     for (const auto& dir : document.kafka.storage_dirs) {
         if (document.kafka.replicas > 1 && dir.starts_with("/")) {
             findings.push_back(
-                {true, fmt::format("kafka.storage.dirs: the {} brokers on this machine would share "
-                                   "{}: use a relative folder, which is each broker's own, or one "
-                                   "broker",
+                {true, fmt::format("kafka.storage.dirs: the {} brokers on this host would share "
+                                   "{}: use a relative path, which gives each broker its own "
+                                   "directory, or run a single broker",
                                    document.kafka.replicas, dir)});
         }
     }
@@ -163,19 +166,20 @@ std::vector<Finding> judge_new_directories(const std::vector<LogDirectory>& dire
     std::vector<Finding> findings;
     for (const auto& directory : directories) {
         const auto refuse = [&](const std::string& reason) {
-            findings.push_back({true, fmt::format("kafka.storage.dirs: {} {}: name an empty folder",
-                                                  printable(directory.path.string()), reason)});
+            findings.push_back(
+                {true, fmt::format("kafka.storage.dirs: {} {}: specify an empty directory",
+                                   printable(directory.path.string()), reason)});
         };
         if (const auto problem = path_problem(directory.path); !problem.empty()) {
             refuse("has " + problem);
         } else if (directory.holds_data() &&
                    (cluster_id.empty() || directory.cluster_id != cluster_id)) {
             refuse(directory.cluster_id
-                       ? "has the data of another Kafka (meta.properties)"
-                       : fmt::format("has {}, which a broker would take for a partition",
+                       ? "contains the data of another Kafka cluster (meta.properties)"
+                       : fmt::format("contains {}, which a broker would treat as a partition",
                                      printable(directory.partitions.front().filename().string())));
         } else if (!directory.foreign.empty()) {
-            refuse(fmt::format("has {}, with which Kafka does not start",
+            refuse(fmt::format("contains {}, which prevents Kafka from starting",
                                printable(directory.foreign.front().filename().string())));
         }
     }
@@ -189,11 +193,11 @@ std::vector<Finding> judge_present_folder(const std::filesystem::path& folder) {
     }
     const auto parts = as_broker_reads(folder, folder);
     return {
-        {false, fmt::format("{} has {}. The cluster goes on as it is{}; a new cluster would be "
-                            "refused there",
+        {false, fmt::format("{} has {}. The existing cluster continues to use this path{}, but a "
+                            "new cluster could not be created there",
                             printable(folder.string()), problem,
                             parts.size() < 2 ? ""
-                                             : fmt::format(", with records also in {}",
+                                             : fmt::format(" (it also stores data in {})",
                                                            printable(parts.front().string())))}};
 }
 
@@ -201,16 +205,17 @@ std::vector<Finding> judge_kafka_home(const std::filesystem::path& home) {
     if (!home.native().contains(':')) {
         return {};
     }
-    return {{true, fmt::format("Kafka: {} has a ':' in its path, which a Java class path cannot "
-                               "hold: move Kafka to another folder, or name one with --kafka-home",
-                               printable(home.string()))}};
+    return {{true,
+             fmt::format("Kafka: {} has a ':' in its path, which is not allowed in a Java class "
+                         "path: move Kafka to another directory, or specify one with --kafka-home",
+                         printable(home.string()))}};
 }
 
 std::vector<Finding> judge_coordinator(const std::vector<BusyPort>& busy) {
     std::vector<Finding> findings;
     for (const auto& port : busy) {
-        findings.push_back({false, words(port) + ". Until then the cluster runs without health, "
-                                                 "rolls and dashboard"});
+        findings.push_back({false, words(port) + ". Until then, the cluster runs without health "
+                                                 "checks, rolling restarts and the dashboard"});
     }
     return findings;
 }

@@ -42,7 +42,7 @@ Result<void> SystemProcesses::terminate(const ProcessIdentity& process) {
         if (fd >= 0) {
             ::close(fd);
         }
-        return fail(ErrorKind::not_found, "process " + std::to_string(process.pid) + " has ended");
+        return fail(ErrorKind::not_found, "process " + std::to_string(process.pid) + " has exited");
     }
     const auto sent = ::syscall(SYS_pidfd_send_signal, fd, SIGTERM, nullptr, 0);
     const int error = errno;

@@ -104,7 +104,7 @@ struct Tool {
 Result<Tool> start_tool(const ToolCommand& command) {
     std::array<int, 2> pipe{};
     if (::pipe2(pipe.data(), O_CLOEXEC) != 0) {
-        return std::unexpected(system_error("cannot make a pipe", errno));
+        return std::unexpected(system_error("cannot create a pipe", errno));
     }
     SpawnSettings settings(POSIX_SPAWN_SETPGROUP);  // its own group: ended with all it started
     ::posix_spawn_file_actions_addopen(&settings.actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);

@@ -12,11 +12,10 @@ std::filesystem::path program_folder() {
 Result<std::filesystem::path> sibling_program(const std::string& name) {
     auto file = program_folder() / name;
     if (::access(file.c_str(), X_OK) != 0) {
-        return fail(ErrorKind::not_found,
-                    name +
-                        " is missing: it is built and installed with `ballast` and has to lie "
-                        "beside it, as " +
-                        file.string());
+        return fail(ErrorKind::not_found, name +
+                                              " is missing: it is built and installed with "
+                                              "`ballast` and must be in the same directory, at " +
+                                              file.string());
     }
     return file;
 }

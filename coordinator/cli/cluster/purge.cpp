@@ -54,11 +54,11 @@ void list_log_directory(const LogDirectory& directory, const ClusterFolder& fold
         list.strangers.push_back({directory.path, std::move(reason)});
     };
     if (!directory.cluster_id) {
-        leave("it has no meta.properties that says whose its partitions are");
+        leave("it has no meta.properties that identifies the cluster its partitions belong to");
     } else if (cluster_id.empty()) {
-        leave("this cluster's id is not known, so nothing proves that its records are there");
+        leave("this cluster's ID is unknown, so Ballast cannot verify that the data belongs to it");
     } else if (*directory.cluster_id != cluster_id) {
-        leave(fmt::format("its meta.properties names the cluster '{}', and this one is '{}'",
+        leave(fmt::format("its meta.properties has cluster ID '{}', but this cluster's ID is '{}'",
                           printable(*directory.cluster_id), cluster_id));
     } else {
         list.doomed.insert(list.doomed.end(), directory.made_by_kafka.begin(),
@@ -97,8 +97,8 @@ void list_log_directories(const ClusterFolder& folder, const document::Document&
         if (look_at_log_directory(dir).holds_data()) {
             list.strangers.push_back(
                 {dir,
-                 "brokers made it of a path with a comma; delete the partitions in it yourself "
-                 "if they were this cluster's"});
+                 "brokers created it from a path that contains a comma; delete its partitions "
+                 "manually if they belonged to this cluster"});
         }
     }
 }
@@ -157,10 +157,10 @@ Result<PurgeList> list_purge(const ClusterFolder& folder, const ClusterRecord& r
     if (document) {
         list_log_directories(folder, *document, nodes, list);
     } else if (document.error().kind != ErrorKind::not_found) {
-        return std::unexpected(
-            in_context(document.error(),
-                       "the folders of the cluster's records are not known (put the document "
-                       "right, or delete it to leave those outside alone)"));
+        return std::unexpected(in_context(
+            document.error(),
+            "cannot determine the cluster's log directories (fix the cluster configuration, or "
+            "delete it to purge only what is inside the cluster directory)"));
     }
     for (const auto& entry : entries_of(folder.nodes())) {
         list_node({entry}, list);

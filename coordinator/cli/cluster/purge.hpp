@@ -15,7 +15,7 @@ namespace ballast::cli {
 // What stays, and why.
 struct Stranger {
     std::filesystem::path path;
-    std::string reason = "not made by Ballast";
+    std::string reason = "not created by Ballast";
 
     bool operator==(const Stranger&) const = default;
 };

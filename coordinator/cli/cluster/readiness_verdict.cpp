@@ -46,14 +46,14 @@ bool is_born(const std::vector<NodeWatch>& nodes) {
 
 std::string describe(const NodeWatch& node) {
     if (node.init_status) {
-        return fmt::format("its ballast-init ended with status {}", *node.init_status);
+        return fmt::format("its ballast-init exited with status {}", *node.init_status);
     }
     if (!node.report) {
-        return "no answer from its agent";
+        return "its agent is not responding";
     }
     const auto& report = *node.report;
     if (!report.run_wanted() && report.state == "STOPPED") {
-        return report.reason.empty() ? "stopped on purpose" : report.reason;
+        return report.reason.empty() ? "stopped on request" : report.reason;
     }
     std::string text = report.state;
     if (!report.code.empty()) {

@@ -128,6 +128,16 @@ void update_lines(Watchers& all) {
     }
 }
 
+std::vector<LiveLine> visible_lines(const Watchers& all) {
+    std::vector<LiveLine> lines;
+    for (std::size_t i = 0; i < all.nodes.size(); ++i) {
+        if (all.nodes[i].started || !all.input.show_only_started) {
+            lines.push_back(all.lines[i]);
+        }
+    }
+    return lines;
+}
+
 }  // namespace
 
 asio::awaitable<WaitResult> wait_until_ready(WaitInput input, std::vector<WaitedNode> nodes) {
@@ -152,7 +162,7 @@ asio::awaitable<WaitResult> wait_until_ready(WaitInput input, std::vector<Waited
             all->input.on_born();
         }
         update_lines(*all);
-        area.show(all->lines);
+        area.show(visible_lines(*all));
         if (all->input.broken_off()) {
             break;
         }

@@ -49,7 +49,7 @@ Result<void> link_to(const std::filesystem::path& choice, const NodeFolder& node
     std::filesystem::remove(made, error);
     std::filesystem::create_symlink(choice, made, error);
     if (error) {
-        return std::unexpected(system_error("cannot make " + made.string(), error.value()));
+        return std::unexpected(system_error("cannot create " + made.string(), error.value()));
     }
     return rename_durably(made, link, calls);
 }
@@ -100,15 +100,16 @@ std::string authorizer_warning(const ClusterFolder& folder, const document::Docu
     const auto entry = document.kafka.config.find("authorizer.class.name");
     const auto authorizer = entry == document.kafka.config.end() ? "" : trim(entry->second);
     if (authorizer == "org.apache.kafka.metadata.authorizer.StandardAuthorizer") {
-        return "StandardAuthorizer waits for KRaft's metadata, and a broker with ZooKeeper never "
-               "listens: write authorizer.class.name: kafka.security.authorizer.AclAuthorizer";
+        return "StandardAuthorizer requires KRaft metadata, so a broker in ZooKeeper mode would "
+               "never open its listeners: set authorizer.class.name: "
+               "kafka.security.authorizer.AclAuthorizer";
     }
     const auto brokers = brokers_of(folder);
     const bool matters = (!authorizer.empty() || document.authorization.is_on) && brokers &&
                          std::ranges::any_of(*brokers, keeps_to_plaintext);
-    return matters ? "with an authorizer this cluster's brokers may refuse one another, since they "
-                     "are all User:ANONYMOUS among themselves: `ballast down`, then `ballast up` "
-                     "gives them a login"
+    return matters ? "with an authorizer, this cluster's brokers may deny each other's requests "
+                     "because they all connect as User:ANONYMOUS: run `ballast down` and then "
+                     "`ballast up` to enable inter-broker authentication"
                    : "";
 }
 

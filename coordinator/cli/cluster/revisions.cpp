@@ -93,7 +93,7 @@ Result<std::vector<Revision>> read_revisions(const ClusterFolder& folder) {
         auto revision = read_revision(folder, number);
         if (!revision) {  // the others are no less true
             revision = Revision{.number = number, .id = {}, .note = {}, .text = {}};
-            revision->note.reason = "its file cannot be read";
+            revision->note.reason = "the revision file cannot be read";
         }
         revisions.push_back(*std::move(revision));
     }

@@ -38,10 +38,11 @@ void plan_document(const ClusterFacts& facts, const document::Document& wanted, 
         return;
     }
     if (running != facts.nodes.end()) {
-        plan.blockers.push_back(fmt::format(
-            "the cluster runs with another document ({} is up): `ballast apply` changes what can "
-            "change meanwhile, `ballast down` comes before the rest; or leave these changes out:",
-            running->name));
+        plan.blockers.push_back(
+            fmt::format("the cluster is running with a different configuration ({} is up): use "
+                        "`ballast apply` for changes that can be made online, run `ballast down` "
+                        "first for the others, or omit these changes:",
+                        running->name));
         for (const auto& difference : differences) {
             plan.blockers.push_back("  " + difference);
         }
@@ -66,7 +67,7 @@ NodePlan plan_node(const std::string& name, const NodeFacts* facts) {
     plan.action = NodeAction::adopt;
     plan.note = facts->init.state == InitFact::State::alive
                     ? fmt::format("already running (process {})", facts->init.process.pid)
-                    : "already being started";
+                    : "already starting";
     if (facts->report && !facts->report->run_wanted()) {
         plan.action = NodeAction::leave_stopped;
         plan.note = facts->report->reason;
@@ -81,8 +82,8 @@ StartPlan plan_start(const ClusterFacts& facts, const document::Document& wanted
     StartPlan plan;
     if (facts.record && facts.record->purging) {
         plan.blockers.push_back(
-            "a purge of this cluster was broken off: finish it with `ballast "
-            "down --purge`, then run this command again");
+            "a purge of this cluster was interrupted: finish it with `ballast down --purge`, then "
+            "run this command again");
         return plan;
     }
     plan_document(facts, wanted, grows, plan);

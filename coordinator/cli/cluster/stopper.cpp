@@ -100,14 +100,15 @@ asio::awaitable<void> ask(Stop& stop, NodeStop& node, agent_api::Agent& agent,
     }
     node.state = "stopping";
     node.colour = Colour::yellow;
-    node.detail = fmt::format("its agent does not answer: TERM to ballast-init {}", init.pid);
+    node.detail = fmt::format(
+        "its agent is not responding: sending SIGTERM to ballast-init (process {})", init.pid);
 }
 
 void finish(Stop& stop, NodeStop& node) {
     if (const auto jvm = stop.input.processes.find_jvm(node.target.folder)) {
         fail_node(node, ErrorKind::io,
-                  fmt::format("ballast-init is gone, but its JVM {} runs: `ballast up` takes it in "
-                              "hand again, or stop it with `kill {}`",
+                  fmt::format("ballast-init has exited, but its JVM (process {}) is still running: "
+                              "run `ballast up` to supervise it again, or stop it with `kill {}`",
                               jvm->process.pid, jvm->process.pid));
         return;
     }
@@ -130,7 +131,7 @@ asio::awaitable<void> stop_node(std::shared_ptr<Stop> stop, std::size_t index) {
         }
         const auto now = input.clock.steady();
         if (now >= input.deadline) {
-            fail_node(node, ErrorKind::timed_out, "it has not ended in time");
+            fail_node(node, ErrorKind::timed_out, "the node did not stop before the timeout");
             co_return;
         }
         const bool due = !node.asked || now - *node.asked >= kAskAgain;
@@ -140,7 +141,7 @@ asio::awaitable<void> stop_node(std::shared_ptr<Stop> stop, std::size_t index) {
             if (!node.asked && in_start_up(node.target.identity, report) && now < input.patience &&
                 !input.hurry()) {
                 node.state = report->state;
-                node.detail = "is left to finish its start first";
+                node.detail = "waiting for its startup to finish";
             } else if (!node.asked || (report && report->state != "DRAINING")) {
                 co_await ask(*stop, node, *agent, init.process);
             } else {
@@ -205,7 +206,7 @@ void restore_quorum(Stop& stop) {
         node.controller = *started;
         node.state = "voting";
         node.colour = Colour::yellow;
-        node.detail = "its controller runs again, because the remaining brokers need a quorum";
+        node.detail = "its controller was restarted because the remaining brokers need a quorum";
     }
 }
 
@@ -225,7 +226,8 @@ asio::awaitable<void> stop_restarted_controllers(std::shared_ptr<Stop> stop, Liv
             } else if (input.clock.steady() >= input.deadline) {
                 node.controller.reset();
                 node.done = false;
-                fail_node(node, ErrorKind::timed_out, "its controller has not ended in time");
+                fail_node(node, ErrorKind::timed_out,
+                          "its controller did not stop before the timeout");
             } else {
                 co_await pause(kTick);
                 stop->leave = input.leave();

@@ -51,7 +51,7 @@ class LostNodesHere final : public LostNodes {
         if (!area_) {
             area_.emplace(input_.terminal);
         }
-        area_->show({{progress_line(input_.terminal, node, Colour::yellow, "waits", why), {}}});
+        area_->show({{progress_line(input_.terminal, node, Colour::yellow, "waiting", why), {}}});
         ::poll(nullptr, 0, kTakeoverPause);
         return !input_.broken_off();
     }
@@ -65,7 +65,7 @@ class LostNodesHere final : public LostNodes {
             return {};
         }
         return fail(waited.verdict == Verdict::timed_out ? ErrorKind::timed_out : ErrorKind::io,
-                    fmt::format("{} has its new ballast-init and is not ready yet: {}", node,
+                    fmt::format("{} has a new ballast-init but is not ready yet: {}", node,
                                 describe(waited.nodes.front())));
     }
 
@@ -91,12 +91,12 @@ std::vector<std::string> order_of(const std::vector<LostNode>& lost,
 int tell(const LeftJvm& left, Terminal& terminal) {
     print_problem(
         terminal,
-        fmt::format("{}: its JVM lost its ballast-init and runs on, with nobody to look after it: "
-                    "{}\n  next: {}",
-                    left.node, left.why,
-                    left.allowing_helps ? "`ballast up --allow-unavailable` restarts it all the "
-                                          "same; partitions may be unavailable meanwhile"
-                                        : "`ballast up` again, once that is over"));
+        fmt::format(
+            "{}: its JVM lost its ballast-init and is still running unsupervised: {}\n  next: {}",
+            left.node, left.why,
+            left.allowing_helps ? "run `ballast up --allow-unavailable` to restart it anyway; "
+                                  "partitions may be unavailable during the restart"
+                                : "run `ballast up` again once that is resolved"));
     return left.answer == SpareAnswer::Kind::unknown ? kExitUnreachable : kExitRefused;
 }
 
@@ -112,9 +112,10 @@ int take_over_lost_nodes(const TakeoverInput& input) {
                    .patience = answers ? kTakeoverPatience : std::chrono::milliseconds{0}},
                   input.clock);
     if (!left) {
-        print_problem(input.terminal,
-                      left.error().message +
-                          "; JVMs without a ballast-init run on, the next `ballast up` goes on");
+        print_problem(
+            input.terminal,
+            left.error().message +
+                "; JVMs without a ballast-init keep running; run `ballast up` again to resume");
         return left.error().kind == ErrorKind::timed_out ? kExitTimedOut : kExitNo;
     }
     int code = kExitDone;

@@ -7,7 +7,6 @@
 #include <boost/asio/co_spawn.hpp>
 #include <ranges>
 
-#include "common/document/listeners.hpp"
 #include "common/files.hpp"
 #include "common/text.hpp"
 #include "coordinator/cli/cluster/bootstrap.hpp"
@@ -23,6 +22,7 @@
 #include "coordinator/cli/cluster/stopper.hpp"
 #include "coordinator/cli/cluster/suggestion.hpp"
 #include "coordinator/cli/cluster/takeover.hpp"
+#include "coordinator/cli/cluster/up_report.hpp"
 #include "coordinator/cli/display_width.hpp"
 
 namespace ballast::cli {
@@ -54,8 +54,12 @@ class Up {
     ClusterStart start_;
     SteadyTime begin_;
     bool has_coordinator_ = false;
+    Json::Value node_results_{Json::arrayValue};
 
     int fail_with(const Error& error) { return print_error(terminal_, error); }
+    // For what concerns the whole cluster, which `only_new_nodes` leaves out.
+    void announce(std::string_view text);
+    void record(const char* member, Json::Value value);
     void phase(std::string_view subject, std::string_view state, SteadyTime since);
     bool broken_off() { return interrupts_.count() > 0; }
     int leave_early();
@@ -71,19 +75,30 @@ class Up {
     int take_over();
     int cancel();
     int finish(const WaitResult& result);
-    void print_next_steps();
     void explain(const NodeWatch& node);
 };
 
+void Up::announce(std::string_view text) {
+    if (!options_.only_new_nodes) {
+        terminal_.write(text);
+    }
+}
+
+void Up::record(const char* member, Json::Value value) {
+    if (!options_.only_new_nodes) {
+        terminal_.result()[member] = std::move(value);
+    }
+}
+
 void Up::phase(std::string_view subject, std::string_view state, SteadyTime since) {
-    terminal_.write(progress_line(terminal_, subject, Colour::green, state,
-                                  seconds_text(clock_.steady() - since)) +
-                    "\n");
+    announce(progress_line(terminal_, subject, Colour::green, state,
+                           seconds_text(clock_.steady() - since)) +
+             "\n");
 }
 
 int Up::leave_early() {
     start_.abandon();
-    print_problem(terminal_, "broken off; nothing was started");
+    print_problem(terminal_, "interrupted; nothing was started");
     return kExitNo;
 }
 
@@ -95,13 +110,15 @@ int Up::decide() {
     const auto counted = [](int count, std::string_view what) {
         return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
     };
-    terminal_.write(fmt::format(
+    record("name", start_.name());
+    record("dir", start_.folder().root.string());
+    announce(fmt::format(
         "cluster {} in {}: {}{}, Kafka {}{}\n", terminal_.paint(Colour::bold, start_.name()),
         start_.folder().root.string(),
         has_zookeeper(document) ? counted(document.zookeeper.replicas, "ZooKeeper server") + ", "
                                 : "",
         counted(document.kafka.replicas, "broker"), document.kafka.version,
-        has_zookeeper(document) ? "" : " without ZooKeeper"));
+        has_zookeeper(document) ? "" : " in KRaft mode"));
     for (const auto& note : start_.notes()) {
         print_warning(terminal_, note);
     }
@@ -110,25 +127,23 @@ int Up::decide() {
         return fail_with(decided.error());
     }
     if (!start_.plan().blockers.empty()) {
-        print_problem(terminal_, "refused:");
-        for (const auto& blocker : start_.plan().blockers) {
-            terminal_.write_error("  " + blocker + "\n");
-        }
+        print_problem(terminal_, "refused:\n  " + join(start_.plan().blockers, "\n  "));
         return kExitRefused;
     }
     for (const auto& node : start_.plan().nodes) {
         if (node.lost_jvm) {
             print_warning(
                 terminal_,
-                fmt::format("{}: its ballast-init was killed and its JVM {} ({}) goes on: it is "
-                            "restarted in order once the cluster can spare it",
-                            node.name, node.lost_jvm->process.pid, node.lost_jvm->command));
+                fmt::format(
+                    "{}: its ballast-init was killed, but its JVM (process {}, {}) is still "
+                    "running: it will be restarted gracefully as soon as that is safe",
+                    node.name, node.lost_jvm->process.pid, node.lost_jvm->command));
         }
     }
     if (!start_.plan().differences.empty()) {
-        terminal_.write("  the document changes:\n");
+        announce("  changes to the cluster configuration:\n");
         for (const auto& difference : start_.plan().differences) {
-            terminal_.write("    " + difference + "\n");
+            announce("    " + difference + "\n");
         }
     }
     for (const auto& note : start_.plan().notes) {
@@ -166,9 +181,9 @@ int Up::renew_certificates() {
         return fail_with(made.error());
     }
     if (!made) {
-        print_warning(terminal_, "no certificate is renewed: " + made.error().message);
+        print_warning(terminal_, "cannot renew certificates: " + made.error().message);
     } else if (*made != 0) {
-        phase("certificates", fmt::format("{} made", *made), since);
+        phase("certificates", fmt::format("{} issued", *made), since);
     }
     return kExitDone;
 }
@@ -179,9 +194,9 @@ void Up::make_archives() {
     const auto warnings = start_.make_archives([&] {
         if (!is_told && clock_.steady() - since >= kArchivesAreMade) {
             is_told = true;
-            terminal_.write(progress_line(terminal_, "archives", Colour::yellow, "making",
-                                          "class data for faster starts, once for each Kafka and "
-                                          "Java: about 20 s") +
+            terminal_.write(progress_line(terminal_, "CDS archives", Colour::yellow, "creating",
+                                          "CDS archives speed up JVM startup; this takes about 20 "
+                                          "s, once per Kafka and Java version") +
                             "\n");
         }
         return broken_off();
@@ -189,7 +204,7 @@ void Up::make_archives() {
     for (const auto& warning : warnings) {
         print_warning(terminal_, std::string(trim(warning)));
     }
-    phase("archives", warnings.empty() ? "ok" : "missing", since);
+    phase("CDS archives", warnings.empty() ? "ok" : "missing", since);
 }
 
 int Up::make_and_start() {
@@ -199,7 +214,7 @@ int Up::make_and_start() {
         start_.abandon();
         return fail_with(made.error());
     }
-    phase("certificates", *made == 0 ? "present" : fmt::format("{} made", *made), since);
+    phase("certificates", *made == 0 ? "present" : fmt::format("{} issued", *made), since);
     const auto stop = [this] { return broken_off(); };
     if (options_.archive) {
         make_archives();
@@ -212,7 +227,7 @@ int Up::make_and_start() {
     if (!accepted) {
         return fail_with(accepted.error());
     }
-    phase("document", "accepted", since);
+    phase("configuration", "accepted", since);
     if (const auto forgotten = forget_clean_stop(start_.folder()); !forgotten) {
         return fail_with(forgotten.error());
     }
@@ -237,7 +252,8 @@ WaitResult Up::wait_for(std::vector<WaitedNode> nodes) {
                             if (const auto born = start_.record_birth(); !born) {
                                 print_warning(terminal_, born.error().message);
                             }
-                        }};
+                        },
+                    .show_only_started = options_.only_new_nodes};
     boost::asio::co_spawn(start_.io(), wait_until_ready(std::move(input), std::move(nodes)),
                           [&](const std::exception_ptr& thrown, WaitResult finished) {
                               if (thrown) {
@@ -247,6 +263,12 @@ WaitResult Up::wait_for(std::vector<WaitedNode> nodes) {
                           });
     start_.io().run();
     start_.io().restart();
+    if (result.verdict != Verdict::wait) {
+        for (const auto& node : result.nodes) {
+            node_results_.append(to_result(node));
+        }
+        record("nodes", node_results_);
+    }
     return result;
 }
 
@@ -283,8 +305,8 @@ int Up::cancel() {
         }
     }
     terminal_.write_error(fmt::format(
-        "broken off: stopping the {} nodes that this command started; brokers may finish their "
-        "start first, Ctrl-C again stops them at once\n",
+        "interrupted: stopping the {} nodes that this command started; brokers are allowed to "
+        "finish starting first (press Ctrl-C again to stop them immediately)\n",
         targets.size()));
     const auto now = clock_.steady();
     const int so_far = interrupts_.count();
@@ -292,7 +314,7 @@ int Up::cancel() {
                     .processes = processes_,
                     .clock = clock_,
                     .terminal = terminal_,
-                    .reason = "`ballast up` was broken off",
+                    .reason = "`ballast up` was interrupted",
                     .deadline = now + options_.timeout,
                     .patience = now + kStartPatience,
                     .hurry = [&] { return interrupts_.count() > so_far; },
@@ -310,7 +332,7 @@ int Up::cancel() {
     if (const auto stopped = start_.stop_coordinator(); !stopped) {
         print_problem(terminal_, stopped.error().message);
     }
-    print_problem(terminal_, "broken off; the next `ballast up` goes on from here");
+    print_problem(terminal_, "interrupted; run `ballast up` again to resume");
     return kExitNo;
 }
 
@@ -340,33 +362,36 @@ void Up::hear_coordinator() {
     const auto coordinator =
         answers ? find_coordinator(start_.folder()) : std::unexpected(answers.error());
     if (!coordinator) {
-        print_warning(terminal_,
-                      fmt::format("every node is ready, and the coordinator does not answer: {}; "
-                                  "see {}",
-                                  coordinator.error().message,
-                                  start_.folder().coordinator().agent_log().string()));
+        print_warning(
+            terminal_,
+            fmt::format("all nodes are ready, but the coordinator is not responding: {}; see {}",
+                        coordinator.error().message,
+                        start_.folder().coordinator().agent_log().string()));
         return;
     }
     const auto verdict =
         await_verdict(*coordinator, clock_, since + kFirstVerdict, [this] { return broken_off(); });
     const bool is_well = verdict == "OK";
-    terminal_.write(
-        progress_line(
-            terminal_, "health", is_well ? Colour::green : Colour::yellow, verdict,
-            is_well ? seconds_text(clock_.steady() - since)
-                    : fmt::format("`ballast health{}` says why", name_option(start_.name()))) +
-        "\n");
+    record("health", verdict);
+    announce(progress_line(terminal_, "health", is_well ? Colour::green : Colour::yellow, verdict,
+                           is_well ? seconds_text(clock_.steady() - since)
+                                   : fmt::format("run `ballast health{}` for details",
+                                                 name_option(start_.name()))) +
+             "\n");
 }
 
 int Up::finish(const WaitResult& result) {
     const auto took = seconds_text(clock_.steady() - begin_);
     if (result.verdict == Verdict::ready) {
         (void)keep_cluster_id(start_.folder());  // a purge finds it later, too
+        record("bootstrap", bootstrap_of(start_.nodes()));
+        record("external_bootstrap", outside_bootstrap(start_.nodes(), start_.document()));
+        record("health", "UNKNOWN");
         if (has_coordinator_) {
             hear_coordinator();
         }
-        terminal_.write(fmt::format("{} in {}\n", terminal_.paint(Colour::green, "ready"), took));
-        print_next_steps();
+        announce(fmt::format("{} in {}\n", terminal_.paint(Colour::green, "ready"), took));
+        announce(next_steps_after_up(start_.name(), start_.nodes(), start_.document()));
         return kExitDone;
     }
     for (const auto& node : result.nodes) {
@@ -375,39 +400,20 @@ int Up::finish(const WaitResult& result) {
         }
     }
     for (const auto& lost : start_.lost_nodes()) {
-        print_warning(
-            terminal_,
-            fmt::format("{}: its JVM {} runs on without a ballast-init until all others are ready "
-                        "and `ballast up` is run again",
-                        lost.identity.name, lost.jvm.process.pid));
+        print_warning(terminal_,
+                      fmt::format("{}: its JVM (process {}) keeps running without a ballast-init; "
+                                  "run `ballast up` again when all other nodes are ready",
+                                  lost.identity.name, lost.jvm.process.pid));
     }
     const auto missing = std::ranges::count_if(result.nodes, std::not_fn(is_ready));
-    print_problem(terminal_,
-                  fmt::format("{} of {} nodes are not ready after {}; what runs is left running",
-                              missing, result.nodes.size(), took));
+    print_problem(
+        terminal_,
+        fmt::format("{} of {} nodes are not ready after {}; running nodes were left running",
+                    missing, result.nodes.size(), took));
     if (const auto advice = downgrade_advice(start_.folder(), start_.document()); !advice.empty()) {
         terminal_.write_error(suggest_for(start_.name(), advice) + "\n");
     }
     return result.verdict == Verdict::timed_out ? kExitTimedOut : kExitNo;
-}
-
-void Up::print_next_steps() {
-    const auto which = name_option(start_.name());
-    const auto outside = outside_bootstrap(start_.nodes(), start_.document());
-    terminal_.write(fmt::format("\nbootstrap.servers={}\n", bootstrap_of(start_.nodes())));
-    terminal_.write(outside.empty()
-                        ? "  for programs on this machine; `ballast up --listen ADDRESS` lets "
-                          "others in, after `ballast down`\n"
-                        : fmt::format("  on other machines: {}\n", outside));
-    if (const auto clients = clients_listener(start_.document().kafka);
-        clients.tls || !clients.authentication.empty()) {
-        terminal_.write(
-            fmt::format("  `ballast client-config{}` prints what clients need there\n", which));
-    }
-    terminal_.write("\nTry next:\n");
-    for (const auto* command : {"status", "health", "topic create first", "logs -f", "down"}) {
-        terminal_.write(fmt::format("  ballast {}{}\n", command, which));
-    }
 }
 
 int Up::run() {
@@ -425,7 +431,7 @@ int Up::run() {
             return code;
         }
     } else {
-        terminal_.write("  every node is already running\n");
+        announce("  all nodes are already running\n");
         if (const int code = renew_certificates(); code != kExitDone) {
             return code;
         }
@@ -439,7 +445,7 @@ int Up::run() {
     const auto coordinator = start_.start_coordinator();
     has_coordinator_ = coordinator.has_value();
     if (!coordinator) {
-        print_warning(terminal_, "the coordinator: " + coordinator.error().message);
+        print_warning(terminal_, "cannot start the coordinator: " + coordinator.error().message);
     }
     return wait();
 }

@@ -37,21 +37,23 @@ std::string change(const NodeVariables& node, const std::string& name,
             return {};
         }
         return fmt::format(
-            "{} is not changed where the JVM runs: {}, also when it restarts. For "
-            "another value: ballast down, then ballast up with it",
-            name, had.empty() ? "it has none" : "it has " + shown(had));
+            "{} was not changed for running JVMs: {}, even after a restart. To change it, run "
+            "`ballast down`, then run `ballast up` with the new value",
+            name, had.empty() ? "it remains unset" : "it remains " + shown(had));
     }
     if (gets == had) {
         return had.empty() || environment.contains(name)
                    ? std::string()
-                   : fmt::format("{0}={1}, as before ({0}= ballast up removes it)", name,
-                                 shown(had));
+                   : fmt::format(
+                         "{0}={1} is kept from the previous start (run `{0}= ballast up` to remove "
+                         "it)",
+                         name, shown(had));
     }
     if (gets.empty()) {
-        return fmt::format("{} is removed, it was {}", name, shown(had));
+        return fmt::format("{} is removed (was {})", name, shown(had));
     }
-    return had.empty() ? fmt::format("{}={}, from now on", name, shown(gets))
-                       : fmt::format("{}={}, it was {}", name, shown(gets), shown(had));
+    return had.empty() ? fmt::format("{}={} is set from now on", name, shown(gets))
+                       : fmt::format("{}={} (was {})", name, shown(gets), shown(had));
 }
 
 }  // namespace

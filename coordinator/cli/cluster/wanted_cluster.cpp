@@ -37,10 +37,11 @@ constexpr int kOutsidePort = 9094;
 Result<void> add_outside_listener(const std::string& address, document::Document& document) {
     TRY_VOID(check_address(address));
     if (is_loopback(address) || address == "0.0.0.0" || address == "::") {
-        return fail(ErrorKind::invalid,
-                    fmt::format("--listen {}: other machines do not reach that; name the address "
-                                "by which they know this one (`ip -br address`)",
-                                address));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("--listen {}: other hosts cannot connect to that address; specify an "
+                        "address at which they can reach this host (see `ip -br address`)",
+                        address));
     }
     auto& listeners = document.kafka.listeners;
     std::erase_if(listeners, [](const auto& listener) { return listener.name == kOutside; });
@@ -63,9 +64,11 @@ Result<WantedPlace> choose_place(const UpOptions& options, const std::string& cl
             return std::unexpected(record.error());
         }
         if (record && !name.empty() && record->name != name) {
-            return fail(ErrorKind::refused, fmt::format("{} holds the cluster {}, not {}: choose "
-                                                        "another --dir, or leave the name out",
-                                                        folder.root.string(), record->name, name));
+            return fail(
+                ErrorKind::refused,
+                fmt::format(
+                    "{} contains cluster {}, not {}: choose another --dir, or omit the name",
+                    folder.root.string(), record->name, name));
         }
         if (record) {
             name = record->name;
@@ -98,7 +101,7 @@ Result<WantedDocument> apply_flags(const UpOptions& options, const std::string& 
             return;
         }
         if (!options.file.empty() && value != *flag) {
-            wanted.notes.push_back(fmt::format("{} {} wins over {}: {} of {}", flag_name, *flag,
+            wanted.notes.push_back(fmt::format("{} {} overrides {}: {} in {}", flag_name, *flag,
                                                key, value, options.file.string()));
         }
         value = *flag;
@@ -111,8 +114,8 @@ Result<WantedDocument> apply_flags(const UpOptions& options, const std::string& 
           "controllers.replicas");
     if (is_migrating(document) && !is_migrating(base) && !options.grows) {
         return fail(ErrorKind::invalid,
-                    "--controllers: they are for clusters without ZooKeeper, as with --kafka 4; "
-                    "one that runs with it moves by `ballast migrate kraft`");
+                    "--controllers applies only to KRaft clusters (for example with --kafka 4); to "
+                    "migrate a ZooKeeper cluster, run `ballast migrate kraft`");
     }
     document.name = name;
     if (is_migrating(document) && !is_migrating(base)) {
@@ -126,7 +129,7 @@ Result<WantedDocument> apply_flags(const UpOptions& options, const std::string& 
     }
     for (const auto* jvm : {&document.kafka.jvm, &document.zookeeper.jvm}) {
         if (!options.java_home.empty() && !jvm->home.empty() && options.java_home != jvm->home) {
-            wanted.notes.push_back(fmt::format("--java-home {} wins over jvm.home: {}",
+            wanted.notes.push_back(fmt::format("--java-home {} overrides jvm.home: {}",
                                                options.java_home.string(), jvm->home));
         }
     }
@@ -135,9 +138,11 @@ Result<WantedDocument> apply_flags(const UpOptions& options, const std::string& 
 
 Result<void> check_new_folder(const ClusterFolder& folder) {
     if (const auto problem = path_problem(folder.root); !problem.empty()) {
-        return fail(ErrorKind::refused, fmt::format("no cluster can be made in {}, which has {}: "
-                                                    "choose another folder with --dir",
-                                                    printable(folder.root.string()), problem));
+        return fail(
+            ErrorKind::refused,
+            fmt::format(
+                "cannot create a cluster in {}, which has {}: choose another directory with --dir",
+                printable(folder.root.string()), problem));
     }
     // What a broken-off `up` leaves before there is a cluster.
     constexpr std::array<std::string_view, 4> kOurs = {"up.lock", "cluster.yaml",
@@ -147,8 +152,8 @@ Result<void> check_new_folder(const ClusterFolder& folder) {
         const auto name = entry.path().filename().string();
         if (std::ranges::find(kOurs, name) == kOurs.end()) {
             return fail(ErrorKind::refused,
-                        fmt::format("{} holds no cluster but other things ({}): choose a new or an "
-                                    "empty folder with --dir",
+                        fmt::format("{} is not a cluster directory and is not empty (it contains "
+                                    "{}): choose a new or empty directory with --dir",
                                     folder.root.string(), name));
         }
     }

@@ -85,20 +85,19 @@ Result<void> Contexts::add(const Context& context) const {
     TRY(const auto clusters, ClusterIndex(data_).list());
     const auto local = std::ranges::find(clusters, context.name, &IndexEntry::name);
     if (local != clusters.end()) {
-        return fail(
-            ErrorKind::refused,
-            fmt::format("a cluster named {} is on this machine, in {}: choose another name, "
-                        "and say --release {}",
-                        context.name, local->dir.string(), context.release));
+        return fail(ErrorKind::refused,
+                    fmt::format("a cluster named {} already exists on this host, in {}: choose "
+                                "another context name and pass --release {}",
+                                context.name, local->dir.string(), context.release));
     }
     const auto present = std::ranges::find(contexts, context.name, &Context::name);
     if (present != contexts.end() && *present != context) {
-        return fail(
-            ErrorKind::refused,
-            fmt::format("{0} is another cluster already, {1} in {2}: choose another name, or "
-                        "`ballast context remove {0}`",
-                        context.name, present->release,
-                        present->name_space.empty() ? "kubectl's namespace" : present->name_space));
+        return fail(ErrorKind::refused,
+                    fmt::format("context {0} already refers to release {1} in {2}: choose another "
+                                "name, or run `ballast context remove {0}`",
+                                context.name, present->release,
+                                present->name_space.empty() ? "kubectl's default namespace"
+                                                            : present->name_space));
     }
     if (present != contexts.end()) {
         return {};
@@ -113,8 +112,8 @@ Result<void> Contexts::remove(const std::string& name) const {
     TRY(auto contexts, list());
     if (std::erase_if(contexts, [&](const Context& context) { return context.name == name; }) ==
         0) {
-        return fail(ErrorKind::not_found,
-                    "there is no context " + name + "; `ballast context list` shows them");
+        return fail(ErrorKind::not_found, "there is no context " + name +
+                                              "; run `ballast context list` to see all contexts");
     }
     return store(std::move(contexts));
 }

@@ -14,7 +14,7 @@ namespace {
 
 using document::Reporter;
 
-constexpr const char* kExample = "write hosts: {a: {address: kafka-a.example}, b: ...}";
+constexpr const char* kExample = "for example, hosts: {a: {address: kafka-a.example}, b: ...}";
 constexpr std::size_t kLongestName = 63;
 constexpr std::string_view kOperator = "operator";  // whose archive has this name
 
@@ -39,17 +39,17 @@ class HostsReader {
                 coordinator_at_ = entry.value.position;
             } else {
                 out_.add(entry.position, entry.key, "unknown key",
-                         "hosts and coordinator are known");
+                         "valid keys are hosts and coordinator");
             }
         }
         if (machines_.all.empty()) {
-            out_.add({1, 1}, "hosts", "no machine is there", kExample);
+            out_.add({1, 1}, "hosts", "no hosts are defined", kExample);
         } else if (machines_.coordinator.empty()) {
             machines_.coordinator = machines_.all.front().name;
         } else if (!has(machines_.coordinator)) {
             out_.add(coordinator_at_, "coordinator",
-                     fmt::format("'{}' is no machine of hosts", machines_.coordinator),
-                     "name one of them");
+                     fmt::format("'{}' is not defined under hosts", machines_.coordinator),
+                     "use the name of one of the hosts");
         }
         return std::move(machines_);
     }
@@ -73,22 +73,23 @@ class HostsReader {
         if (node.kind == yaml::Kind::scalar && !trim(node.text).empty()) {
             return std::string(trim(node.text));
         }
-        out_.add(node.position, key, "is no text", "write one word");
+        out_.add(node.position, key, "must be a non-empty string", "specify a single value");
         return {};
     }
 
     void read_hosts(const yaml::Node& hosts) {
         if (hosts.kind != yaml::Kind::map) {
-            out_.add(hosts.position, "hosts", "is no map", kExample);
+            out_.add(hosts.position, "hosts", "must be a map", kExample);
             return;
         }
         for (const auto& entry : hosts.entries) {
             const auto key = "hosts." + entry.key;
             if (!is_name(entry.key)) {
-                out_.add(entry.position, key, "is no name for a machine",
-                         "use a-z, 0-9 and -, at most 63, and not operator");
+                out_.add(
+                    entry.position, key, "is not a valid host name",
+                    "use at most 63 characters from a-z, 0-9 and -; the name operator is reserved");
             } else if (entry.value.kind != yaml::Kind::map) {
-                out_.add(entry.value.position, key, "is no map", kExample);
+                out_.add(entry.value.position, key, "must be a map", kExample);
             } else {
                 read_machine(entry, key);
             }
@@ -107,12 +108,13 @@ class HostsReader {
             } else if (member.key == "nodes") {
                 read_nodes(member.value, path, machine.nodes);
             } else {
-                out_.add(member.position, path, "unknown key", "address, rack and nodes are known");
+                out_.add(member.position, path, "unknown key",
+                         "valid keys are address, rack and nodes");
             }
         }
         if (entry.value.find("address") == nullptr) {
             out_.add(entry.position, key, "has no address",
-                     "write address: and the name or IP address by which the others reach it");
+                     "set address to the hostname or IP address at which the other hosts reach it");
         }
         machines_.all.push_back(std::move(machine));
     }
@@ -125,21 +127,22 @@ class HostsReader {
         const auto same = std::ranges::find(machines_.all, address, &Machine::address);
         if (!valid) {
             out_.add(position, path, valid.error().message,
-                     "an IP address or a host name, no port");
+                     "use an IP address or a hostname, without a port");
         } else if (is_loopback(address) || address == "localhost") {
-            out_.add(position, path, "the other machines do not reach " + address,
-                     "name the address by which they know it");
+            out_.add(position, path, "the other hosts cannot connect to " + address,
+                     "use an address at which they can reach this host");
         } else if (same != machines_.all.end()) {
             out_.add(position, path,
-                     fmt::format("{} is the address of {}, too", address, same->name),
-                     "each machine has an address of its own");
+                     fmt::format("{} is also the address of {}", address, same->name),
+                     "each host needs its own address");
         }
     }
 
     void read_nodes(const yaml::Node& list, const std::string& path,
                     std::vector<std::string>& nodes) {
         if (list.kind != yaml::Kind::sequence || list.items.empty()) {
-            out_.add(list.position, path, "is no list of nodes", "write [zookeeper-1, kafka-0]");
+            out_.add(list.position, path, "must be a non-empty list of nodes",
+                     "for example, [zookeeper-1, kafka-0]");
             return;
         }
         for (const auto& item : list.items) {

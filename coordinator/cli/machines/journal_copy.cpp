@@ -24,11 +24,11 @@ Result<void> copy_journal(const ClusterFolder& folder, const std::string& addres
         return fail(
             ErrorKind::refused,
             journal.error().kind == ErrorKind::unreachable
-                ? fmt::format("the coordinator on {} does not answer, so its journal cannot move "
-                              "to {}. Start it and try again; where its machine is lost, or it was "
-                              "never installed, `ballast coordinator move --without-journal`",
+                ? fmt::format("the coordinator on {} is not responding, so its journal cannot be "
+                              "moved to {}. Start it and try again. If its host is lost or it was "
+                              "never installed, run `ballast coordinator move --without-journal`",
                               present->endpoint.address, address)
-                : fmt::format("the coordinator cannot move to {} now: {}", address,
+                : fmt::format("cannot move the coordinator to {} now: {}", address,
                               journal.error().message));
     }
     return write_file_durably(folder.coordinator().root / coordinator::kMovedJournal,

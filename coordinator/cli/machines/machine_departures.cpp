@@ -35,8 +35,8 @@ Result<void> check_empty(const NodeIdentity& broker, const std::vector<std::stri
         partitions.begin(),
         partitions.begin() + static_cast<std::ptrdiff_t>(std::min(partitions.size(), kNamed)));
     return fail(ErrorKind::refused,
-                fmt::format("{} has {} partition(s): {}{}. It goes on; move them to other brokers, "
-                            "then install this archive again",
+                fmt::format("{} still has {} partition(s): {}{}. The broker was not stopped; "
+                            "reassign them to other brokers, then install this host bundle again",
                             broker.name, partitions.size(), join(first, ", "),
                             partitions.size() > kNamed ? " ..." : ""));
 }

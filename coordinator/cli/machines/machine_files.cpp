@@ -131,12 +131,11 @@ Result<MachineFiles> read_machine_archive(const std::filesystem::path& file) {
     archive_read_support_format_tar(reader.get());
     const auto refuse = [&file](std::string_view why) {
         return fail(ErrorKind::invalid,
-                    fmt::format("{}: {}; an archive that `ballast nodes prepare` "
-                                "made is wanted",
+                    fmt::format("{}: {}; expected a bundle created by `ballast nodes prepare`",
                                 file.string(), why));
     };
     if (archive_read_open_filename(reader.get(), file.c_str(), 1U << 16U) != ARCHIVE_OK) {
-        return refuse("cannot be read as .tar.gz");
+        return refuse("the file cannot be read as .tar.gz");
     }
     MachineFiles files;
     archive_entry* entry = nullptr;
@@ -147,15 +146,17 @@ Result<MachineFiles> read_machine_archive(const std::filesystem::path& file) {
         const auto name = below_first_folder(path == nullptr ? "" : path);
         if (archive_entry_filetype(entry) != AE_IFREG || name.empty() || size > kLargestFile ||
             files.size() == kMostFiles) {
-            return refuse(fmt::format("'{}' does not belong there", path == nullptr ? "" : path));
+            return refuse(
+                fmt::format("it contains the unexpected entry '{}'", path == nullptr ? "" : path));
         }
         std::string content(static_cast<std::size_t>(size), '\0');
         if (archive_read_data(reader.get(), content.data(), content.size()) != size) {
-            return refuse("is damaged");
+            return refuse("the file is corrupt");
         }
         files[name] = std::move(content);
     }
-    return status == ARCHIVE_EOF ? Result<MachineFiles>(std::move(files)) : refuse("is damaged");
+    return status == ARCHIVE_EOF ? Result<MachineFiles>(std::move(files))
+                                 : refuse("the file is corrupt");
 }
 
 Result<document::Document> document_in(const MachineFiles& files) {
@@ -174,7 +175,8 @@ Result<ClusterNodes> cluster_in(const MachineFiles& files) {
 Result<MachineRecord> record_in(const MachineFiles& files) {
     const auto text = files.find(kRecord);
     if (text == files.end()) {
-        return fail(ErrorKind::invalid, "it has no machine.json, so it is no machine's");
+        return fail(ErrorKind::invalid,
+                    "the archive has no machine.json, so it is not a host bundle");
     }
     TRY(const auto root, parse_json(text->second));
     const JsonView view(root);

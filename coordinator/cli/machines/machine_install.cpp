@@ -34,12 +34,12 @@ Result<void> check_same(const MachineRecord& record, const std::filesystem::path
     TRY(const auto present, record_in({{"machine.json", *text}}));
     return present.cluster == record.cluster && present.machine == record.machine
                ? Result<void>()
-               : fail(
-                     ErrorKind::refused,
-                     fmt::format("{} belongs to the machine {} of {}, and the archive is for {} of "
-                                 "{}: take the right archive, or another folder with --dir",
-                                 home.string(), present.machine, present.cluster, record.machine,
-                                 record.cluster));
+               : fail(ErrorKind::refused,
+                      fmt::format("{} belongs to host {} of cluster {}, but the bundle is for host "
+                                  "{} of cluster {}: use the matching bundle, or choose another "
+                                  "directory with --dir",
+                                  home.string(), present.machine, present.cluster, record.machine,
+                                  record.cluster));
 }
 
 struct Installation {
@@ -141,8 +141,8 @@ Result<std::vector<std::string>> start_services(const std::vector<MachineService
                 processes.run({{.argv = service.prepare, .limit = kJoin}}, [] { return false; });
             TRY(const auto joined, outcomes.front());
             if (joined.status != 0) {
-                return fail(ErrorKind::refused,
-                            fmt::format("{} cannot join: {}", service.name, trim(joined.output)));
+                return fail(ErrorKind::refused, fmt::format("{} cannot join the cluster: {}",
+                                                            service.name, trim(joined.output)));
             }
         }
         TRY_VOID(make_folders(folder.run(), kPrivateFolder));
@@ -173,12 +173,14 @@ Result<Installation> put_in_place(const InstallInputs& inputs) {
     Installation made;
     TRY(made.record, record_in(files));
     if (!inputs.user.empty() && !has_systemd()) {
-        return fail(ErrorKind::refused, "there is no systemd to start the nodes as " + inputs.user +
-                                            ": run this command as that user, with --dir");
+        return fail(ErrorKind::refused,
+                    "this host does not run systemd, which is needed to start the nodes as " +
+                        inputs.user + ": run this command as that user, with --dir");
     }
     if (inputs.dir.empty() && ::geteuid() != 0) {
-        return fail(ErrorKind::refused,
-                    "only root writes to /var/lib/ballast: use sudo, or name a folder with --dir");
+        return fail(
+            ErrorKind::refused,
+            "only root can write to /var/lib/ballast: use sudo, or specify a directory with --dir");
     }
     made.home = inputs.dir.empty() ? std::filesystem::path(kHome) / made.record.cluster
                                    : canonical_folder(inputs.dir);

@@ -63,11 +63,12 @@ Result<std::map<std::string, std::string>> machine_of_each(const std::vector<Clu
     for (const auto& machine : machines.all) {
         for (const auto& name : machine.nodes) {
             if (std::ranges::find(nodes, name, &ClusterNode::name) == nodes.end()) {
-                return fail(ErrorKind::invalid, fmt::format("line {}: the document has no node {}",
-                                                            machine.line, name));
+                return fail(ErrorKind::invalid,
+                            fmt::format("line {}: the cluster configuration has no node {}",
+                                        machine.line, name));
             }
             if (const auto [other, is_new] = machine_of.emplace(name, machine.name); !is_new) {
-                return fail(ErrorKind::invalid, fmt::format("line {}: {} is on {}, too",
+                return fail(ErrorKind::invalid, fmt::format("line {}: {} is already assigned to {}",
                                                             machine.line, name, other->second));
             }
         }
@@ -78,12 +79,11 @@ Result<std::map<std::string, std::string>> machine_of_each(const std::vector<Clu
             missing.push_back(node.name);
         }
     }
-    return missing.empty()
-               ? Result<std::map<std::string, std::string>>(std::move(machine_of))
-               : fail(ErrorKind::invalid,
-                      fmt::format("no machine has {}: list it under `nodes:` of one, or "
-                                  "leave `nodes:` out everywhere",
-                                  join(missing, ", ")));
+    return missing.empty() ? Result<std::map<std::string, std::string>>(std::move(machine_of))
+                           : fail(ErrorKind::invalid,
+                                  fmt::format("no host is assigned to {}: list each node under "
+                                              "`nodes:` of a host, or omit `nodes:` on all hosts",
+                                              join(missing, ", ")));
 }
 
 Result<void> take_racks(const Machines& machines, const ClusterNodes& cluster,
@@ -96,8 +96,8 @@ Result<void> take_racks(const Machines& machines, const ClusterNodes& cluster,
     }
     if (without != machines.all.end()) {
         return fail(ErrorKind::invalid,
-                    fmt::format("line {}: {} has no rack and others have one: Kafka makes no new "
-                                "topics then",
+                    fmt::format("line {}: {} has no rack, but other hosts do: Kafka cannot create "
+                                "topics unless all brokers or none have a rack",
                                 without->line, without->name));
     }
     document.kafka.racks.clear();
@@ -133,12 +133,11 @@ Result<MachineLayout> lay_out(const document::Document& document, const Machines
         for (const auto& name : there) {
             const auto& other = *layout.cluster.named(name);
             if (other.role == node.role) {
-                return fail(
-                    ErrorKind::invalid,
-                    fmt::format("{} would have {} and {}, which listen on the same ports: {} "
-                                "{} nodes need as many machines",
-                                machine.name, name, node.name, replicas_of(document, node.role),
-                                to_string(node.role)));
+                return fail(ErrorKind::invalid,
+                            fmt::format("{} would run both {} and {}, which listen on the same "
+                                        "ports: each of the {} {} nodes needs its own host",
+                                        machine.name, name, node.name,
+                                        replicas_of(document, node.role), to_string(node.role)));
             }
         }
         there.push_back(node.name);

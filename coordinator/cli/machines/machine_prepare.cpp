@@ -39,9 +39,9 @@ Result<bool> has_machines(const ClusterFolder& folder) {
     std::error_code error;
     const bool is_there = std::filesystem::exists(folder.document(), error);
     if (is_there && !is_on_machines(folder)) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} is a cluster of this machine: give the new one another name",
-                                folder.root.string()));
+        return fail(ErrorKind::refused, fmt::format("{} already contains a single-host cluster: "
+                                                    "choose another name for the new cluster",
+                                                    folder.root.string()));
     }
     return is_there;
 }
@@ -101,7 +101,8 @@ Result<void> add_quorum(const ClusterNodes& before, const std::string& running_i
     cluster.voting_brokers = before.voting_brokers;
     if (cluster.voting_brokers > document.kafka.replicas) {
         return fail(ErrorKind::refused,
-                    fmt::format("kafka.replicas: {} brokers are controllers, too, and stay",
+                    fmt::format("kafka.replicas: {} brokers are also KRaft controllers (combined "
+                                "mode) and cannot be removed",
                                 cluster.voting_brokers));
     }
     return {};
@@ -195,14 +196,13 @@ Result<void> add_cluster_of(const std::filesystem::path& archive, const std::str
     const auto hosts = files.find("hosts.yaml");
     const auto nodes = files.find("nodes.json");
     if (hosts == files.end() || nodes == files.end()) {
-        return fail(ErrorKind::invalid, archive.string() + " is not the operator's archive");
+        return fail(ErrorKind::invalid, archive.string() + " is not an operator bundle");
     }
     TRY(const auto cluster, cluster_in(files));
     if (cluster.cluster != name) {
         return fail(
             ErrorKind::invalid,
-            fmt::format("{} is of the cluster {}: ballast context add {} "
-                        "--archive {}",
+            fmt::format("{} belongs to cluster {}: run `ballast context add {} --archive {}`",
                         archive.string(), cluster.cluster, cluster.cluster, archive.string()));
     }
     TRY(const auto document, document_in(files));

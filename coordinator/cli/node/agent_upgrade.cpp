@@ -10,6 +10,7 @@
 #include "coordinator/cli/cluster/progress.hpp"
 #include "coordinator/cli/display_width.hpp"
 #include "coordinator/cli/errors.hpp"
+#include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/untouched.hpp"
 
 namespace ballast::cli {
@@ -26,7 +27,7 @@ Result<T> answered(Result<T> answer) {
     const bool silent = !answer && (answer.error().kind == ErrorKind::timed_out ||
                                     answer.error().kind == ErrorKind::unreachable);
     return silent ? fail(ErrorKind::unreachable,
-                         "its agent does not answer: " + answer.error().message)
+                         "its agent is not responding: " + answer.error().message)
                   : std::move(answer);
 }
 
@@ -35,7 +36,7 @@ Result<NodeReport> look(const agent_api::Agents& agents, const NodeIdentity& nod
 }
 
 std::string version(const NodeReport& view) {
-    return view.versions.agent.empty() ? "of unknown version" : view.versions.agent;
+    return view.versions.agent.empty() ? "(unknown version)" : view.versions.agent;
 }
 
 // Done, not yet (empty), or why it never will be.
@@ -44,10 +45,10 @@ Result<bool> is_done(const CommandState& command, const NodeReport& before, cons
         return fail(ErrorKind::refused, "nothing was changed: " + command.message);
     }
     if (command.state == "failed") {
-        return fail(
-            ErrorKind::io,
-            fmt::format("it went back to the old agent ({}): {}", version(now),
-                        command.message.empty() ? "the new one did not come up" : command.message));
+        return fail(ErrorKind::io,
+                    fmt::format("rolled back to the previous agent ({}): {}", version(now),
+                                command.message.empty() ? "the new agent failed to start"
+                                                        : command.message));
     }
     if (command.state != "done" || now.agent_pid == before.agent_pid) {
         return false;
@@ -56,8 +57,9 @@ Result<bool> is_done(const CommandState& command, const NodeReport& before, cons
     if (before.pid != 0 && now.pid != before.pid) {
         return fail(
             ErrorKind::io,
-            fmt::format("the agent is the new one ({}), but its JVM was {} and is {}", version(now),
-                        before.pid, now.pid == 0 ? "gone" : std::to_string(now.pid)));
+            fmt::format(
+                "the agent was upgraded ({}), but its JVM was process {} before and is now {}",
+                version(now), before.pid, now.pid == 0 ? "gone" : std::to_string(now.pid)));
     }
     return true;
 }
@@ -86,7 +88,7 @@ Result<UpgradeOutcome> upgrade_agent(const UpgradePorts& ports, const UpgradeReq
     std::string last = "its agent has not been replaced yet";
     while (ports.clock.steady() - begin < request.timeout) {
         if (ports.pause(kBetweenLooks)) {
-            return fail(ErrorKind::io, "not waited for; the order stands");
+            return fail(ErrorKind::io, "interrupted while waiting; the request remains in effect");
         }
         const auto now = look(ports.agents, node);
         const auto command = now ? agent_api::ask_orders(ports.agents, {order}).front()
@@ -105,15 +107,16 @@ Result<UpgradeOutcome> upgrade_agent(const UpgradePorts& ports, const UpgradeReq
                            command->state);
     }
     return fail(ErrorKind::timed_out,
-                fmt::format("not done within {}: {}", format_duration(request.timeout), last));
+                fmt::format("timed out after {}: {}", format_duration(request.timeout), last));
 }
 
 std::string describe(const UpgradeOutcome& outcome) {
     const NodeReport& before = outcome.before;
     const NodeReport& after = outcome.after;
-    return fmt::format("agent {} -> {}, pid {} -> {}, {}", version(outcome.before),
-                       version(outcome.after), before.agent_pid, after.agent_pid,
-                       after.pid == 0 ? "no JVM runs" : fmt::format("JVM {} goes on", after.pid));
+    return fmt::format(
+        "agent {} -> {}, pid {} -> {}, {}", version(outcome.before), version(outcome.after),
+        before.agent_pid, after.agent_pid,
+        after.pid == 0 ? "no JVM is running" : fmt::format("JVM {} kept running", after.pid));
 }
 
 std::string upgraded_line(const Terminal& terminal, const std::string& node,
@@ -133,6 +136,9 @@ int upgrade_agents(const UpgradePorts& ports, const UpgradeRequest& request,
             name_untouched(nodes, i + 1, terminal);
             return code;
         }
+        record_node(
+            terminal,
+            {.name = node.name, .state = outcome->after.state, .message = describe(*outcome)});
         terminal.write(upgraded_line(terminal, node.name, *outcome) + '\n');
     }
     return kExitDone;

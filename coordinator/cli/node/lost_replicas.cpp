@@ -20,7 +20,7 @@ std::string lines(std::span<const std::string> names, std::string_view why) {
         out += fmt::format("  {}: {}\n", name, why);
     }
     if (names.size() > kMostNames) {
-        out += fmt::format("  and {} more like these\n", names.size() - kMostNames);
+        out += fmt::format("  and {} more\n", names.size() - kMostNames);
     }
     return out;
 }
@@ -41,7 +41,7 @@ Result<std::set<std::int32_t>> lost_broker_ids(const std::vector<std::string>& n
         const auto id = parse_integer(name.substr(name.starts_with(kPrefix) ? kPrefix.size() : 0));
         if (!id || *id < 0 || !std::in_range<std::int32_t>(*id)) {
             return fail(ErrorKind::invalid,
-                        fmt::format("--also-lost {}: must be a broker, like kafka-2", name));
+                        fmt::format("--also-lost {}: must be a broker, such as kafka-2", name));
         }
         ids.insert(static_cast<std::int32_t>(*id));
     }
@@ -94,9 +94,9 @@ std::string lost_replicas_page(const LostReplicas& lost) {
             behind.push_back(fmt::format("{}-{}", topic.topic, partition));
         }
     }
-    return lines(lost.alone, "no other broker has it: all its records are gone") +
-           lines(behind, "others lack its last records") +
-           lines(lost.away, "a replica that may have its last records is offline");
+    return lines(lost.alone, "no other replica survives, so all of its records are lost") +
+           lines(behind, "the other replicas are out of sync and lack its latest records") +
+           lines(lost.away, "a replica that may have its latest records is offline");
 }
 
 }  // namespace ballast::cli

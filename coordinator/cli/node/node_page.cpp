@@ -56,7 +56,7 @@ std::string head(const NodeStatus& status, const NodeReport& report, const Termi
 
 std::string jvm_text(const NodeReport& report) {
     if (report.pid == 0) {
-        return "none runs";
+        return "not running";
     }
     std::string out = fmt::format("pid {}", report.pid);
     out += report.heap_bytes > 0 ? ", heap " + format_size(report.heap_bytes) : "";
@@ -97,7 +97,7 @@ std::string zookeeper_text(const zookeeper::ServerStatus& server) {
     std::string out(to_string(server.mode));
     add_count(out, server.synced_followers, "synced followers");
     add_count(out, server.connections, "connections");
-    add_count(out, server.outstanding, "requests waiting");
+    add_count(out, server.outstanding, "outstanding requests");
     return out;
 }
 
@@ -133,7 +133,7 @@ std::string facts(const NodeIdentity& node, const NodeStatus& status, const Node
         return out.text();
     }
     out.add("since", with_age(report.since, now));
-    out.add("wanted", report.run_wanted() ? "running" : "stopped");
+    out.add("desired", report.run_wanted() ? "running" : "stopped");
     if (const auto& hold = report.on_hold) {
         out.add("on hold",
                 fmt::format("by {} since {}{}{}", or_dash(hold->by), with_age(hold->since, now),
@@ -147,7 +147,7 @@ std::string facts(const NodeIdentity& node, const NodeStatus& status, const Node
     out.add("agent", fmt::format("pid {}", report.agent_pid));
     out.add("restarts", fmt::format("{}", report.restarts));
     const auto clean = report.exits.empty() ? std::nullopt : report.exits.back().clean;
-    out.add("clean stop", clean ? (*clean ? "yes, proved" : "no") : "");
+    out.add("clean stop", clean ? (*clean ? "yes, verified" : "no") : "");
     out.add("revision", report.config_revision);
     const auto& versions = report.versions;
     const auto protocol = versions.init_protocol;
@@ -188,7 +188,7 @@ std::string probes(const agent_api::Probes& probes, const Terminal& terminal) {
 std::string disks(const NodeReport& report, const Terminal& terminal) {
     Table table({{.title = "PATH"},
                  {.title = "FREE", .right = true},
-                 {.title = "OF", .right = true},
+                 {.title = "TOTAL", .right = true},
                  {.title = "NEEDED", .right = true}});
     for (const auto& disk : report.disks) {
         const Colour colour =
@@ -209,8 +209,11 @@ std::string disks(const NodeReport& report, const Terminal& terminal) {
 }
 
 std::string history(const NodeReport& report, const Terminal& terminal) {
-    Table table(
-        {{.title = "AT"}, {.title = "FROM"}, {.title = "TO"}, {.title = "CODE"}, {.title = "WHY"}});
+    Table table({{.title = "TIME"},
+                 {.title = "FROM"},
+                 {.title = "TO"},
+                 {.title = "CODE"},
+                 {.title = "REASON"}});
     for (const auto& change : report.transitions) {
         table.add({{to_rfc3339(change.at, true)},
                    {or_dash(change.from)},
@@ -230,10 +233,10 @@ std::string end_text(const agent_api::JvmExit& exit) {
 }
 
 std::string ends(const NodeReport& report, const Terminal& terminal) {
-    Table table({{.title = "AT"},
+    Table table({{.title = "TIME"},
                  {.title = "PID", .right = true},
-                 {.title = "END"},
-                 {.title = "ASKED"},
+                 {.title = "EXIT"},
+                 {.title = "REQUESTED"},
                  {.title = "CLEAN"},
                  {.title = "CODE"},
                  {.title = "CAUSE"}});
@@ -265,8 +268,8 @@ std::string node_page(const NodeIdentity& node, const NodeStatus& status, const 
     out += section(terminal, "Warnings", warnings(report, terminal, now));
     out += section(terminal, "Probes", report.probes ? probes(*report.probes, terminal) : "");
     out += section(terminal, "Disks", disks(report, terminal));
-    out += section(terminal, "Changes of state", history(report, terminal));
-    return out + section(terminal, "Ends of the JVM", ends(report, terminal));
+    out += section(terminal, "State changes", history(report, terminal));
+    return out + section(terminal, "JVM exits", ends(report, terminal));
 }
 
 }  // namespace ballast::cli

@@ -19,7 +19,7 @@ std::string held_text(const NodeReport& report) {
 // Of the verbs after which the JVM shall run.
 OrderVerdict judge_start(const NodeReport& report, bool other_jvm, std::string done) {
     if (!report.run_wanted()) {
-        return {Step::failed, "stopped by another order"};
+        return {Step::failed, "the node was stopped by another command"};
     }
     if (report.ready && other_jvm) {
         return {Step::done, std::move(done)};
@@ -44,10 +44,12 @@ std::optional<std::string> already_there(Verb verb, const NodeReport& report) {
         case restart:
             return std::nullopt;
         case hold:
-            return report.on_hold ? std::optional("already on hold by " + report.on_hold->by)
+            return report.on_hold ? std::optional("already under a maintenance hold set by " +
+                                                  report.on_hold->by)
                                   : std::nullopt;
         case release:
-            return report.on_hold ? std::nullopt : std::optional<std::string>("not on hold");
+            return report.on_hold ? std::nullopt
+                                  : std::optional<std::string>("not under a maintenance hold");
         default:
             return std::nullopt;
     }
@@ -59,7 +61,7 @@ OrderVerdict judge_order(Verb verb, const std::string& before, const NodeReport&
         return {Step::failed, command->message.empty() ? held_text(report) : command->message};
     }
     if (command && command->state == "superseded") {
-        return {Step::failed, "another order took its place: " + command->message};
+        return {Step::failed, "the request was superseded by another command: " + command->message};
     }
     switch (verb) {
         case stop:
@@ -71,7 +73,8 @@ OrderVerdict judge_order(Verb verb, const std::string& before, const NodeReport&
         case restart:
             return judge_start(report, report.incarnation != before, "restarted");
         case hold:
-            return report.on_hold ? OrderVerdict{Step::done, "on hold"} : OrderVerdict{};
+            return report.on_hold ? OrderVerdict{Step::done, "maintenance hold set"}
+                                  : OrderVerdict{};
         case release:
             if (report.on_hold) {
                 return {};

@@ -11,6 +11,7 @@
 #include "coordinator/cli/cluster/progress.hpp"
 #include "coordinator/cli/display_width.hpp"
 #include "coordinator/cli/errors.hpp"
+#include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/untouched.hpp"
 #include "coordinator/cli/status_output.hpp"
 
@@ -29,6 +30,7 @@ struct Failure {
     int exit_code = kExitNo;
     std::string message;
     std::string next;
+    std::string code = {};
 };
 
 // One node on its way.
@@ -39,6 +41,7 @@ struct Errand {
     std::string text;
     Colour colour = Colour::dim;
     bool settled = false;
+    bool accepted = false;  // by its agent; not if there was nothing to do
     std::optional<Failure> failure;
 
     const std::string& name() const { return order.node.name; }
@@ -60,13 +63,14 @@ Failure to_failure(const Errand& errand, const Error& error) {
     const std::string show = "ballast node show " + errand.name();
     if (error.kind == ErrorKind::refused) {
         return {kExitRefused, fmt::format("refused: {}: {}", error.code, error.message),
-                error.code == "ON_HOLD" ? "ballast node release " + errand.name() : show};
+                error.code == "ON_HOLD" ? "ballast node release " + errand.name() : show,
+                error.code};
     }
     const bool silent = error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timed_out;
     // Too late an answer is no answer: only the wait for the node itself times out.
     return {silent ? kExitUnreachable : exit_code_of(error),
-            silent ? "its agent does not answer: " + error.message : error.message,
-            silent ? show + "; ballast up starts what is down" : ""};
+            silent ? "its agent is not responding: " + error.message : error.message,
+            silent ? show + "; if the node is down, run ballast up" : ""};
 }
 
 class Orders {
@@ -93,10 +97,11 @@ class Orders {
         show();
         while (!pick().empty()) {
             if (ports_.clock.steady() >= deadline_) {
-                give_up(kExitTimedOut, fmt::format("not done within {}; the order stands",
-                                                   format_duration(request_.timeout)));
+                give_up(kExitTimedOut,
+                        fmt::format("timed out after {}; the request remains in effect",
+                                    format_duration(request_.timeout)));
             } else if (ports_.pause(kBetweenQuestions)) {
-                give_up(kExitNo, "not waited for; the order stands");
+                give_up(kExitNo, "interrupted while waiting; the request remains in effect");
             } else {
                 look(false);
             }
@@ -168,7 +173,7 @@ class Orders {
             return;
         }
         errand.state = "-";
-        errand.text = "no answer from its agent";
+        errand.text = "its agent is not responding";
     }
 
     void take(Errand& errand, const NodeReport& report, const Result<CommandState>& command) const {
@@ -204,7 +209,7 @@ class Orders {
                     auto failure = to_failure(*open[i], answers[i].error());
                     if (answers[i].error().kind == ErrorKind::timed_out) {
                         failure.message +=
-                            fmt::format("; the order may still take effect within {} s",
+                            fmt::format("; the request may still take effect within {} s",
                                         agent_api::kCommandLife.count());
                     }
                     fail_errand(*open[i], std::move(failure));
@@ -218,8 +223,9 @@ class Orders {
     }
 
     void taken(Errand& errand) const {
+        errand.accepted = true;
         if (!request_.wait) {
-            settle(errand, Colour::green, fmt::format("{} is ordered", to_string(request_.verb)));
+            settle(errand, Colour::green, fmt::format("{} requested", to_string(request_.verb)));
         }
     }
 
@@ -249,9 +255,15 @@ class Orders {
 int report(const std::vector<Errand>& errands, Terminal& terminal) {
     int code = kExitDone;
     for (const Errand& errand : errands) {
+        record_node(terminal, {.name = errand.name(),
+                               .state = errand.state == "-" ? "UNKNOWN" : errand.state,
+                               .ok = !errand.failure,
+                               .accepted = errand.accepted,
+                               .message = errand.text});
         if (errand.failure) {
             report_error(terminal,
-                         {ErrorKind::io, errand.name() + ": " + errand.failure->message, {}},
+                         {ErrorKind::io, errand.name() + ": " + errand.failure->message,
+                          errand.failure->code},
                          errand.failure->next);
             code = code == kExitDone ? errand.failure->exit_code : code;
         }
@@ -268,6 +280,12 @@ int give_orders(const OrderPorts& ports, const OrderRequest& request,
         return report(Orders(ports, request, nodes, deadline).run(), ports.terminal);
     }
     for (std::size_t i = 0; i < nodes.size(); ++i) {
+        if (i > 0 && ports.clock.steady() >= deadline) {
+            print_problem(ports.terminal,
+                          fmt::format("timed out after {}", format_duration(request.timeout)));
+            name_untouched(nodes, i, ports.terminal);
+            return kExitTimedOut;
+        }
         const int code = report(Orders(ports, request, {nodes[i]}, deadline).run(), ports.terminal);
         if (code != kExitDone) {
             name_untouched(nodes, i + 1, ports.terminal);

@@ -13,8 +13,11 @@ void name_untouched(const std::vector<NodeIdentity>& nodes, std::size_t from, Te
     for (std::size_t i = from; i < nodes.size(); ++i) {
         rest.push_back(nodes[i].name);
     }
+    for (const auto& name : rest) {
+        terminal.result()["not_processed"].append(name);
+    }
     if (!rest.empty()) {
-        terminal.write_error(fmt::format("not touched: {}\n", join(rest, ", ")));
+        terminal.write_error(fmt::format("not processed: {}\n", join(rest, ", ")));
     }
 }
 

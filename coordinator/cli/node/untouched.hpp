@@ -9,8 +9,8 @@
 
 namespace ballast::cli {
 
-// "not touched: kafka-1, kafka-2" on standard error: the nodes from index `from` on; nothing where
-// there are none.
+// "not processed: kafka-1, kafka-2" on standard error: the nodes from index `from` on; nothing
+// where there are none.
 void name_untouched(const std::vector<NodeIdentity>& nodes, std::size_t from, Terminal& terminal);
 
 }  // namespace ballast::cli

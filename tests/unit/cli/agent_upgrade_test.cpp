@@ -56,9 +56,10 @@ TEST_F(AgentUpgrade, IsProvedByTheNewAgentWithTheSameJvm) {
         .sends = {accepted()},
         .states = {accepted(), accepted(), kDone}};
     EXPECT_EQ(upgrade(), 0) << fake.err;
-    EXPECT_EQ(fake.out,
-              "  kafka-0        upgraded    agent 0.1.0 -> 0.2.0, pid 40 -> 41, JVM 50 goes on, "
-              "0.8 s\n");
+    EXPECT_EQ(
+        fake.out,
+        "  kafka-0        upgraded    agent 0.1.0 -> 0.2.0, pid 40 -> 41, JVM 50 kept running, "
+        "0.8 s\n");
     ASSERT_EQ(agents.sent.size(), 1U);
     EXPECT_EQ(agents.sent[0].verb, agent_api::Verb::upgrade_agent);
     EXPECT_EQ(agents.sent[0].binary, "/opt/new/ballast-agent");
@@ -80,9 +81,10 @@ TEST_F(AgentUpgrade, EndsWhereANodeWentBackToItsOldAgent) {
         .states = {test::told("failed", "it ended with exit 1 after 0.3 s")}};
     EXPECT_EQ(upgrade(3), 1);
     EXPECT_EQ(fake.out, "");
-    EXPECT_EQ(fake.err,
-              "error: kafka-0: it went back to the old agent (0.1.0): it ended with exit 1 after "
-              "0.3 s\nnext: ballast events kafka-0 --since 10m\nnot touched: kafka-1, kafka-2\n");
+    EXPECT_EQ(
+        fake.err,
+        "error: kafka-0: rolled back to the previous agent (0.1.0): it ended with exit 1 after 0.3 "
+        "s\nnext: ballast events kafka-0 --since 10m\nnot processed: kafka-1, kafka-2\n");
     EXPECT_EQ(agents.sent.size(), 1U);
 }
 
@@ -92,13 +94,13 @@ TEST_F(AgentUpgrade, SaysThatAJvmIsAnotherOne) {
         .sends = {accepted()},
         .states = {kDone}};
     EXPECT_EQ(upgrade(), 1);
-    EXPECT_THAT(fake.err, HasSubstr("its JVM was 50 and is 60"));
+    EXPECT_THAT(fake.err, HasSubstr("its JVM was process 50 before and is now 60"));
 }
 
 TEST_F(AgentUpgrade, OfASilentAgentIsUnreachable) {
     EXPECT_EQ(upgrade(2), 3);
-    EXPECT_THAT(fake.err, HasSubstr("kafka-0: its agent does not answer"));
-    EXPECT_THAT(fake.err, HasSubstr("not touched: kafka-1\n"));
+    EXPECT_THAT(fake.err, HasSubstr("kafka-0: its agent is not responding"));
+    EXPECT_THAT(fake.err, HasSubstr("not processed: kafka-1\n"));
     agents.nodes["kafka-0"].reports = {fail(ErrorKind::timed_out, "the deadline passed")};
     EXPECT_EQ(upgrade(), 3);
     EXPECT_TRUE(agents.sent.empty());
@@ -116,7 +118,7 @@ TEST_F(AgentUpgrade, TimesOut) {
     agents.nodes["kafka-0"] = {
         .reports = {with_agent(0, 40, "0.1.0")}, .sends = {accepted()}, .states = {accepted()}};
     EXPECT_EQ(upgrade(), 5);
-    EXPECT_THAT(fake.err, HasSubstr("not done within 1m0s: agent 0.1.0, pid 40, command accepted"));
+    EXPECT_THAT(fake.err, HasSubstr("timed out after 1m0s: agent 0.1.0, pid 40, command accepted"));
     // A new pid alone proves nothing: it may be the old agent's next life.
     agents.nodes["kafka-0"].reports = {with_agent(0, 40, "0.1.0"), with_agent(0, 41, "0.1.0")};
     EXPECT_EQ(upgrade(), 5);

@@ -116,7 +116,7 @@ TEST(ClusterStatus, SaysThatDownStoppedItAndKeepsTheExitCode) {
         EXPECT_EQ(row.state, "STOPPED");
         EXPECT_EQ(row.code, "NODE_DOWN");
         EXPECT_EQ(row.since, "2026-01-31T09:00:00Z");
-        EXPECT_TRUE(row.reason.contains("`ballast up` starts it"));
+        EXPECT_TRUE(row.reason.contains("run `ballast up` to start it"));
     }
     EXPECT_EQ(exit_code(status), 3);
 }

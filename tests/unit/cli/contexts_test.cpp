@@ -50,7 +50,7 @@ TEST_F(ContextsOfAUser, NeverTakeAnothersName) {
     other.name = "laptop";
     const auto local = contexts_.add(other);
     ASSERT_FALSE(local);
-    EXPECT_THAT(local.error().message, HasSubstr("is on this machine"));
+    EXPECT_THAT(local.error().message, HasSubstr("already exists on this host"));
 }
 
 TEST_F(ContextsOfAUser, TellOfADamagedFile) {

@@ -56,7 +56,7 @@ TEST(LinePattern, IsSearchedAnywhere) {
     const auto wrong = LinePattern::make("(");
     ASSERT_FALSE(wrong);
     EXPECT_EQ(wrong.error().kind, ErrorKind::invalid);
-    EXPECT_TRUE(wrong.error().message.starts_with("--grep: '(' is not a regular expression"));
+    EXPECT_TRUE(wrong.error().message.starts_with("--grep: '(' is not a valid regular expression"));
 }
 
 class EventFiles : public testing::Test {

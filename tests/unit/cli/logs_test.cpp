@@ -154,8 +154,9 @@ TEST_F(ReaderTest, ReadsTheFilesWhenTheAgentIsSilentAndSaysSo) {
     EXPECT_TRUE(run({.tail = 3}));
     EXPECT_THAT(
         drain_merged(inbox),
-        ElementsAre("note: its agent does not answer (connection refused); reading its files",
-                    "a"));
+        ElementsAre(
+            "note: its agent is not responding (connection refused); reading its files instead",
+            "a"));
     EXPECT_EQ(files.asked.at(0).tail, 3);
 }
 
@@ -193,9 +194,10 @@ TEST_F(ReaderTest, FollowsThroughAnAgentsRestart) {
                      {{ndjson("1", "a"), ndjson("2", "b")}, {}}};
     files.scripts = {{{ndjson("1", "a")}, {}}};
     EXPECT_TRUE(run({.follow = true}, 1));
-    EXPECT_THAT(drain_merged(inbox),
-                ElementsAre("note: its agent does not answer (refused); reading its files",
-                            "note: waiting for its agent", "a", "b"));
+    EXPECT_THAT(
+        drain_merged(inbox),
+        ElementsAre("note: its agent is not responding (refused); reading its files instead",
+                    "note: waiting for its agent", "a", "b"));
     EXPECT_TRUE(agent.asked.at(2).follow);
     EXPECT_FALSE(files.asked.at(0).follow);
 }
@@ -212,7 +214,7 @@ TEST_F(ReaderTest, LeavesOutWhatIsNoEntry) {
     agent.scripts = {{{"garbage", ndjson("1", "a"), "[]"}, {}}};
     EXPECT_TRUE(run({}));
     EXPECT_THAT(drain_merged(inbox),
-                ElementsAre("note: a line that is no log entry was left out", "a"));
+                ElementsAre("note: skipped a line that is not a log entry", "a"));
 }
 
 TEST(LineSplitter, TakesAnyChunks) {

@@ -39,7 +39,7 @@ TEST(LostReplicas, OfManyTheFirstAreNamed) {
         all.push_back(partition(i, {2}, {2}));
     }
     const auto page = lost_replicas_page(find_lost_replicas(metadata(std::move(all)), 2));
-    EXPECT_THAT(page, HasSubstr("orders-19: no other broker has it"));
+    EXPECT_THAT(page, HasSubstr("orders-19: no other replica survives"));
     EXPECT_THAT(page, HasSubstr("and 5 more"));
     EXPECT_TRUE(find_lost_replicas(metadata({}), 2).empty());
 }

@@ -48,13 +48,13 @@ next: mount this node's own volume
 
   node          kafka 0 of demo, 127.10.2.1
   since         2026-01-31T09:08:00Z (2 min ago)
-  wanted        running
+  desired       running
   on hold       by alice since 2026-01-31T08:10:00Z (1 h ago): disk
   recovery      312 of 1000 logs (31 %), about 1m35s left
-  JVM           none runs
+  JVM           not running
   agent         pid 122
   restarts      3
-  clean stop    yes, proved
+  clean stop    yes, verified
   revision      abc
   versions      agent 0.2.0, Kafka 3.9.2, Java 17.0.13, init protocol 2
   certificate   expires 2026-02-10T09:10:00Z (in 10 days)
@@ -69,18 +69,18 @@ Probes
   ready    no: HELD
 
 Disks
-PATH      FREE        OF   NEEDED
+PATH      FREE     TOTAL   NEEDED
 /data  1.0 GiB  10.0 GiB  2.0 GiB
 /data: read-only file system
 
-Changes of state
-AT                        FROM       TO    CODE                 WHY
+State changes
+TIME                      FROM       TO    CODE                 REASON
 2026-01-31T09:07:59.000Z  PREPARING  HELD  CLUSTER_ID_MISMATCH  must not start
 
-Ends of the JVM
-AT                    PID  END       ASKED  CLEAN  CODE        CAUSE
-2026-01-31T09:07:00Z   99  SIGKILL   no     no     KERNEL_OOM  killed for memory
-2026-01-31T09:07:30Z  100  exit 143  yes    yes    -           asked to end
+JVM exits
+TIME                  PID  EXIT      REQUESTED  CLEAN  CODE        CAUSE
+2026-01-31T09:07:00Z   99  SIGKILL   no         no     KERNEL_OOM  killed for memory
+2026-01-31T09:07:30Z  100  exit 143  yes        yes    -           asked to end
 )");
 }
 
@@ -97,8 +97,8 @@ TEST(NodePage, TellsWhatTheServersSayOfTheirWork) {
         page(report(0, "SERVING",
                     R"(,"zookeeper":{"mode":"leader","zxid":"0x1","connections":5,"outstanding":0,)"
                     R"("synced_followers":2})")),
-        HasSubstr("  ensemble      leader, 2 synced followers, 5 connections, 0 requests "
-                  "waiting\n"));
+        HasSubstr(
+            "  ensemble      leader, 2 synced followers, 5 connections, 0 outstanding requests\n"));
 }
 
 TEST(NodePage, LeavesOutWhatAnOlderAgentDoesNotSay) {
@@ -117,8 +117,8 @@ TEST(NodePage, ClaimsNothingOfANodeThatIsNotKnown) {
     status.pid = 7;
     test::FakeTerminal fake;
     EXPECT_EQ(node_page(broker(0), status, {}, fake.make(), test::StillClock().wall()),
-              "kafka-0  UNKNOWN  AGENT_UNREACHABLE  its agent does not answer: connection refused\n"
-              "\n  node          kafka 0 of demo, 127.10.2.1\n  JVM           pid 7\n");
+              "kafka-0  UNKNOWN  AGENT_UNREACHABLE  its agent is not responding: connection "
+              "refused\n\n  node          kafka 0 of demo, 127.10.2.1\n  JVM           pid 7\n");
 }
 
 TEST(NodePage, SaysThatACertificateHasExpired) {

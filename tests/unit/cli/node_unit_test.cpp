@@ -31,7 +31,7 @@ TEST(NodeUnit, RunsInitAndOnlyInitGetsTerm) {
                        "\"/opt/ballast/bin/ballast-agent\"\n"))
         << *unit;
     for (const char* setting :
-         {"\nDescription=Ballast: kafka-0 of the cluster demo\n", "\nUser=kafka\n",
+         {"\nDescription=Ballast: kafka-0 of cluster demo\n", "\nUser=kafka\n",
           "\nRestart=on-failure\n", "\nKillMode=process\n", "\nTimeoutStopSec=15min\n",
           "\nLimitNOFILE=1000000\n", "\nLimitCORE=0\n", "\nNoNewPrivileges=yes\n",
           "\nWantedBy=multi-user.target\n"}) {
@@ -120,7 +120,7 @@ TEST(NodeChoice, TakesAllOrTheNamedInTheClustersOrder) {
     EXPECT_EQ(both->front().name, "zookeeper-1");
     const auto none = choose_nodes(nodes, {"kafka-7"});
     ASSERT_FALSE(none);
-    EXPECT_EQ(none.error().message, "there is no node kafka-7; there are: zookeeper-1, kafka-0");
+    EXPECT_EQ(none.error().message, "there is no node kafka-7; known nodes: zookeeper-1, kafka-0");
 }
 
 }  // namespace

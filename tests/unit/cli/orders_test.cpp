@@ -81,18 +81,18 @@ TEST_F(Orders, RepeatedAreHarmless) {
     EXPECT_EQ(give(Verb::start), 0);
     EXPECT_THAT(fake.out, HasSubstr("already running"));
     EXPECT_EQ(give(Verb::release), 0);
-    EXPECT_THAT(fake.out, HasSubstr("not on hold"));
+    EXPECT_THAT(fake.out, HasSubstr("not under a maintenance hold"));
     agents.nodes["kafka-0"].reports = {report(0, "SERVING", kOnHold)};
     EXPECT_EQ(give(Verb::hold), 0);
-    EXPECT_THAT(fake.out, HasSubstr("already on hold by alice"));
+    EXPECT_THAT(fake.out, HasSubstr("already under a maintenance hold set by alice"));
     EXPECT_TRUE(agents.sent.empty());
 }
 
 TEST_F(Orders, ToASilentAgentAreUnreachable) {
     EXPECT_EQ(give(Verb::stop), 3);
     EXPECT_THAT(fake.err,
-                HasSubstr("error: kafka-0: its agent does not answer: connection refused\n"
-                          "next: ballast node show kafka-0; ballast up starts what is down\n"));
+                HasSubstr("error: kafka-0: its agent is not responding: connection refused\nnext: "
+                          "ballast node show kafka-0; if the node is down, run ballast up\n"));
     agents.nodes["kafka-0"].reports = {fail(ErrorKind::timed_out, "the deadline passed")};
     EXPECT_EQ(give(Verb::stop), 3);
     EXPECT_TRUE(agents.sent.empty());
@@ -132,18 +132,18 @@ TEST_F(Orders, NotDoneInTimeStand) {
                                .sends = {accepted()},
                                .states = {accepted()}};
     EXPECT_EQ(give(Verb::stop), 5);
-    EXPECT_THAT(fake.err, HasSubstr("kafka-0: not done within 1m0s; the order stands (DRAINING: "
-                                    "stopping)\nnext: ballast node show kafka-0\n"));
+    EXPECT_THAT(fake.err, HasSubstr("kafka-0: timed out after 1m0s; the request remains in effect "
+                                    "(DRAINING: stopping)\nnext: ballast node show kafka-0\n"));
     broken_off_at = pauses + 2;
     EXPECT_EQ(give(Verb::stop), 1);
-    EXPECT_THAT(fake.err, HasSubstr("not waited for; the order stands"));
+    EXPECT_THAT(fake.err, HasSubstr("interrupted while waiting; the request remains in effect"));
 }
 
 TEST_F(Orders, AreNotWaitedForWhereNobodyWantsTo) {
     agents.nodes["kafka-0"] = {
         .reports = {report(0, "SERVING", kJvmA)}, .sends = {accepted()}, .states = {}};
     EXPECT_EQ(give(Verb::stop, 1, false), 0);
-    EXPECT_THAT(fake.out, HasSubstr("stop is ordered\n"));
+    EXPECT_THAT(fake.out, HasSubstr("stop requested\n"));
     EXPECT_EQ(pauses, 0);
 }
 
@@ -166,7 +166,7 @@ TEST_F(Orders, WaitThroughAnAgentThatIsGoneForAWhile) {
                                .sends = {accepted()},
                                .states = {accepted()}};
     EXPECT_EQ(give(Verb::start), 0) << fake.err;
-    EXPECT_THAT(fake.out, HasSubstr("no answer from its agent"));
+    EXPECT_THAT(fake.out, HasSubstr("its agent is not responding"));
     EXPECT_THAT(fake.out, HasSubstr("SERVING     running, 0.8 s\n"));
 }
 
@@ -195,8 +195,44 @@ TEST_F(Orders, RestartGoesOneByOneAndEndsAtTheFirstFailure) {
     EXPECT_EQ(give(Verb::restart, 3), 1);
     EXPECT_THAT(fake.out, HasSubstr("  kafka-0        SERVING     restarted, 0.8 s\n"));
     EXPECT_THAT(fake.err, HasSubstr("kafka-1: CRASH_LOOP: five ends\n"));
-    EXPECT_THAT(fake.err, HasSubstr("not touched: kafka-2\n"));
+    EXPECT_THAT(fake.err, HasSubstr("not processed: kafka-2\n"));
     EXPECT_EQ(agents.sent.size(), 2U);
+}
+
+TEST_F(Orders, RestartDoesNotBeginAnotherNodeAfterTheTimeout) {
+    auto& first = agents.nodes["kafka-0"];
+    first = {
+        .reports = {report(0, "SERVING", kJvmA)}, .sends = {accepted()}, .states = {accepted()}};
+    // It is ready at the 240th poll, exactly when the minute is over.
+    first.reports.insert(first.reports.end(), 239, report(0, "STARTING", kJvmB));
+    first.reports.push_back(report(0, "SERVING", kJvmB));
+    agents.nodes["kafka-1"] = {
+        .reports = {report(1, "SERVING", kJvmA)}, .sends = {accepted()}, .states = {accepted()}};
+    EXPECT_EQ(give(Verb::restart, 2), 5);
+    EXPECT_EQ(agents.sent.size(), 1U);
+    EXPECT_THAT(fake.err, HasSubstr("timed out after 1m0s\nnot processed: kafka-1\n"));
+    EXPECT_EQ(terminal.result()["not_processed"][0].asString(), "kafka-1");
+}
+
+TEST_F(Orders, RecordEachNodeAndTheRefusalCodeInTheResult) {
+    agents.nodes["kafka-0"].reports = {report(0, "STOPPED", kStoppedForGood)};
+    agents.nodes["kafka-1"] = {
+        .reports = {report(1, "SERVING", kJvmA), report(1, "STOPPED", kStoppedForGood)},
+        .sends = {accepted()},
+        .states = {accepted()}};
+    agents.nodes["kafka-2"] = {.reports = {report(2, "SERVING", kJvmA)},
+                               .sends = {fail(ErrorKind::refused, "no", "ON_HOLD")},
+                               .states = {}};
+    EXPECT_EQ(give(Verb::stop, 3), 4);
+    const auto& nodes = terminal.result()["nodes"];
+    ASSERT_EQ(nodes.size(), 3U);
+    EXPECT_TRUE(nodes[0]["ok"].asBool());
+    EXPECT_FALSE(nodes[0]["accepted"].asBool());
+    EXPECT_EQ(nodes[1]["name"].asString(), "kafka-1");
+    EXPECT_EQ(nodes[1]["state"].asString(), "STOPPED");
+    EXPECT_TRUE(nodes[1]["accepted"].asBool());
+    EXPECT_FALSE(nodes[2]["ok"].asBool());
+    EXPECT_EQ(terminal.failure().code, "ON_HOLD");
 }
 
 TEST(OrderVerdict, ReleaseWaitsForANodeThatShallRun) {
@@ -217,7 +253,7 @@ TEST(OrderVerdict, AnOrderThatWasReplacedHasFailed) {
         judge_order(Verb::start, "", view,
                     agent_api::CommandState{.state = "superseded", .message = "by stop 7"});
     EXPECT_EQ(verdict.step, OrderVerdict::Step::failed);
-    EXPECT_EQ(verdict.text, "another order took its place: by stop 7");
+    EXPECT_EQ(verdict.text, "the request was superseded by another command: by stop 7");
     const auto stopped = read(report(0, "STOPPED", kStoppedForGood));
     EXPECT_EQ(judge_order(Verb::restart, "", stopped, {}).step, OrderVerdict::Step::failed);
     EXPECT_EQ(judge_order(Verb::hold, "", stopped, {}).step, OrderVerdict::Step::wait);

@@ -177,13 +177,14 @@ TEST_F(Certificates, ThatEndSoonAreToldWithWhatToDo) {
     ASSERT_TRUE(ensure());
     EXPECT_THAT(ending_certificates(folder_, now_ + days(600)), IsEmpty());
     EXPECT_THAT(ending_certificates(folder_, now_ + days(680) + kHalfADay),
-                ElementsAre(AllOf(HasSubstr("the operator's certificate ends in 49d"),
+                ElementsAre(AllOf(HasSubstr("the operator's certificate expires in 49d"),
                                   HasSubstr("`ballast up`")),
-                            HasSubstr("the coordinator's certificate ends in 49d")));
-    EXPECT_THAT(ending_certificates(folder_, now_ + days(3400) + kHalfADay),
-                ElementsAre(AllOf(HasSubstr("authority ends in 249d"), HasSubstr("rotate --ca")),
-                            HasSubstr("operator's certificate ended"),
-                            HasSubstr("coordinator's certificate ended")));
+                            HasSubstr("the coordinator's certificate expires in 49d")));
+    EXPECT_THAT(
+        ending_certificates(folder_, now_ + days(3400) + kHalfADay),
+        ElementsAre(AllOf(HasSubstr("CA certificate expires in 249d"), HasSubstr("rotate --ca")),
+                    HasSubstr("operator's certificate expired"),
+                    HasSubstr("coordinator's certificate expired")));
 }
 
 TEST_F(Certificates, ChangeTheirAuthorityInThreeSteps) {

@@ -58,7 +58,7 @@ TEST(TheCoordinator, IsNotMissedWhereDownHasStoppedTheCluster) {
     EXPECT_EQ(asked.error().kind, ErrorKind::unreachable);
     EXPECT_EQ(asked.error().code, kClusterStopped);
     EXPECT_THAT(asked.error().message,
-                HasSubstr("demo is stopped by `ballast down` at 2026-01-31T09:00:00Z"));
+                HasSubstr("demo was stopped by `ballast down` at 2026-01-31T09:00:00Z"));
 }
 
 }  // namespace

@@ -17,10 +17,10 @@ TEST(NextUp, TellsWhatTheAgentSays) {
     report.next_start = agent_api::Finding{
         .code = "DISK_NEARLY_FULL", .reason = "1 MiB free", .next_step = "make room"};
     EXPECT_EQ(held_next_start(report),
-              "kafka-0 would not start again: DISK_NEARLY_FULL: 1 MiB free; make room");
+              "kafka-0 would fail to start again: DISK_NEARLY_FULL: 1 MiB free; make room");
     report.next_start->next_step.clear();
     EXPECT_EQ(held_next_start(report),
-              "kafka-0 would not start again: DISK_NEARLY_FULL: 1 MiB free");
+              "kafka-0 would fail to start again: DISK_NEARLY_FULL: 1 MiB free");
 }
 
 TEST(NextUp, TellsWhatUpWillNotFindOnThisMachine) {
@@ -32,7 +32,7 @@ TEST(NextUp, TellsWhatUpWillNotFindOnThisMachine) {
     document.zookeeper.jvm.home = "/none";
     ASSERT_TRUE(write_cluster_document(folder, document));
     EXPECT_THAT(obstacles_to_next_up(folder, {}, {}),
-                ElementsAre(HasSubstr("Kafka 3.0.99 is not on this machine"),
+                ElementsAre(HasSubstr("Kafka 3.0.99 is not installed on this host"),
                             HasSubstr("/none (jvm.home) has no executable bin/java")));
 }
 

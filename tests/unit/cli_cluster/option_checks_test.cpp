@@ -41,7 +41,9 @@ TEST(OptionPorts, OneForSeveralJvmsIsRefused) {
     };
     const Case cases[] = {
         {1, {{"KAFKA_JMX_OPTS", JMX ".port=19999"}}, nullptr},
-        {2, {{"KAFKA_JMX_OPTS", JMX ".port=19999"}}, "KAFKA_JMX_OPTS: port 19999 (JMX) is wanted"},
+        {2,
+         {{"KAFKA_JMX_OPTS", JMX ".port=19999"}},
+         "KAFKA_JMX_OPTS: port 19999 (JMX) is requested"},
         {2,
          {{"KAFKA_JMX_OPTS", JMX ".port=19999 " JMX ".host=127.0.0.1"}},
          "kafka-0 and by kafka-1"},
@@ -49,7 +51,7 @@ TEST(OptionPorts, OneForSeveralJvmsIsRefused) {
         {3, {{"JMX_PORT", "9999"}, {"KAFKA_JMX_OPTS", JMX ".ssl=false"}}, nullptr},
         {1,
          {{"JMX_PORT", "9092"}},
-         "JMX_PORT: port 9092 (JMX) is wanted by kafka-0 and by kafka-0"},
+         "JMX_PORT: port 9092 (JMX) is requested by kafka-0 and by kafka-0"},
         {2, {{"KAFKA_OPTS", "-agentlib:jdwp=server=y,address=5005"}}, "port 5005 (the debugger)"},
         {2, {{"KAFKA_OPTS", "-agentlib:jdwp=server=y"}}, nullptr},
         {2, {{"KAFKA_OPTS", "-javaagent:/jmx_prometheus.jar=7071:/x"}}, "port 7071"},
@@ -78,12 +80,14 @@ TEST(OptionPorts, ListenersOfBrokersOnOneMachineNeedRoom) {
         return judge_option_ports(cluster(3, {}, document), {});
     };
     EXPECT_THAT(problems(9094, 9097), IsEmpty());
-    EXPECT_THAT(problems(9094, 9096),
-                Contains(::testing::Field(
-                    &Finding::message,
-                    AllOf(HasSubstr("kafka.listeners: port 9096 (external) is wanted by kafka-2 "
-                                    "and by kafka-0"),
-                          HasSubstr("leave so much room")))));
+    EXPECT_THAT(
+        problems(9094, 9096),
+        Contains(::testing::Field(
+            &Finding::message,
+            AllOf(
+                HasSubstr(
+                    "kafka.listeners: port 9096 (external) is requested by kafka-2 and by kafka-0"),
+                HasSubstr("leave enough room")))));
     EXPECT_THAT(problems(9099, 9402),
                 ElementsAre(::testing::Field(&Finding::message, HasSubstr("(metrics)"))));
 }

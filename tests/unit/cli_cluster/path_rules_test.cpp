@@ -25,9 +25,9 @@ TEST(PathRules, NamesWhatAnotherProgramWouldReadOtherwise) {
     for (const auto& [path, problem] : {
              Case{"/a,b", "two log directories"},
              Case{"/a${dir:x:y}", "'${'"},
-             Case{"/100%pure", "process id"},
-             Case{"/100%true", "the time"},
-             Case{"/100%hn", "machine's name"},
+             Case{"/100%pure", "process ID"},
+             Case{"/100%true", "a timestamp"},
+             Case{"/100%hn", "hostname"},
              Case{"/a\"b", "GC log"},
              Case{"/a\\b", "zoo.cfg"},
              Case{"/a\nb", "control character"},

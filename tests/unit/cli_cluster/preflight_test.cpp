@@ -89,16 +89,17 @@ TEST(Preflight, RefusesNewFoldersWithTheDataOfAnotherKafka) {
     const LogDirectory used{.path = "/disk", .cluster_id = "another"};
     const LogDirectory partitions{.path = "/disk", .partitions = {"/disk/orders-0"}};
     EXPECT_THAT(judge_new_directories({empty}, ""), IsEmpty());
-    EXPECT_THAT(judge_new_directories({used, partitions}, ""),
-                ElementsAre(fatal("/disk has the data of another Kafka"), fatal("orders-0")));
+    EXPECT_THAT(
+        judge_new_directories({used, partitions}, ""),
+        ElementsAre(fatal("/disk contains the data of another Kafka cluster"), fatal("orders-0")));
     EXPECT_THAT(judge_new_directories({{.path = "/disk", .cluster_id = ""}}, ""),
                 ElementsAre(fatal("another Kafka")));
     EXPECT_THAT(judge_new_directories({used}, "another"), IsEmpty()) << "moved to a larger disk";
     EXPECT_THAT(judge_new_directories({{.path = "/disk", .foreign = {"/disk/lost+found"}}}, ""),
-                ElementsAre(fatal("has lost+found, with which Kafka does not start")));
+                ElementsAre(fatal("contains lost+found, which prevents Kafka from starting")));
     EXPECT_THAT(judge_new_directories({used, partitions}, "own").size(), 2U);
     EXPECT_THAT(judge_new_directories({{.path = "/100%pure"}}, "own"),
-                ElementsAre(fatal("process id")));
+                ElementsAre(fatal("process ID")));
 }
 
 TEST(Preflight, WarnsOfABrokerWithMoreSegmentsThanMemoryMaps) {
@@ -110,8 +111,10 @@ TEST(Preflight, WarnsOfABrokerWithMoreSegmentsThanMemoryMaps) {
 
 TEST(Preflight, GoesOnUnderAPathThatANewClusterMayNotHave) {
     EXPECT_THAT(judge_present_folder("/x/demo"), IsEmpty());
-    EXPECT_THAT(judge_present_folder("/x/a,b/demo"), ElementsAre(warning("records also in /x/a;")));
-    EXPECT_THAT(judge_present_folder("/x\"y/demo"), ElementsAre(warning("goes on as it is;")));
+    EXPECT_THAT(judge_present_folder("/x/a,b/demo"),
+                ElementsAre(warning("also stores data in /x/a),")));
+    EXPECT_THAT(judge_present_folder("/x\"y/demo"),
+                ElementsAre(warning("continues to use this path,")));
 }
 
 TEST(Preflight, RefusesKafkaWhereNoClassPathCanNameIt) {

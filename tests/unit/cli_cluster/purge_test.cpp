@@ -150,9 +150,9 @@ TEST_F(PurgeOutside, LeavesTheRecordsOfAnotherKafka) {
 TEST_F(PurgeOutside, LeavesWhatNothingProvesToBeItsOwn) {
     fill_disk("");
     name_disk("");
-    EXPECT_THAT(reason(), HasSubstr("id is not known"));
+    EXPECT_THAT(reason(), HasSubstr("ID is unknown"));
     put(folder_.cluster_id(), "own");
-    EXPECT_THAT(reason(), HasSubstr("names the cluster ''"));
+    EXPECT_THAT(reason(), HasSubstr("has cluster ID ''"));
     std::filesystem::remove(disk_ / "meta.properties");
     EXPECT_THAT(reason(), HasSubstr("no meta.properties"));
     run();

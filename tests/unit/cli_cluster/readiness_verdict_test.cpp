@@ -115,9 +115,9 @@ TEST(Describe, SaysStateCodeAndReason) {
     held.report->code = "CONFIG_INVALID";
     held.report->reason = "the broker ended with exit 1";
     EXPECT_EQ(describe(held), "HELD (CONFIG_INVALID): the broker ended with exit 1");
-    EXPECT_EQ(describe(node("")), "no answer from its agent");
-    EXPECT_EQ(describe(stopped()), "stopped on purpose");
-    EXPECT_EQ(describe(dead()), "its ballast-init ended with status 1");
+    EXPECT_EQ(describe(node("")), "its agent is not responding");
+    EXPECT_EQ(describe(stopped()), "stopped on request");
+    EXPECT_EQ(describe(dead()), "its ballast-init exited with status 1");
 }
 
 }  // namespace

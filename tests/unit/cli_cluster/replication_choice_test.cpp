@@ -197,7 +197,7 @@ TEST_F(ReplicationChoice, AnAuthorizerWithoutNamesIsTold) {
                         "org.apache.kafka.metadata.authorizer.StandardAuthorizer"),
                 HasSubstr("kafka.security.authorizer.AclAuthorizer"));
     started(1, kPlaintext);
-    EXPECT_THAT(warning(authorizer), HasSubstr("`ballast down`, then `ballast up`"));
+    EXPECT_THAT(warning(authorizer), HasSubstr("`ballast down` and then `ballast up`"));
     EXPECT_EQ(warning("num.partitions: 3"), "");
     EXPECT_EQ(warning("authorizer.class.name: ''"), "");
     started(1, kSasl);

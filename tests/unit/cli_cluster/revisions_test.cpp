@@ -111,7 +111,7 @@ TEST_F(Revisions, ADamagedFileHidesNoOther) {
     ASSERT_TRUE(change_document(folder_, with_threads("9"), {"t", "a", "second"}));
     const auto file = folder_.coordinator().root / "revisions" / "1.json";
     ASSERT_TRUE(write_file_durably(file, "{"));
-    EXPECT_THAT(reasons(), ElementsAre("1 its file cannot be read", "2 second"));
+    EXPECT_THAT(reasons(), ElementsAre("1 the revision file cannot be read", "2 second"));
     ASSERT_TRUE(change_document(folder_, with_threads("10"), {"t", "a", "third"}));
     EXPECT_EQ(read_revisions(folder_).value().size(), 3U);
 }

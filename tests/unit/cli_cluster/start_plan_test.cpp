@@ -101,7 +101,7 @@ INSTANTIATE_TEST_SUITE_P(
         PlanCase{"down", down("kafka-0"), NodeAction::start, ""},
         PlanCase{"serving", running("kafka-0"), NodeAction::adopt, "already running (process 12)"},
         PlanCase{"held", running("kafka-0", "HELD"), NodeAction::adopt, "already running"},
-        PlanCase{"init_in_start_up", being_started(), NodeAction::adopt, "already being started"},
+        PlanCase{"init_in_start_up", being_started(), NodeAction::adopt, "already starting"},
         PlanCase{"agent_dead_under_a_live_init", silent(), NodeAction::adopt, "already running"},
         PlanCase{"stopped_on_purpose", stopped_on_purpose(), NodeAction::leave_stopped,
                  "disk change"}),

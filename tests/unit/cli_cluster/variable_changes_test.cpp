@@ -27,11 +27,15 @@ TEST(VariableChanges, OfNodesThatAreStarted) {
     };
     const Case cases[] = {
         {"nothing", Variables{}, {{"PATH", "/bin"}}, nullptr},
-        {"a new cluster", {}, kSix, "kafka-0, kafka-1: KAFKA_HEAP_OPTS=-Xmx6g, from now on"},
-        {"kept", kSix, {}, "KAFKA_HEAP_OPTS=-Xmx6g, as before (KAFKA_HEAP_OPTS= ballast up"},
+        {"a new cluster", {}, kSix, "kafka-0, kafka-1: KAFKA_HEAP_OPTS=-Xmx6g is set from now on"},
+        {"kept",
+         kSix,
+         {},
+         "KAFKA_HEAP_OPTS=-Xmx6g is kept from the previous start (run `KAFKA_HEAP_OPTS= ballast "
+         "up"},
         {"set again", kSix, kSix, nullptr},
-        {"changed", kSix, {{"KAFKA_HEAP_OPTS", "-Xmx8g"}}, "=-Xmx8g, it was -Xmx6g"},
-        {"removed", kSix, {{"KAFKA_HEAP_OPTS", ""}}, "KAFKA_HEAP_OPTS is removed, it was -Xmx6g"},
+        {"changed", kSix, {{"KAFKA_HEAP_OPTS", "-Xmx8g"}}, "=-Xmx8g (was -Xmx6g)"},
+        {"removed", kSix, {{"KAFKA_HEAP_OPTS", ""}}, "KAFKA_HEAP_OPTS is removed (was -Xmx6g)"},
         {"nothing to remove", Variables{}, {{"KAFKA_HEAP_OPTS", ""}}, nullptr},
     };
     for (const auto& [what, kept, environment, line] : cases) {
@@ -50,17 +54,17 @@ TEST(VariableChanges, ANodeThatRunsKeepsWhatItHas) {
     EXPECT_THAT(variable_changes(brokers(false, kSix), kSix), IsEmpty());
     EXPECT_THAT(variable_changes(brokers(false, {}), eight), IsEmpty()) << "nobody knows";
     EXPECT_THAT(variable_changes(brokers(false, kSix), eight),
-                ElementsAre(AllOf(HasSubstr("KAFKA_HEAP_OPTS is not changed"),
-                                  HasSubstr("it has -Xmx6g"), HasSubstr("ballast down"))));
+                ElementsAre(AllOf(HasSubstr("KAFKA_HEAP_OPTS was not changed"),
+                                  HasSubstr("it remains -Xmx6g"), HasSubstr("ballast down"))));
     EXPECT_THAT(variable_changes(brokers(false, Variables{}), eight),
-                ElementsAre(HasSubstr("it has none")));
+                ElementsAre(HasSubstr("it remains unset")));
     EXPECT_THAT(variable_changes(brokers(false, kSix), {{"KAFKA_HEAP_OPTS", ""}}),
-                ElementsAre(HasSubstr("it has -Xmx6g")));
+                ElementsAre(HasSubstr("it remains -Xmx6g")));
     auto mixed = brokers(true, kSix);
     mixed[1].starts = false;
     EXPECT_THAT(variable_changes(mixed, eight),
                 ElementsAre(HasSubstr("kafka-0: KAFKA_HEAP_OPTS=-Xmx8g"),
-                            HasSubstr("kafka-1: KAFKA_HEAP_OPTS is not changed")));
+                            HasSubstr("kafka-1: KAFKA_HEAP_OPTS was not changed")));
 }
 
 TEST(VariableChanges, ShowNoSecretAndSteerNoTerminal) {

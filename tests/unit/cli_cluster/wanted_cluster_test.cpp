@@ -101,7 +101,7 @@ TEST(WantedDocumentTest, SaysWhichFlagsContradictTheFile) {
         apply_flags({.file = "cluster.yaml", .brokers = 5, .zookeepers = 3}, "file", base);
     ASSERT_TRUE(wanted) << wanted.error().message;
     EXPECT_EQ(wanted->document.kafka.replicas, 5);
-    EXPECT_THAT(wanted->notes, ElementsAre(HasSubstr("--brokers 5 wins over kafka.replicas: 3")));
+    EXPECT_THAT(wanted->notes, ElementsAre(HasSubstr("--brokers 5 overrides kafka.replicas: 3")));
     EXPECT_THAT(apply_flags({.brokers = 5}, "demo", base)->notes, IsEmpty());
 }
 

@@ -42,18 +42,18 @@ TEST(HostsFile, IsToldWhereItIsWrong) {
         std::string says;
     };
     const Case cases[] = {
-        {"", "hosts.yaml:1:1: hosts: no machine is there"},
-        {"hosts: [a, b]", "hosts.yaml:1:8: hosts: is no map"},
+        {"", "hosts.yaml:1:1: hosts: no hosts are defined"},
+        {"hosts: [a, b]", "hosts.yaml:1:8: hosts: must be a map"},
         {"host: {}", "hosts.yaml:1:1: host: unknown key"},
         {"hosts:\n  a: {adress: x}", "hosts.yaml:2:7: hosts.a.adress: unknown key"},
         {"hosts:\n  a: {rack: r}", "hosts.yaml:2:3: hosts.a: has no address"},
-        {"hosts:\n  A b: {address: x}", "is no name for a machine"},
-        {"hosts:\n  operator: {address: x}", "is no name for a machine"},
-        {"hosts:\n  a: {address: 127.0.0.1}", "the other machines do not reach 127.0.0.1"},
+        {"hosts:\n  A b: {address: x}", "is not a valid host name"},
+        {"hosts:\n  operator: {address: x}", "is not a valid host name"},
+        {"hosts:\n  a: {address: 127.0.0.1}", "the other hosts cannot connect to 127.0.0.1"},
         {"hosts:\n  a: {address: 'x:9092'}", "hosts.a.address"},
-        {"hosts:\n  a: {address: x}\n  b: {address: x}", "x is the address of a, too"},
-        {"hosts:\n  a: {address: x, nodes: kafka-0}", "is no list of nodes"},
-        {"hosts:\n  a: {address: x}\ncoordinator: c", "'c' is no machine of hosts"},
+        {"hosts:\n  a: {address: x}\n  b: {address: x}", "x is also the address of a"},
+        {"hosts:\n  a: {address: x, nodes: kafka-0}", "must be a non-empty list of nodes"},
+        {"hosts:\n  a: {address: x}\ncoordinator: c", "'c' is not defined under hosts"},
         {"hosts: {a: {address: x}", "hosts.yaml:"},
     };
     for (const auto& [text, says] : cases) {

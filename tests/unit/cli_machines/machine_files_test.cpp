@@ -72,7 +72,8 @@ TEST_F(MachineFilesTest, WhatIsNoneOfTheseArchivesIsRefused) {
     EXPECT_THAT(read_machine_archive(file).error().message, HasSubstr("ballast nodes prepare"));
     for (const auto* name : {"../../etc/passwd", "a/../../b", "/etc/passwd", ""}) {
         ASSERT_TRUE(write_machine_archive(file, "demo", {{name, "x"}}));
-        EXPECT_THAT(read_machine_archive(file).error().message, HasSubstr("does not belong there"))
+        EXPECT_THAT(read_machine_archive(file).error().message,
+                    HasSubstr("contains the unexpected entry"))
             << name;
     }
 }

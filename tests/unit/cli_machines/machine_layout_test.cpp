@@ -52,15 +52,18 @@ TEST(MachineLayout, FollowsTheList) {
     document::Document small;
     small.kafka.replicas = small.zookeeper.replicas = 1;
     EXPECT_EQ(lay_out(small, listed)->cluster.named("zookeeper-1")->address, "b.example");
-    EXPECT_THAT(refusal({}, listed), HasSubstr("no machine has zookeeper-2, zookeeper-3, kafka-1"));
+    EXPECT_THAT(refusal({}, listed),
+                HasSubstr("no host is assigned to zookeeper-2, zookeeper-3, kafka-1"));
     listed.all[1].nodes = {"zookeeper-1", "kafka-0"};
-    EXPECT_THAT(refusal(small, listed), HasSubstr("kafka-0 is on a, too"));
+    EXPECT_THAT(refusal(small, listed), HasSubstr("kafka-0 is already assigned to a"));
     listed.all[1].nodes = {"zookeeper-7"};
-    EXPECT_THAT(refusal(small, listed), HasSubstr("the document has no node zookeeper-7"));
+    EXPECT_THAT(refusal(small, listed),
+                HasSubstr("the cluster configuration has no node zookeeper-7"));
 }
 
 TEST(MachineLayout, HasOneBrokerAMachine) {
-    EXPECT_THAT(refusal({}, machines({"a", "b"})), HasSubstr("3 zookeeper nodes need as many"));
+    EXPECT_THAT(refusal({}, machines({"a", "b"})),
+                HasSubstr("each of the 3 zookeeper nodes needs its own host"));
 }
 
 TEST(MachineLayout, TakesTheMachinesRacks) {
