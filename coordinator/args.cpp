@@ -9,24 +9,27 @@
 namespace ballast::coordinator {
 
 std::expected<RunVerb, int> parse_arguments(int argc, char** argv) {
-    CLI::App app("Watches the agents of one cluster, says what is safe, and plans.");
+    CLI::App app(
+        "Monitors the agents of one cluster, checks which changes are safe, and runs operations.");
     app.set_version_flag("--version", fmt::format("ballast-coordinator {}", version()));
     app.require_subcommand(1);
-    app.footer("Exit codes: 0 ended in order, 1 failed, 2 usage or wrong input.");
+    app.footer("Exit codes: 0 clean shutdown, 1 failure, 2 usage error or invalid input.");
     RunVerb run;
-    auto* const command =
-        app.add_subcommand("run", "watch the cluster that coordinator.json names");
-    command->add_option("--node-dir", run.node_dir, "the folder with coordinator.json")->required();
-    auto* const cluster = command->add_option(
-        "--kubernetes", run.cluster, "in a pod: make the folder, for the cluster of this name");
+    auto* const command = app.add_subcommand(
+        "run", "Run the coordinator for the cluster described in coordinator.json");
+    command->add_option("--node-dir", run.node_dir, "Directory that contains coordinator.json")
+        ->required();
+    auto* const cluster =
+        command->add_option("--kubernetes", run.cluster,
+                            "In Kubernetes: create that directory for the cluster with this name");
     command
         ->add_option("--cluster-files", run.cluster_files,
-                     "in a pod: the folder with cluster.yaml and nodes.json")
+                     "In Kubernetes: directory that contains cluster.yaml and nodes.json")
         ->needs(cluster);
     cluster->needs("--cluster-files");
     command
         ->add_option("--rack-label", run.rack_label,
-                     "in a pod: a broker's rack is this label of its machine")
+                     "In Kubernetes: label of the Kubernetes node that is used as a broker's rack")
         ->needs(cluster);
     command
         ->add_option_function<std::string>(
@@ -38,7 +41,8 @@ std::expected<RunVerb, int> parse_arguments(int argc, char** argv) {
                 }
                 run.window = *std::move(window);
             },
-            "in a pod: when the chart's changes begin, like \"Sat 02:00-05:00\" in UTC")
+            "In Kubernetes: maintenance window in which chart changes start, in UTC, such as \"Sat "
+            "02:00-05:00\"")
         ->needs(cluster);
     try {
         app.parse(argc, argv);

@@ -154,7 +154,7 @@ RunnerParts Coordinator::runner_parts() {
                 return in_.platform->replace(node, std::move(first));
             },
         .accept_document = [this](const Operation& done, const std::string& text) -> Result<void> {
-            const auto document = document::read_accepted(text, "the new document");
+            const auto document = document::read_accepted(text, "the new cluster configuration");
             if (!document) {
                 return fail(ErrorKind::invalid, document::to_lines(document.error()));
             }
@@ -196,13 +196,12 @@ void Coordinator::set_notices(NoticesOf task, std::vector<Notice> notices) {
 net::awaitable<void> Coordinator::keep_inventory(std::string operation) {
     const auto* const broker = serving_broker();
     const auto kept = broker == nullptr
-                          ? fail(ErrorKind::unreachable, "no broker serves")
+                          ? fail(ErrorKind::unreachable, "no broker is serving")
                           : co_await keep_inventory_of(*keeper_.agent(broker->name), operation);
     if (!kept) {
-        tell(
-            fmt::format("{}: topics, settings, quotas and ACLs could not be written down before "
-                        "it: {}",
-                        operation, kept.error().message));
+        tell(fmt::format(
+            "{}: could not save the topics, settings, quotas and ACLs before the operation: {}",
+            operation, kept.error().message));
     }
 }
 
@@ -227,7 +226,7 @@ net::awaitable<Result<void>> Coordinator::keep_inventory_of(agent_api::Agent& ag
 net::awaitable<Result<std::vector<kafka::FeatureLevel>>> Coordinator::read_features() {
     const auto* const broker = serving_broker();
     if (broker == nullptr) {
-        co_return fail(ErrorKind::unreachable, "no broker serves", "BROKER_DOWN");
+        co_return fail(ErrorKind::unreachable, "no broker is serving", "BROKER_DOWN");
     }
     RelayChannel channel(*keeper_.agent(broker->name));
     kafka::Exchange exchange(channel, "ballast-coordinator");
@@ -294,8 +293,8 @@ net::awaitable<Result<SettingInForce>> Coordinator::read_setting_now(std::string
     const auto broker = std::ranges::find(nodes, node, &NodeView::name);
     if (broker == nodes.end() || broker->role != Role::kafka) {
         co_return fail(ErrorKind::not_found,
-                       fmt::format("{} is no broker of this cluster: only those tell what they "
-                                   "work by",
+                       fmt::format("{} is not a broker of this cluster; only brokers report their "
+                                   "effective configuration",
                                    node));
     }
     const auto id = broker->id;
@@ -336,7 +335,7 @@ net::awaitable<Result<std::vector<SettingVerdict>>> Coordinator::judge_settings_
     co_await settings_.catch_up();
     const auto* const broker = serving_broker();
     if (broker == nullptr) {
-        co_return fail(ErrorKind::unreachable, "no broker serves", "BROKER_DOWN");
+        co_return fail(ErrorKind::unreachable, "no broker is serving", "BROKER_DOWN");
     }
     const auto id = broker->id;
     co_return co_await judge_settings(
@@ -394,11 +393,11 @@ int Coordinator::run() {
     });
     keeper_.start();
     operations_.start();
-    log(fmt::format("coordinator {} watches {} nodes and answers on {}:{}", in_.version,
+    log(fmt::format("coordinator {} is monitoring {} nodes and listening on {}:{}", in_.version,
                     in_.identity.nodes.size(), in_.identity.address,
                     in_.clients ? ports::kCoordinatorTls : ports::kCoordinator));
     if (const auto problem = tokens_.problem(); !problem.empty()) {
-        log("nobody gets in by a token: " + problem);
+        log("token authentication is unavailable: " + problem);
     }
     attend_to_platform();
     net::co_spawn(loop_, settings_.run(), rethrow_failure);
@@ -441,7 +440,9 @@ void Coordinator::talk_to_init(int fd) {
     init_ = std::make_unique<InitClient>(
         loop_.get_executor(), fd,
         InitClient::Callbacks{[this](const init::Message& message) { on_init_message(message); },
-                              [this](const std::string& why) { end(1, "init is gone: " + why); }});
+                              [this](const std::string& why) {
+                                  end(1, "lost the connection to the init process: " + why);
+                              }});
     init_->start();
 }
 
@@ -451,13 +452,13 @@ void Coordinator::on_init_message(const init::Message& message) {
         init_->send(init::AgentUp{});
     }
     if (std::holds_alternative<init::Stopping>(message) || (hello != nullptr && hello->stopping)) {
-        log("init was told to stop");
+        log("the init process was asked to stop");
         for (const auto& server : servers_) {
             server->stop();
         }
         init_->send(init::Leave{});  // it answers with a signal
     } else if (const auto* refused = std::get_if<init::Refused>(&message)) {
-        log("init refused an order: " + refused->message);
+        log("the init process refused a command: " + refused->message);
     }
 }
 
@@ -472,7 +473,7 @@ void Coordinator::tell(const std::string& event) {
 }
 
 void Coordinator::end(int code, const std::string& why) {
-    log("the coordinator ends: " + why);
+    log("the coordinator is shutting down: " + why);
     exit_code_ = code;
     loop_.stop();
 }

@@ -18,7 +18,7 @@ Result<CoordinatorIdentity> parse_coordinator_identity(std::string_view json) {
     TRY(identity.nodes, nodes_in(view));
     TRY(const auto port, view.integer_or("metrics_port", identity.metrics_port));
     if (port <= 0 || port > UINT16_MAX) {
-        return fail(ErrorKind::invalid, "/metrics_port is no port");
+        return fail(ErrorKind::invalid, "/metrics_port must be a port number from 1 to 65535");
     }
     identity.metrics_port = static_cast<std::uint16_t>(port);
     return identity;

@@ -53,9 +53,10 @@ class Conversation {
                                 ApiKey::describe_configs, kafka::encode_describe_configs(request),
                                 kafka::decode_describe_configs, {.time = asked_.limit}));
         if (answer.size() != 1 || answer.front().error != 0) {
-            co_return fail(ErrorKind::unreachable,
-                           answer.empty() ? "the broker told no settings" : answer.front().message,
-                           "BROKER_DOWN");
+            co_return fail(
+                ErrorKind::unreachable,
+                answer.empty() ? "the broker returned no configuration" : answer.front().message,
+                "BROKER_DOWN");
         }
         co_return std::move(answer.front().entries);
     }
@@ -78,7 +79,7 @@ class Conversation {
                                       kafka::decode_incremental_alter_configs,
                                       {.time = asked_.limit}));
         if (answer.size() != 1) {
-            co_return fail(ErrorKind::invalid, "the broker answered about something else",
+            co_return fail(ErrorKind::invalid, "the broker's response does not match the request",
                            "BAD_FRAME");
         }
         const auto& result = answer.front();

@@ -108,7 +108,7 @@ std::vector<std::int32_t> MetadataReader::shunned_now() {
 net::awaitable<void> MetadataReader::take(std::span<const NodeView> nodes, KafkaView& view) {
     auto order = brokers_to_ask(nodes, view.controller, shunned_now());
     order.resize(std::min(order.size(), limits_.tries));
-    std::string failure = "no broker runs, as far as the agents tell";
+    std::string failure = "no agent reports a running broker";
     for (auto broker : order) {
         auto taken = co_await take_from(broker, nodes, view);
         if (taken && taken->controller && taken->controller != view.controller &&
@@ -143,7 +143,7 @@ net::awaitable<Result<MetadataReader::Access*>> MetadataReader::access(
     const auto* const node = find_broker(nodes, broker);
     if (agent == agents_.end() || node == nullptr) {
         co_return fail(ErrorKind::not_found,
-                       fmt::format("broker {} is not in the cluster's list", broker));
+                       fmt::format("broker {} is not a node of this cluster", broker));
     }
     auto& access = accesses_[broker];
     if (!access) {
@@ -178,9 +178,9 @@ net::awaitable<Result<KafkaView>> MetadataReader::take_from(std::int32_t broker,
     if (is_of_quorum) {
         view.quorum = last.quorum;
         if (!co_await read_quorum(*asked, broker, view.quorum)) {
-            co_return fail(ErrorKind::refused, fmt::format("the metadata of broker {} are behind "
-                                                           "those of the controllers",
-                                                           broker));
+            co_return fail(
+                ErrorKind::refused,
+                fmt::format("the metadata of broker {} lags behind the controller quorum", broker));
         }
         view.controller = view.quorum.leader;
     }
@@ -260,7 +260,7 @@ net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t br
     view = {.taken = asked, .failure = {}, .leader = {}, .voters = {}};
     const auto leader = std::ranges::find(told->voters, told->leader, &kafka::QuorumReplica::id);
     if (leader == told->voters.end()) {
-        view.failure = "the controllers have no leader";
+        view.failure = "the controller quorum has no leader";
         co_return true;
     }
     view.leader = leader->id;
@@ -335,9 +335,8 @@ net::awaitable<Result<void>> MetadataReader::list_reassignments(std::int32_t con
                                                                 std::span<const NodeView> nodes,
                                                                 Reassignments& into) {
     if (!is_of_use(controller, nodes)) {
-        co_return fail(
-            ErrorKind::refused,
-            fmt::format("broker {} is down or failed to answer a moment ago", controller));
+        co_return fail(ErrorKind::refused,
+                       fmt::format("broker {} is down or recently failed to respond", controller));
     }
     CO_TRY(auto* const asked, co_await access(controller, nodes));
     const auto ongoing = co_await asked->exchange.ask(
@@ -350,7 +349,7 @@ net::awaitable<Result<void>> MetadataReader::list_reassignments(std::int32_t con
     }
     if (ongoing->error != 0) {
         co_return fail(ErrorKind::refused,
-                       fmt::format("broker {} does not tell the reassignments: {}", controller,
+                       fmt::format("broker {} did not list the reassignments: {}", controller,
                                    kafka::error_name(ongoing->error)),
                        kafka::error_name(ongoing->error));
     }
@@ -396,7 +395,7 @@ net::awaitable<Result<std::int16_t>> MetadataReader::min_isr_of_broker(
     const auto value = answer.empty() ? std::nullopt : min_isr_in(answer.front());
     if (!value) {
         co_return fail(ErrorKind::invalid,
-                       fmt::format("broker {} does not tell its min.insync.replicas", broker));
+                       fmt::format("broker {} did not report its min.insync.replicas", broker));
     }
     co_return *value;
 }

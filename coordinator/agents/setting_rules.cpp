@@ -102,9 +102,9 @@ std::string objection_to(const BrokerSetting& wanted, const ConfigEntry& entry,
         return {};
     }
     return fmt::format(
-        "{} was set to {} by hand while the brokers ran, which counts more than the document: "
-        "write that into the document, or take it back (ballast kafka configs --alter "
-        "--entity-type brokers {} --delete-config {})",
+        "{} was set to {} as a dynamic broker configuration outside Ballast, which overrides the "
+        "cluster configuration. Put that value in the cluster configuration, or remove the "
+        "override with `ballast kafka configs --alter --entity-type brokers {} --delete-config {}`",
         wanted.name, given->value, given->to_one ? "--entity-name ID" : "--entity-default",
         wanted.name);
 }
@@ -203,7 +203,7 @@ SettingVerdict judge_refusal(SettingVerdict verdict, std::string_view message) {
         return verdict;
     }
     verdict.result = SettingClass::refused;
-    verdict.why = fmt::format("Kafka refuses {}: {}", verdict.key, message);
+    verdict.why = fmt::format("Kafka rejects {}: {}", verdict.key, message);
     return verdict;
 }
 

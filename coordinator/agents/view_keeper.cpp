@@ -61,9 +61,9 @@ struct ViewKeeper::State {
                                   .role = node.role,
                                   .id = node.id,
                                   .address = node.address,
-                                  .silence = "was not asked yet"});
+                                  .silence = "it has not been polled yet"});
             if (node.role == Role::zookeeper) {
-                view.zookeeper.push_back({.id = node.id, .silence = "was not asked yet"});
+                view.zookeeper.push_back({.id = node.id, .silence = "it has not been polled yet"});
             }
         }
     }

@@ -60,8 +60,8 @@ std::expected<http::Peer, http::Response> Access::identify(std::string_view meth
                                                            const HeaderMap& headers,
                                                            const http::Peer& connection) {
     if (!is_host_allowed(headers)) {
-        return std::unexpected(http::error_response(
-            421, "WRONG_HOST", "this server does not answer to the name in the Host header"));
+        return std::unexpected(
+            http::error_response(421, "WRONG_HOST", "the Host header does not name this server"));
     }
     http::Peer nobody{.address = connection.address};
     if (headers.contains("authorization")) {
@@ -71,8 +71,8 @@ std::expected<http::Peer, http::Response> Access::identify(std::string_view meth
     if (may_be_of_another_page(method, headers, options_.cookie)) {
         return std::unexpected(http::error_response(
             403, "CSRF",
-            fmt::format("a {} of a browser needs the header X-Ballast with what its login gave the "
-                        "page: log in again with a new link of `ballast dashboard`",
+            fmt::format("a {} request from a browser needs the X-Ballast header that was issued at "
+                        "login; run `ballast dashboard` and log in again with the new link",
                         method)));
     }
     if (!cookie_of(headers, options_.cookie)) {
@@ -85,9 +85,10 @@ std::expected<http::Peer, http::Response> Access::identify(std::string_view meth
 Result<std::string> Access::make_link(const http::Request& request) {
     const bool by_token = request.headers.contains("authorization");
     if (!by_token && cookie_of(request.headers, options_.cookie)) {
-        return fail(ErrorKind::refused,
-                    "a browser's session makes no links: use a token or a certificate",
-                    "SESSION_MAKES_NO_LINK");
+        return fail(
+            ErrorKind::refused,
+            "a browser session cannot create login links; use a token or a client certificate",
+            "SESSION_MAKES_NO_LINK");
     }
     const auto token = by_token ? token_of(request.headers) : std::nullopt;
     return sessions_.make_link({.name = request.peer.name,

@@ -16,7 +16,7 @@ namespace ballast::coordinator {
 namespace {
 
 void add_nodes(prometheus::Registry& now, const ClusterView& view) {
-    Gauges nodes(now, "ballast_cluster_nodes", "Nodes by role and by the state they told last");
+    Gauges nodes(now, "ballast_cluster_nodes", "Number of nodes by role and last reported state");
     for (const auto& node : view.nodes) {
         nodes.count({{"role", std::string(to_string(node.role))},
                      {"state", node.heard ? node.state : "UNKNOWN"}});
@@ -26,17 +26,20 @@ void add_nodes(prometheus::Registry& now, const ClusterView& view) {
 void add_health(prometheus::Registry& now, const ClusterView& view,
                 const PlannedRestarts& planned) {
     const auto health = judge(view, planned);
-    Gauges verdicts(now, "ballast_cluster_verdict", "1 for the verdict on the cluster");
+    Gauges verdicts(now, "ballast_cluster_verdict",
+                    "1 for the current health verdict of the cluster, 0 for the others");
     for (const auto verdict : {Verdict::ok, Verdict::degraded, Verdict::unsafe, Verdict::unknown}) {
         verdicts.add({{"verdict", std::string(to_string(verdict))}},
                      verdict == health.verdict ? 1 : 0);
     }
-    Gauges findings(now, "ballast_cluster_findings", "What is found about the cluster, by code");
+    Gauges findings(now, "ballast_cluster_findings",
+                    "Number of health findings by code and severity");
     for (const auto& finding : health.findings) {
         findings.count(
             {{"code", finding.code}, {"severity", std::string(to_string(finding.severity))}});
     }
-    Gauges(now, "ballast_cluster_restart_blocked", "1 while some node must not be stopped")
+    Gauges(now, "ballast_cluster_restart_blocked",
+           "1 while at least one node cannot be restarted safely")
         .add({}, health.restart_blocked() ? 1 : 0);
 }
 
@@ -45,7 +48,8 @@ void add_partitions(prometheus::Registry& now, const ClusterView& view) {
         return;
     }
     const auto counts = count_partitions(view);
-    Gauges partitions(now, "ballast_cluster_partitions", "Partitions, all and those in trouble");
+    Gauges partitions(now, "ballast_cluster_partitions",
+                      "Number of partitions, in total and by problem state");
     const auto add = [&](const char* state, std::size_t count) {
         partitions.add({{"state", state}}, static_cast<double>(count));
     };
@@ -60,11 +64,12 @@ void add_partitions(prometheus::Registry& now, const ClusterView& view) {
 void add_view(prometheus::Registry& now, const ClusterView& view, SteadyTime moment,
               const PlannedRestarts& planned) {
     if (const auto age = age_seconds(view, moment)) {
-        Gauges(now, "ballast_coordinator_view_age_seconds", "Age of the oldest fact in the view")
+        Gauges(now, "ballast_coordinator_view_age_seconds",
+               "Age of the oldest part of the coordinator's cluster state")
             .add({}, *age);
     }
     Gauges heard(now, "ballast_coordinator_heard_seconds",
-                 "How long ago a node's agent answered last");
+                 "Seconds since the node's agent last responded");
     for (const auto& node : view.nodes) {
         if (node.heard) {
             heard.add({{"node", node.name}},
@@ -89,15 +94,17 @@ void ApiMetrics::count_refusal(std::string_view code) {
 std::string ApiMetrics::text(const ClusterView* view, Moment moment, std::size_t subscribers,
                              const OperationsNow& operations) const {
     prometheus::Registry now;
-    Gauges(now, "ballast_coordinator_info", "The coordinator and its cluster; always 1")
+    Gauges(now, "ballast_coordinator_info",
+           "Version of the coordinator and name of its cluster; always 1")
         .add({{"version", version_}, {"cluster", view == nullptr ? "" : view->cluster}}, 1);
     Gauges(now, "ballast_coordinator_resident_bytes", "Resident memory of the coordinator")
         .add({}, static_cast<double>(resident_bytes(::getpid())));
-    Gauges(now, "ballast_coordinator_event_subscribers", "Pages that watch now")
+    Gauges(now, "ballast_coordinator_event_subscribers",
+           "Number of clients connected to the event stream, such as open dashboards")
         .add({}, static_cast<double>(subscribers));
     auto& answers = prometheus::BuildCounter()
                         .Name("ballast_coordinator_requests_total")
-                        .Help("Answers of the API by route and status; a stream's when it ends")
+                        .Help("API responses by route and status; a stream is counted when it ends")
                         .Register(now);
     for (const auto& [key, count] : answers_) {
         answers.Add({{"route", key.first}, {"status", std::to_string(key.second)}})
@@ -105,7 +112,7 @@ std::string ApiMetrics::text(const ClusterView* view, Moment moment, std::size_t
     }
     auto& refusals = prometheus::BuildCounter()
                          .Name("ballast_operation_refusals_total")
-                         .Help("Operations that were asked for and did not begin, by code")
+                         .Help("Requests to start an operation that were refused, by code")
                          .Register(now);
     for (const auto& [code, count] : refusals_) {
         refusals.Add({{"code", code}}).Increment(count);

@@ -16,13 +16,13 @@ Result<void> check_value(const Parameter& parameter, const std::string& value) {
     switch (parameter.type) {
         case ParameterType::boolean:
             if (value != "true" && value != "false") {
-                return wrong("true or false is wanted");
+                return wrong("must be true or false");
             }
             break;
         case ParameterType::integer: {
             const auto number = parse_integer(value);
             if (!number || *number < parameter.least || *number > parameter.most) {
-                return wrong(fmt::format("an integer from {} to {} is wanted", parameter.least,
+                return wrong(fmt::format("must be an integer from {} to {}", parameter.least,
                                          parameter.most));
             }
             break;
@@ -30,7 +30,7 @@ Result<void> check_value(const Parameter& parameter, const std::string& value) {
         case ParameterType::name:
         case ParameterType::names:
             if (!is_name(value)) {
-                return wrong("a name is wanted, 1 to 249 letters, digits or ._-");
+                return wrong("must be a name of 1 to 249 letters, digits or the characters ._-");
             }
             break;
     }
@@ -53,7 +53,7 @@ Result<void> check_query(const std::vector<Parameter>& parameters, const http::R
         names.push_back(parameter.name);
         if (parameter.required && !request.query.contains(parameter.name)) {
             return fail(ErrorKind::invalid,
-                        fmt::format("{} is missing: {}", parameter.name, parameter.description));
+                        fmt::format("the required parameter {} is missing", parameter.name));
         }
     }
     for (const auto& [key, value] : request.query) {
@@ -61,10 +61,10 @@ Result<void> check_query(const std::vector<Parameter>& parameters, const http::R
         if (parameter == parameters.end()) {
             const auto near = nearest(key, names);
             return fail(ErrorKind::invalid,
-                        fmt::format("there is no parameter '{}'{}", key,
+                        fmt::format("unknown parameter '{}'{}", key,
                                     near            ? fmt::format("; did you mean '{}'?", *near)
-                                    : names.empty() ? "; there is none"
-                                                    : "; there are " + join(names, ", ")));
+                                    : names.empty() ? "; this route takes no parameters"
+                                                    : "; the parameters are " + join(names, ", ")));
         }
         const auto more = request.lists.find(key);
         for (const auto& one :

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/document/protocol_version.hpp"
+#include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
 #include "common/json.hpp"
 #include "common/text.hpp"
@@ -41,6 +42,16 @@ std::expected<Document, Response> read_wanted(const std::string& text, const Doc
     return at_rest(present, document::with_protocol_kept(present, std::move(reading->document)));
 }
 
+// One value of a change: null if the key is not set. Where the text of the change hides both values
+// because one is a secret, this does too.
+Json::Value changed_value(const std::string& value, const std::string& other) {
+    if (value == "(default)" || value == "(none)" || value == "(no ACLs)") {
+        return {};
+    }
+    return value == other || other == document::kSecretShown ? std::string(document::kSecretShown)
+                                                             : value;
+}
+
 Json::Value change_answer(const DocumentChange& change, const Document& from, const Document& to,
                           const std::vector<DocumentStep>& steps) {
     Json::Value out;
@@ -50,6 +61,9 @@ Json::Value change_answer(const DocumentChange& change, const Document& from, co
     for (const auto& difference : change.differences) {
         Json::Value entry;
         entry["what"] = difference.what;
+        entry["key"] = difference.parts.key;
+        entry["old"] = changed_value(difference.parts.before, difference.parts.after);
+        entry["new"] = changed_value(difference.parts.after, difference.parts.before);
         entry["restarts"] = difference.restarts;
         entry["may_lose_records"] = difference.may_lose;
         entry["less_secure"] = difference.less_secure;
@@ -157,13 +171,14 @@ net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
 }  // namespace
 
 std::vector<ApiOperation> make_document_rows(ApiParts& parts) {
-    auto diff = document_row(
-        parts, "POST", "/v1/diff", post_diff, "diff",
-        "What differs in another document, and which nodes would restart for it", "Diff");
+    auto diff = document_row(parts, "POST", "/v1/diff", post_diff, "diff",
+                             "Compares a cluster configuration with the current one and lists the "
+                             "changes and the nodes that would restart",
+                             "Diff");
     diff.body = "DiffRequest";
     diff.route.body_limit = kDocumentBody;
     return {document_row(parts, "GET", "/v1/document", get_document, "getClusterDocument",
-                         "By which the cluster runs", "ClusterDocument"),
+                         "Returns the current cluster configuration", "ClusterDocument"),
             std::move(diff)};
 }
 
@@ -203,7 +218,8 @@ net::awaitable<std::expected<OperationRequest, Response>> settle_document(ApiPar
             blockers.push_back(blocker.message);
         }
         co_return std::unexpected(http::error_response(
-            {ErrorKind::refused, "not all of that can change while the cluster runs",
+            {ErrorKind::refused,
+             "some of these changes cannot be applied while the cluster is running",
              "NOT_WHILE_IT_RUNS"},
             blockers));
     }
@@ -214,19 +230,20 @@ net::awaitable<std::expected<OperationRequest, Response>> settle_document(ApiPar
     }
     if (change.nodes.empty()) {
         co_return std::unexpected(http::error_response(
-            {ErrorKind::refused, "the cluster runs by that document already", "NOTHING_TO_DO"}));
+            {ErrorKind::refused, "the cluster already uses this configuration", "NOTHING_TO_DO"}));
     }
     if (change.may_lose() && !work.document.accepts_loss) {
         co_return std::unexpected(http::error_response(
-            {ErrorKind::refused, "records may be lost by that: /accept_loss says that they may",
+            {ErrorKind::refused,
+             "this change can cause records to be lost; set /accept_loss to true to confirm it",
              "MAY_LOSE_RECORDS"}));
     }
     if (change.is_less_secure() && !work.document.accepts_less_security) {
-        co_return std::unexpected(http::error_response(
-            {ErrorKind::refused,
-             "who could not get in, or not do that, can then: /accept_less_security says that they "
-             "may",
-             "LESS_SECURITY"}));
+        co_return std::unexpected(
+            http::error_response({ErrorKind::refused,
+                                  "this change weakens security by allowing access that is denied "
+                                  "now; set /accept_less_security to true to confirm it",
+                                  "LESS_SECURITY"}));
     }
     if (!change.settings.empty()) {
         constexpr std::chrono::seconds kTaken{30};

@@ -117,9 +117,10 @@ std::string Events::next_event(std::uint64_t& sent) const {
 
 Result<Events::Subscription> Events::subscribe() {
     if (subscribers_ >= kMostSubscribers) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} watch already, which is the most", kMostSubscribers),
-                    "TOO_MANY_SUBSCRIBERS");
+        return fail(
+            ErrorKind::refused,
+            fmt::format("the limit of {} event stream clients has been reached", kMostSubscribers),
+            "TOO_MANY_SUBSCRIBERS");
     }
     ++subscribers_;
     return Subscription(nullptr, [this](void*) { --subscribers_; });
@@ -150,7 +151,7 @@ net::awaitable<Result<void>> Events::send_all(http::BodyWriter& body) {
         timer.expires_after(times_.tick);
         const auto [code] = co_await timer.async_wait(net::as_tuple(net::use_awaitable));
         if (code) {
-            co_return fail(ErrorKind::unreachable, "the stream is ended");
+            co_return fail(ErrorKind::unreachable, "the event stream was closed");
         }
     }
     co_return Result<void>{};

@@ -13,7 +13,9 @@ namespace {
 
 namespace net = boost::asio;
 
-Json::Value migration_plan_value(const MigrationPlan& plan) {
+Json::Value migration_plan_value(const document::Document& present, const ClusterView& view,
+                                 MigrationGoal goal) {
+    const auto plan = plan_migration(present, view, goal);
     Json::Value out;
     out["steps"] = Json::Value(Json::arrayValue);
     out["refused"] = Json::Value(Json::arrayValue);
@@ -24,6 +26,9 @@ Json::Value migration_plan_value(const MigrationPlan& plan) {
         out["refused"].append(blocker.code + ": " + blocker.message);
     }
     out["unknown"] = !plan.refused.empty() && std::ranges::all_of(plan.refused, &Blocker::unknown);
+    if (plan.phases.empty() && plan.refused.empty()) {
+        out["nothing_to_do"] = why_no_phase_is_left(present, goal);
+    }
     return out;
 }
 
@@ -36,8 +41,8 @@ net::awaitable<http::Response> get_migration(ApiParts& parts, http::Request /*re
     Json::Value out;
     out["phase"] = present->controllers.migration;
     for (const auto goal : kMigrationGoals) {
-        out[std::string(goal)] = migration_plan_value(
-            plan_migration(*present, view ? *view : ClusterView{}, *parse_migration_goal(goal)));
+        out[std::string(goal)] = migration_plan_value(*present, view ? *view : ClusterView{},
+                                                      *parse_migration_goal(goal));
     }
     co_return http::json_response(out);
 }
@@ -53,7 +58,8 @@ std::unexpected<Refusal> no_migration(const char* code, const char* message,
 
 ApiOperation make_migration_row(ApiParts& parts) {
     return document_row(parts, "GET", "/v1/migration", get_migration, "getMigration",
-                        "What is left of the way from ZooKeeper, or back, and what holds it up",
+                        "Returns the phase of the migration from ZooKeeper to KRaft, and the "
+                        "remaining steps and blockers for each goal",
                         "Migration");
 }
 
@@ -75,14 +81,16 @@ net::awaitable<std::expected<OperationRequest, Refusal>> settle_migration(
     if (!plan.refused.empty()) {
         const bool is_unknown = std::ranges::all_of(plan.refused, &Blocker::unknown);
         co_return no_migration(is_unknown ? "NOT_KNOWN" : "NOT_SAFE",
-                               "the migration cannot go there as things are", plan.refused);
+                               "the migration cannot proceed in the current cluster state",
+                               plan.refused);
     }
     if (plan.phases.empty()) {
-        co_return no_migration("NOTHING_TO_DO", "the migration is there already");
+        co_return no_migration("NOTHING_TO_DO", why_no_phase_is_left(*present, request.goal));
     }
     if (plan.phases.front() == &document::kPrepared) {
-        co_return no_migration("NO_CONTROLLERS",
-                               "there are no controllers yet: `ballast migrate kraft` adds them");
+        co_return no_migration(
+            "NO_CONTROLLERS",
+            "the cluster has no KRaft controllers yet; run `ballast migrate kraft` to add them");
     }
     set_phases(request.work, *present, plan, *view);
     co_return request;

@@ -21,24 +21,35 @@ struct RefusalRow {
 };
 
 constexpr std::array kRefusals{
-    RefusalRow{400, "BadRequest", "Not HTTP, not JSON, or a query that is not as described"},
-    RefusalRow{401, "Unauthenticated", "No valid token, login or certificate"},
-    RefusalRow{403, "Forbidden", "The role is too low, or a browser's request lacks X-Ballast"},
-    RefusalRow{404, "NotFound", "There is no such path"},
-    RefusalRow{405, "MethodNotAllowed", "The path does not take this method; Allow has those"},
-    RefusalRow{408, "RequestTimeout", "The request came too slowly"},
-    RefusalRow{409, "Refused", "Understood, and not done"},
-    RefusalRow{413, "ContentTooLarge", "The body is larger than the route takes"},
-    RefusalRow{415, "UnsupportedMediaType", "The body is not application/json"},
-    RefusalRow{417, "ExpectationFailed", "The only Expect is 100-continue"},
-    RefusalRow{421, "Misdirected", "The Host header names another server"},
-    RefusalRow{422, "Unprocessable", "JSON, but not as the schema has it"},
-    RefusalRow{431, "HeadersTooLarge", "The request's header is larger than 8 KiB"},
-    RefusalRow{500, "Internal", "A mistake of the coordinator"},
-    RefusalRow{501, "NotImplemented", "A transfer encoding other than chunked"},
-    RefusalRow{502, "Unreachable", "Kubernetes, which was asked for it, does not answer"},
-    RefusalRow{503, "NoView", "Nothing was looked at yet; Retry-After has seconds"},
-    RefusalRow{504, "TimedOut", "The answer took too long"},
+    RefusalRow{400, "BadRequest",
+               "The request is not valid HTTP or JSON, or a parameter is invalid"},
+    RefusalRow{401, "Unauthenticated",
+               "The request has no valid token, session or client certificate"},
+    RefusalRow{
+        403, "Forbidden",
+        "The caller's role is not sufficient, or a browser request lacks the X-Ballast header"},
+    RefusalRow{404, "NotFound", "The path or the resource that it names does not exist"},
+    RefusalRow{
+        405, "MethodNotAllowed",
+        "The path does not support this method; the Allow header lists the supported methods"},
+    RefusalRow{408, "RequestTimeout", "The client sent the request too slowly"},
+    RefusalRow{409, "Refused",
+               "The request is valid, but the coordinator refused it; the error code says why"},
+    RefusalRow{413, "ContentTooLarge", "The body exceeds the size limit of the route"},
+    RefusalRow{415, "UnsupportedMediaType", "The content type of the body is not application/json"},
+    RefusalRow{417, "ExpectationFailed", "The Expect header has a value other than 100-continue"},
+    RefusalRow{421, "Misdirected", "The Host header does not name this server"},
+    RefusalRow{422, "Unprocessable", "The body is valid JSON but does not match the schema"},
+    RefusalRow{431, "HeadersTooLarge", "The request headers are larger than 8 KiB"},
+    RefusalRow{500, "Internal", "An internal error occurred in the coordinator"},
+    RefusalRow{501, "NotImplemented", "The request uses a transfer encoding other than chunked"},
+    RefusalRow{
+        502, "Unreachable",
+        "A service that the request depends on, such as the Kubernetes API, did not respond"},
+    RefusalRow{503, "NoView",
+               "The coordinator has not read the cluster state yet; retry after the seconds in "
+               "Retry-After"},
+    RefusalRow{504, "TimedOut", "The request timed out"},
 };
 // Every request can meet these.
 constexpr std::array kOfAll{400, 404, 405, 408, 413, 415, 417, 421, 431, 500, 501, 504};
@@ -106,12 +117,19 @@ Json::Value parameter_value(const Parameter& parameter, const char* in, bool req
     return entry;
 }
 
+const char* describe_path_parameter(std::string_view segment) {
+    return segment == "{id}"        ? "The operation ID, such as `roll-1`."
+           : segment == "{number}"  ? "The revision number."
+           : segment == "{setting}" ? "The name of the Kafka setting."
+                                    : "The name of the node.";
+}
+
 Json::Value parameters_of(const ApiOperation& operation) {
     Json::Value out(Json::arrayValue);
     for (const auto segment : split(operation.route.pattern, '/')) {
         if (segment.starts_with('{')) {
             const Parameter parameter{.name = std::string(segment.substr(1, segment.size() - 2)),
-                                      .description = "whose it is"};
+                                      .description = describe_path_parameter(segment)};
             out.append(parameter_value(parameter, "path", true));
         }
     }
@@ -184,15 +202,16 @@ Json::Value security_schemes(const std::string& cookie) {
     Json::Value out;
     out["bearer"]["type"] = "http";
     out["bearer"]["scheme"] = "bearer";
-    out["bearer"]["description"] = "A token of the coordinator's token file";
+    out["bearer"]["description"] = "A token from the coordinator's token file";
     out["session"]["type"] = "apiKey";
     out["session"]["in"] = "cookie";
     out["session"]["name"] = cookie;
     out["session"]["description"] =
-        "A browser that opened a login link; what is not a GET also needs the header X-Ballast "
-        "with the secret that the login gave the page";
+        "A browser session created by a login link. Requests other than GET and HEAD also need the "
+        "X-Ballast header with the secret issued at login";
     out["certificate"]["type"] = "mutualTLS";
-    out["certificate"]["description"] = "Of the cluster's authority; its OU is the role";
+    out["certificate"]["description"] =
+        "A client certificate signed by the cluster CA. Its OU is the role";
     return out;
 }
 
@@ -205,7 +224,8 @@ Json::Value make_openapi(const std::vector<ApiOperation>& operations, const std:
     out["info"]["title"] = "Ballast coordinator";
     out["info"]["version"] = version;
     out["info"]["description"] =
-        "What a cluster of Kafka and ZooKeeper is like, what may be stopped, and why not.";
+        "Reports the state of a Kafka cluster, checks which nodes can be stopped safely, and runs "
+        "operations such as rolling restarts, configuration changes and rebalances.";
     for (const auto& operation : operations) {
         out["paths"][operation.route.pattern][to_lower(operation.route.method)] =
             operation_value(operation);

@@ -32,22 +32,27 @@ double longest_turn(const Operation& operation) {
 
 void add_newest(prometheus::Registry& now, const Operation& operation, Moment moment) {
     const prometheus::Labels labels{{"operation", operation.id}};
-    Gauges(now, "ballast_operation_seconds", "How long the newest operation took, or takes so far")
+    Gauges(now, "ballast_operation_seconds",
+           "Duration of the most recent operation, or its elapsed time if it is still running")
         .add(labels, seconds(operation.ended.value_or(moment.wall) - operation.created));
     Gauges(now, "ballast_operation_longest_turn_seconds",
-           "The longest that one of its nodes took from its stop to the end of the wait behind it")
+           "Longest time that one node of the most recent operation took from its stop until it "
+           "had fully recovered")
         .add(labels, longest_turn(operation));
     Gauges(now, "ballast_operation_longest_client_wait_seconds",
-           "The longest that a canary's record waited for its acknowledgement meanwhile")
+           "Longest time that a canary record waited for its acknowledgment during the most recent "
+           "operation")
         .add(labels, seconds(operation.longest_wait));
 }
 
 void add_progress(prometheus::Registry& now, const std::string& id, const Step& step) {
-    Gauges nodes(now, "ballast_operation_nodes", "Nodes of the operation that acts, by phase");
+    Gauges nodes(now, "ballast_operation_nodes",
+                 "Number of nodes in the active operation by phase");
     for (const auto phase : step.phases) {
         nodes.count({{"operation", id}, {"phase", std::string(to_string(phase))}});
     }
-    Gauges waits(now, "ballast_operation_waits", "What it waits for now, by code");
+    Gauges waits(now, "ballast_operation_waits",
+                 "Conditions that the active operation is waiting for, by code");
     for (const auto& wait : step.waits) {
         waits.count({{"operation", id}, {"code", wait.code}});
     }
@@ -57,7 +62,7 @@ void add_progress(prometheus::Registry& now, const std::string& id, const Step& 
 
 void add_operations(prometheus::Registry& now, const OperationBook& book, const Step& step,
                     Moment moment) {
-    Gauges states(now, "ballast_operations", "The last hundred operations by state");
+    Gauges states(now, "ballast_operations", "Number of operations by state, among the last 100");
     for (const auto state : kStates) {
         states.add({{"state", std::string(to_string(state))}},
                    static_cast<double>(std::ranges::count(book.all(), state, &Operation::state)));

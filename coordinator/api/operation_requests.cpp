@@ -34,7 +34,7 @@ Result<RollOptions> read_plan(const Json::Value& root) {
     TRY_VOID(view.only({"kind", "role", "nodes", "max_parallel", "spare", "allow_unavailable"}));
     TRY(const auto kind, view.string("kind"));
     return kind == "roll" ? read_roll_options(root)
-                          : wrong("/kind: roll is wanted, the only kind that is planned");
+                          : wrong("/kind: must be roll, the only kind that this route plans");
 }
 
 // Each kind's own members; then those of all.
@@ -62,11 +62,12 @@ Result<void> check_members(const JsonView& view, OperationKind kind) {
                               "empty", "accept_fewer_replicas", "throttle", "kind", "reason",
                               "supersede"});
         case OperationKind::disks:
-            return wrong("/kind: rebalance is wanted, with /disks");
+            return wrong(
+                "/kind: must be rebalance; set /disks to move replicas between log directories");
         case OperationKind::settings:
             break;
     }
-    return wrong("/kind: apply is wanted; Ballast sees itself what takes no restart");
+    return wrong("/kind: must be apply; Ballast detects which settings need no restart");
 }
 
 Result<AgentProgram> read_agent(const JsonView& view) {
@@ -74,12 +75,13 @@ Result<AgentProgram> read_agent(const JsonView& view) {
     TRY(agent.binary, view.string("binary"));
     if (!agent.binary.starts_with('/') || agent.binary.size() > kLongestPath ||
         !is_line(agent.binary)) {
-        return wrong("/binary: an absolute path on the nodes' machines is wanted");
+        return wrong("/binary: must be an absolute path on the nodes' hosts");
     }
     TRY(agent.sha256, view.string("sha256"));
     const auto is_hex = [](char c) { return is_digit(c) || (c >= 'a' && c <= 'f'); };
     if (agent.sha256.size() != 64 || !std::ranges::all_of(agent.sha256, is_hex)) {
-        return wrong("/sha256: 64 of 0-9 and a-f are wanted, those of the binary");
+        return wrong(
+            "/sha256: must be the SHA-256 of the binary, as 64 characters from 0-9 and a-f");
     }
     return agent;
 }
@@ -90,8 +92,8 @@ Result<Work> read_work(const Json::Value& root) {
     const auto kind = parse_operation_kind(name);
     if (!kind) {
         return wrong(
-            "/kind: roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes or "
-            "remove-votes is wanted");
+            "/kind: must be roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes or "
+            "remove-votes");
     }
     TRY_VOID(check_members(view, *kind));
     Work work{.kind = *kind, .options = {}};
@@ -108,7 +110,7 @@ Result<Work> read_work(const Json::Value& root) {
         return work;
     }
     if (work.options.nodes.empty()) {
-        return wrong("/nodes: the name of at least one node is wanted");
+        return wrong("/nodes: must name at least one node");
     }
     work.options.max_parallel = 1;
     if (*kind == OperationKind::agent_upgrade) {
@@ -123,7 +125,7 @@ Result<std::chrono::seconds> read_deadline(const Json::Value& root, OperationKin
     const int least = kind == OperationKind::agent_upgrade ? 1 : kLeastDeadline;
     const auto seconds = integer_within(root["progress_deadline_seconds"], least, kMostDeadline);
     if (!seconds) {
-        return wrong(fmt::format("/progress_deadline_seconds: an integer from {} to {} is wanted",
+        return wrong(fmt::format("/progress_deadline_seconds: must be an integer from {} to {}",
                                  least, kMostDeadline));
     }
     return std::chrono::seconds{*seconds};
@@ -137,7 +139,7 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     // It becomes a part of a line of each agent's log.
     if (utf8_length(request.reason) > kLongestReason || !is_line(request.reason)) {
         return wrong(
-            fmt::format("/reason: one line of at most {} characters is wanted", kLongestReason));
+            fmt::format("/reason: must be one line of at most {} characters", kLongestReason));
     }
     if (root.isMember("progress_deadline_seconds")) {
         TRY(request.progress_deadline, read_deadline(root, request.work.kind));
@@ -146,7 +148,7 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     if (request.work.kind == OperationKind::migrate) {
         const auto goal = parse_migration_goal(view.string("goal").value_or(""));
         if (!goal) {
-            return wrong("/goal: kraft, revert or finalize is wanted");
+            return wrong("/goal: must be kraft, revert or finalize");
         }
         request.goal = *goal;
     }
@@ -180,7 +182,7 @@ Result<int> read_against(const Json::Value& root) {
     }
     const auto number = integer_within(root["against"], 1, std::numeric_limits<int>::max());
     return number ? Result<int>(static_cast<int>(*number))
-                  : wrong("/against: the number of a revision is wanted");
+                  : wrong("/against: must be a revision number");
 }
 
 std::expected<RollOptions, http::Response> parse_plan_request(std::string_view body) {

@@ -69,7 +69,9 @@ net::awaitable<Response> begin(ApiParts& parts, Request request) {
     if (const auto key = request.headers.find("idempotency-key"); key != request.headers.end()) {
         if (!is_name(key->second)) {
             co_return http::error_response(
-                {ErrorKind::invalid, "Idempotency-Key: 1 to 249 letters, digits or ._-", {}});
+                {ErrorKind::invalid,
+                 "Idempotency-Key: must be 1 to 249 letters, digits or the characters ._-",
+                 {}});
         }
         wanted->key = key->second;
     }
@@ -87,11 +89,12 @@ net::awaitable<Response> list(ApiParts& parts, Request /*request*/) {
 net::awaitable<Response> copy_journal(ApiParts& parts, Request /*request*/) {
     const auto* const active = parts.operations.book().active();
     if (active != nullptr && acts(active->state)) {
-        co_return http::error_response({ErrorKind::refused,
-                                        fmt::format("{0} is under way: wait, or `ballast "
-                                                    "operations pause {0}` and then wait",
-                                                    active->id),
-                                        "OPERATION_ACTIVE"});
+        co_return http::error_response(
+            {ErrorKind::refused,
+             fmt::format("{0} is in progress; wait until it ends, or run `ballast operations pause "
+                         "{0}` and wait until it is paused",
+                         active->id),
+             "OPERATION_ACTIVE"});
     }
     auto out = to_json_value(parts.operations.kept());
     const auto revisions =
@@ -137,14 +140,16 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
         co_return http::error_response(no_such(id));
     }
     if (operation->work.kind == OperationKind::migrate) {
-        co_return http::error_response({ErrorKind::refused,
-                                        "`ballast migrate revert` takes a migration back",
-                                        "NOTHING_TO_DO"});
+        co_return http::error_response(
+            {ErrorKind::refused,
+             "a migration cannot be rolled back with this command; run `ballast migrate revert`",
+             "NOTHING_TO_DO"});
     }
     const auto change = operation->work.document;
     if (change.revision.empty()) {
-        co_return http::error_response(
-            {ErrorKind::refused, id + " changed no document", "NOTHING_TO_DO"});
+        co_return http::error_response({ErrorKind::refused,
+                                        id + " did not change the cluster configuration",
+                                        "NOTHING_TO_DO"});
     }
     const auto present = co_await parts.document();
     if (!present) {
@@ -153,7 +158,7 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
     if (!is_over(operation->state)) {
         co_return http::error_response(
             {ErrorKind::refused,
-             fmt::format("{0} is under way: `ballast operations cancel {0}` first", id),
+             fmt::format("{0} is still in progress; run `ballast operations cancel {0}` first", id),
              "OPERATION_ACTIVE"});
     }
     // One that was cancelled on its way may have come to a document in between.
@@ -161,8 +166,8 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
         document::to_yaml(*present) != change.reached) {
         co_return http::error_response(
             {ErrorKind::refused,
-             fmt::format("the cluster does not run by the document of {} (any more): `ballast "
-                         "operations list` shows what was applied since",
+             fmt::format("the current cluster configuration is not the one that {} applied; run "
+                         "`ballast operations list` to see what was applied since",
                          id),
              "CHANGED_SINCE"});
     }
@@ -171,7 +176,7 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
     wanted.work.document.text = change.before;
     wanted.work.document.accepts_loss = true;  // it was so before
     wanted.work.document.accepts_less_security = true;
-    wanted.reason = "back to what was before " + id;
+    wanted.reason = "rollback of " + id;
     wanted.by = request.peer.name;
     co_return co_await begin_and_answer(parts, std::move(wanted), Asker::cluster);
 }
@@ -209,7 +214,7 @@ net::awaitable<Result<void>> watch(ApiParts& parts, Request request, http::BodyW
         timer.expires_after(kWatchTick);
         const auto [code] = co_await timer.async_wait(net::as_tuple(net::use_awaitable));
         if (code) {
-            co_return fail(ErrorKind::unreachable, "the stream is ended");
+            co_return fail(ErrorKind::unreachable, "the event stream was closed");
         }
     }
     co_return std::unexpected(no_such(id));
@@ -227,23 +232,25 @@ ApiOperation row(ApiParts& parts, const char* method, const char* pattern, RowHa
 }
 
 ApiOperation begin_row(ApiParts& parts) {
-    auto operation =
-        row(parts, "POST", "/v1/operations", begin, "beginOperation",
-            "Begins an operation: nodes have their turn, the next ones when those before are back",
-            "Operation");
+    auto operation = row(parts, "POST", "/v1/operations", begin, "beginOperation",
+                         "Starts an operation, such as a rolling restart, a configuration change, "
+                         "a rebalance or a migration",
+                         "Operation");
     operation.route.body_limit = kOperationBody;
     operation.body = "OperationRequest";
     operation.status = 201;
     operation.headers = {{.name = "idempotency-key",
-                          .description = "the same request with the same key begins nothing anew"}};
+                          .description = "Repeating a request with the same key returns the "
+                                         "existing operation instead of starting a new one."}};
     return operation;
 }
 
 ApiOperation watch_row(ApiParts& parts) {
-    auto operation = row(parts, "GET", "/v1/operations/{id}/events", show, "watchOperation",
-                         "Server-sent events: `operation` at first and after each change, until it "
-                         "is over, for 15 minutes at most",
-                         "");
+    auto operation =
+        row(parts, "GET", "/v1/operations/{id}/events", show, "watchOperation",
+            "Streams an operation as server-sent events: one `operation` event at the start and "
+            "one after each change, until the operation ends or for at most 15 minutes",
+            "");
     operation.route.handler =
         http::StreamHandler([&parts](Request request, http::BodyWriter& body) {
             return watch(parts, std::move(request), body);
@@ -255,8 +262,9 @@ ApiOperation watch_row(ApiParts& parts) {
 }
 
 ApiOperation journal_row(ApiParts& parts) {
-    auto operation = row(parts, "GET", "/v1/journal", copy_journal, "copyJournal",
-                         "All that a coordinator on another machine needs to take over", "Journal");
+    auto operation =
+        row(parts, "GET", "/v1/journal", copy_journal, "copyJournal",
+            "Exports the state that a coordinator on another host needs to take over", "Journal");
     operation.route.least = Role::operator_;  // documents may hold secrets
     operation.refusals = {409};
     return operation;
@@ -265,14 +273,18 @@ ApiOperation journal_row(ApiParts& parts) {
 ApiOperation inventory_row(ApiParts& parts) {
     auto operation =
         row(parts, "GET", "/v1/operations/{id}/inventory", show_inventory, "getInventory",
-            "Topics, settings, quotas and ACLs as they were before it", "Inventory");
+            "Returns the topics, dynamic broker configuration, quotas and ACLs as they were before "
+            "the operation",
+            "Inventory");
     operation.route.least = Role::operator_;
     return operation;
 }
 
 ApiOperation rollback_row(ApiParts& parts) {
-    auto operation = row(parts, "POST", "/v1/operations/{id}/rollback", roll_back,
-                         "rollBackOperation", "Applies the document of before it", "Operation");
+    auto operation = row(
+        parts, "POST", "/v1/operations/{id}/rollback", roll_back, "rollBackOperation",
+        "Starts an operation that restores the cluster configuration from before this operation",
+        "Operation");
     operation.status = 201;
     return operation;
 }
@@ -313,16 +325,21 @@ std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
     return {
         begin_row(parts),
         row(parts, "GET", "/v1/operations", list, "listOperations",
-            "The last hundred operations, the newest first", "Operations"),
+            "Lists the last 100 operations, newest first", "Operations"),
         row(parts, "GET", "/v1/operations/{id}", show, "getOperation",
-            "An operation: its nodes, what it waits for, what happened", "Operation"),
+            "Returns an operation with its nodes, what it is waiting for, and its history",
+            "Operation"),
         watch_row(parts),
         row(parts, "POST", "/v1/operations/{id}/pause", steer<OperationEvent::pause>,
-            "pauseOperation", "Finishes the nodes in hand and waits", "Operation"),
+            "pauseOperation", "Pauses an operation after the work in progress has finished",
+            "Operation"),
         row(parts, "POST", "/v1/operations/{id}/resume", steer<OperationEvent::resume>,
-            "resumeOperation", "Goes on with what was paused or halted", "Operation"),
+            "resumeOperation", "Resumes a paused or halted operation", "Operation"),
         row(parts, "POST", "/v1/operations/{id}/cancel", steer<OperationEvent::cancel>,
-            "cancelOperation", "Finishes the nodes in hand and ends", "Operation"),
+            "cancelOperation",
+            "Cancels an operation. Restarts in progress finish first, and a rebalance moves its "
+            "replicas back",
+            "Operation"),
         rollback_row(parts),
         inventory_row(parts),
         make_rebalance_plan_row(parts),

@@ -40,16 +40,15 @@ net::awaitable<Response> send_asset(const web::Asset& asset, Request /*request*/
 net::awaitable<Response> log_in(ApiParts& parts, Request request) {
     const auto login = parts.access.log_in(text_of(request, "once"));
     if (!login) {
-        co_return small_page(
-            403, "", "This link does not work",
-            "A login link works once, and for five minutes. Where the cluster runs, "
-            "this makes a new one: <code class=\"command\">ballast "
-            "dashboard</code>");
+        co_return small_page(403, "", "This login link is no longer valid",
+                             "A login link can be used once and expires after five minutes. To "
+                             "create a new one, run this command where the cluster runs: <code "
+                             "class=\"command\">ballast dashboard</code>");
     }
     const auto page = fmt::format("/#{}={}", parts.access.cookie(), login->page);
     auto answer =
         small_page(200, fmt::format("<meta http-equiv=\"refresh\" content=\"0;url={}\">", page),
-                   "You are logged in", fmt::format("<a href=\"{}\">To the cluster</a>", page));
+                   "You are logged in", fmt::format("<a href=\"{}\">Open the dashboard</a>", page));
     answer.headers.emplace_back("Set-Cookie", login->cookie);
     co_return answer;
 }

@@ -77,10 +77,9 @@ Result<std::vector<PartitionMove>> read_given(const Json::Value& plan) {
         const auto& entry = plan["partitions"][static_cast<Json::ArrayIndex>(i)];
         for (const auto& id : entry["replicas"]) {
             if (!id.isInt() || std::ranges::find(move.to, id.asInt()) != move.to.end()) {
-                return wrong(
-                    fmt::format("/plan/partitions/{}/replicas: the ids of brokers are "
-                                "wanted, each once",
-                                i));
+                return wrong(fmt::format(
+                    "/plan/partitions/{}/replicas: must be a list of broker IDs without duplicates",
+                    i));
             }
             move.to.push_back(id.asInt());
         }
@@ -189,16 +188,16 @@ Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
     if (options.disks && (!options.leave.empty() || !options.topic.empty() || options.leaders ||
                           !options.given.empty())) {
         return wrong(
-            "/disks: replicas stay on their brokers then; leave, topic, leaders and plan are for "
-            "another rebalance");
+            "/disks: moves replicas within each broker and cannot be combined with leave, topic, "
+            "leaders or plan");
     }
     if (root.isMember("replicas") != !options.topic.empty()) {
-        return wrong("/replicas: is wanted with /topic, and only then");
+        return wrong("/replicas: must be given together with /topic");
     }
     if (!options.topic.empty()) {
         const auto replicas = integer_within(root["replicas"], 1, static_cast<int>(kMaxReplicas));
         if (!replicas) {
-            return wrong(fmt::format("/replicas: an integer from 1 to {} is wanted", kMaxReplicas));
+            return wrong(fmt::format("/replicas: must be an integer from 1 to {}", kMaxReplicas));
         }
         options.replicas = *replicas;
     }
@@ -211,7 +210,7 @@ Result<std::int64_t> read_move_limit(const Json::Value& root) {
         return 0;
     }
     if (!limit.isInt64() || limit.asInt64() < kLeastLimit) {
-        return wrong(fmt::format("/throttle: \"auto\" or at least {} bytes a second are wanted",
+        return wrong(fmt::format("/throttle: must be \"auto\" or at least {} bytes per second",
                                  kLeastLimit));
     }
     return limit.asInt64();
@@ -228,13 +227,14 @@ net::awaitable<std::expected<OperationRequest, Refusal>> settle_rebalance(ApiPar
     };
     if (!plan.refused.empty()) {
         const bool is_known = std::ranges::none_of(plan.refused, &Blocker::unknown);
-        co_return refuse(is_known ? "NOT_SAFE" : "NOT_KNOWN", "no replica can move as things are",
+        co_return refuse(is_known ? "NOT_SAFE" : "NOT_KNOWN",
+                         "replicas cannot be reassigned in the current cluster state",
                          std::move(plan.refused));
     }
     if (plan.moves.empty() && plan.disk_moves.empty()) {
         co_return refuse("NOTHING_TO_DO",
-                         fmt::format("{} carry equal parts: no replica has to move",
-                                     wanted.rebalance.disks ? "directories" : "brokers"));
+                         fmt::format("the {} are already balanced, so no replica has to move",
+                                     wanted.rebalance.disks ? "log directories" : "brokers"));
     }
     if (!plan.warnings.empty() && !wanted.rebalance.accepts_fewer_replicas) {
         co_return refuse("FEWER_REPLICAS",
@@ -254,8 +254,8 @@ net::awaitable<std::expected<OperationRequest, Refusal>> settle_rebalance(ApiPar
 
 ApiOperation make_rebalance_plan_row(ApiParts& parts) {
     auto row = api_row(parts, "POST", "/v1/plan/rebalance", post_plan, "planRebalance",
-                       "Which replicas would move, in the form of kafka-reassign-partitions; "
-                       "nothing is done",
+                       "Plans a rebalance without starting it, and returns the reassignments in "
+                       "the format of kafka-reassign-partitions",
                        "RebalancePlan");
     row.route.only_reads = true;
     row.route.body_limit = kLargestPlan;

@@ -57,7 +57,7 @@ net::awaitable<Response> get_revision(ApiParts& parts, Request request) {
     if (revision == nullptr) {
         co_return http::error_response(
             {ErrorKind::not_found,
-             fmt::format("there is no revision {}: {} to {} are kept", asked,
+             fmt::format("there is no revision {}; revisions {} to {} are available", asked,
                          revisions->front().number, revisions->back().number),
              {}});
     }
@@ -79,11 +79,13 @@ Json::Value to_json_value(const Revision& revision) {
 }
 
 std::vector<ApiOperation> make_revision_rows(ApiParts& parts) {
-    return {document_row(parts, "GET", "/v1/revisions", list_revisions, "listRevisions",
-                         "The documents that the cluster ran by; the first one is in force",
-                         "Revisions"),
+    return {document_row(
+                parts, "GET", "/v1/revisions", list_revisions, "listRevisions",
+                "Lists the revisions of the cluster configuration, starting with the current one",
+                "Revisions"),
             document_row(parts, "GET", "/v1/revisions/{number}", get_revision, "getRevision",
-                         "One of them, with its text", "Revision")};
+                         "Returns one revision of the cluster configuration, including its YAML",
+                         "Revision")};
 }
 
 net::awaitable<std::optional<Response>> changed_meanwhile(ApiParts& parts, int against) {
@@ -101,7 +103,8 @@ net::awaitable<std::optional<Response>> changed_meanwhile(ApiParts& parts, int a
     const auto* const known = find_revision(*revisions, against);
     co_return http::error_response(
         {ErrorKind::refused,
-         fmt::format("that was made against revision {}, and {} is in force since {} ({}, by {})",
+         fmt::format("this configuration is based on revision {}, but the current revision is {}, "
+                     "applied at {} ({}, by {})",
                      against, present.number, present.note.at, present.note.reason,
                      present.note.by),
          "CHANGED_MEANWHILE"},

@@ -43,7 +43,7 @@ net::awaitable<Response> answer_now(Response response) {
 
 Response no_view() {
     auto refused =
-        http::error_response(503, "NO_VIEW", "the coordinator has not looked at the cluster yet");
+        http::error_response(503, "NO_VIEW", "the coordinator has not read the cluster state yet");
     refused.headers.emplace_back("Retry-After", "1");
     return refused;
 }
@@ -112,8 +112,9 @@ std::optional<Response> refuse_stranger(const ClusterView* view, const http::Pee
         return no_view();
     }
     if (find_node(*view, peer.name) == nullptr) {
-        return http::error_response(403, "NOT_A_NODE",
-                                    "only a node of the cluster may ask this, for itself");
+        return http::error_response(
+            403, "NOT_A_NODE",
+            "only a node of this cluster can send this request, and only about itself");
     }
     return std::nullopt;
 }
@@ -219,59 +220,74 @@ ApiOperation get_view(ApiParts& parts, std::string pattern, OfView answer, std::
 }
 
 ApiOperation health(ApiParts& parts) {
-    auto operation =
-        get_view(parts, "/v1/health", nullptr, "getHealth",
-                 "The verdict on the cluster, with each reason and what to do", "Health");
+    auto operation = get_view(
+        parts, "/v1/health", nullptr, "getHealth",
+        "Returns the health verdict of the cluster, with each finding and its next step", "Health");
     operation.route.handler = bind(parts, get_health);
-    operation.query = {{.name = "catch_up",
-                        .type = ParameterType::boolean,
-                        .description = "look anew before the answer, which takes a moment"}};
+    operation.query = {
+        {.name = "catch_up",
+         .type = ParameterType::boolean,
+         .description = "Refresh the cluster state before responding, which takes a moment."}};
     return operation;
 }
 
 ApiOperation topics(ApiParts& parts) {
-    auto operation =
-        get_view(parts, "/v1/topics", get_topics, "listTopics",
-                 "Topics by name, all or those in any of the named troubles", "Topics");
+    auto operation = get_view(
+        parts, "/v1/topics", get_topics, "listTopics",
+        "Lists topics in order of name. With filters, it lists the topics that match any of them",
+        "Topics");
     using enum ParameterType;
     operation.query = {
-        {.name = "under_replicated", .type = boolean, .description = "with replicas out of sync"},
-        {.name = "at_min_isr", .type = boolean, .description = "with none to spare"},
-        {.name = "under_min_isr", .type = boolean, .description = "below min.insync.replicas"},
-        {.name = "unavailable", .type = boolean, .description = "with partitions without a leader"},
+        {.name = "under_replicated",
+         .type = boolean,
+         .description = "Include topics with under-replicated partitions."},
+        {.name = "at_min_isr",
+         .type = boolean,
+         .description = "Include topics with partitions at min ISR."},
+        {.name = "under_min_isr",
+         .type = boolean,
+         .description = "Include topics with partitions below min.insync.replicas."},
+        {.name = "unavailable",
+         .type = boolean,
+         .description = "Include topics with partitions that have no leader."},
         {.name = "limit",
          .type = integer,
-         .description = "topics in the answer, 100 unless told",
+         .description = "The maximum number of topics to return. The default is 100.",
          .least = 1,
          .most = kMostTopics},
-        {.name = "after", .type = ParameterType::name, .description = "`next` of the page before"}};
+        {.name = "after",
+         .type = ParameterType::name,
+         .description = "The value of `next` from the previous page."}};
     return operation;
 }
 
 ApiOperation may_stop(ApiParts& parts) {
-    auto operation = get_view(parts, "/v1/may-stop", get_may_stop, "mayStop",
-                              "Whether these nodes may be stopped now, together", "MayStop");
+    auto operation =
+        get_view(parts, "/v1/may-stop", get_may_stop, "mayStop",
+                 "Checks whether the given nodes can be stopped safely now, all at the same time",
+                 "MayStop");
     operation.route.handler = over_caught_up_view(parts, get_may_stop);
     using enum ParameterType;
     operation.query = {
         {.name = "node",
          .type = names,
-         .description = "a node's name, once for each node",
+         .description = "The name of a node. Repeat the parameter for each node.",
          .required = true},
         {.name = "spare",
          .type = integer,
-         .description = "further failures that every partition must survive meanwhile",
+         .description = "The number of additional broker failures that every partition must "
+                        "tolerate while the nodes are down.",
          .most = kMostSpare},
         {.name = "allow_unavailable",
          .type = boolean,
-         .description = "partitions that can never spare a replica may be unavailable meanwhile"}};
+         .description =
+             "Allow downtime for partitions that have too few replicas to tolerate any restart."}};
     return operation;
 }
 
 ApiOperation plan(ApiParts& parts) {
-    auto operation =
-        get_view(parts, "/v1/plan", post_plan, "plan",
-                 "The batches of a rolling restart; a dry run, nothing is done", "Plan");
+    auto operation = get_view(parts, "/v1/plan", post_plan, "plan",
+                              "Plans the batches of a rolling restart without starting it", "Plan");
     operation.route.handler = over_caught_up_view(parts, post_plan);
     operation.route.method = "POST";
     operation.route.only_reads = true;
@@ -283,8 +299,8 @@ ApiOperation plan(ApiParts& parts) {
 // Of the cluster it changes nothing, so that a node's certificate is enough.
 ApiOperation departures(ApiParts& parts) {
     auto operation = get("/v1/departures", bind(parts, post_departure), "depart",
-                         "Whether the node that asks may end now, as its pod or machine must; a "
-                         "yes counts it as gone",
+                         "Checks whether the calling node can stop now, because its pod or host is "
+                         "shutting down. After a yes, the node counts as down",
                          "MayStop");
     operation.route.method = "POST";
     operation.route.only_reads = true;
@@ -295,8 +311,9 @@ ApiOperation departures(ApiParts& parts) {
 }
 
 ApiOperation rack(ApiParts& parts) {
-    auto operation = get("/v1/rack", bind(parts, get_rack), "getRack",
-                         "The rack of the machine that the node that asks is on now", "Rack");
+    auto operation =
+        get("/v1/rack", bind(parts, get_rack), "getRack",
+            "Returns the rack of the Kubernetes node on which the calling broker runs", "Rack");
     operation.route.least = Role::node;
     operation.needs_view = true;
     operation.refusals = {403, 409, 502};
@@ -305,8 +322,8 @@ ApiOperation rack(ApiParts& parts) {
 
 ApiOperation birth(ApiParts& parts) {
     auto operation = get("/v1/birth", bind(parts, get_birth), "getBirth",
-                         "Whether the ZooKeeper server that asks, which has no data, begins a new "
-                         "ensemble with all others",
+                         "Tells a calling ZooKeeper server without data whether it should "
+                         "bootstrap a new ensemble with the other servers",
                          "Birth");
     operation.route.least = Role::node;
     operation.needs_view = true;
@@ -316,7 +333,8 @@ ApiOperation birth(ApiParts& parts) {
 
 ApiOperation login_links(ApiParts& parts) {
     auto operation = get("/v1/login-links", bind(parts, post_login_link), "makeLoginLink",
-                         "A link that logs a browser in once, within five minutes", "LoginLink");
+                         "Creates a dashboard login link that can be used once within five minutes",
+                         "LoginLink");
     operation.route.method = "POST";
     operation.route.only_reads = true;  // of the cluster: who may look may also look by a browser
     operation.status = 201;
@@ -326,8 +344,8 @@ ApiOperation login_links(ApiParts& parts) {
 
 ApiOperation events(ApiParts& parts) {
     auto operation = get("/v1/events", {}, "watch",
-                         "Server-sent events: `snapshot` at first and after each change, `age` "
-                         "between them, at most one a second",
+                         "Streams the cluster state as server-sent events, at most one per second: "
+                         "`snapshot` at the start and after each change, and `age` in between",
                          "");
     operation.route.handler =
         http::StreamHandler([&parts](const Request& /*request*/, http::BodyWriter& body) {
@@ -341,14 +359,16 @@ ApiOperation events(ApiParts& parts) {
 
 ApiOperation text_metrics(ApiParts& parts) {
     auto operation = get("/metrics", bind(parts, get_metrics), "metrics",
-                         "Figures in Prometheus' text format", "");
+                         "Returns the coordinator's metrics in the Prometheus text format", "");
     operation.content_type = "text/plain";
     return operation;
 }
 
 ApiOperation healthz(ApiParts& parts) {
-    auto operation = get("/healthz", bind(parts, get_healthz), "isAlive",
-                         "That the coordinator answers; says nothing of the cluster", "Alive");
+    auto operation = get(
+        "/healthz", bind(parts, get_healthz), "isAlive",
+        "Checks that the coordinator is responding. It does not check the health of the cluster",
+        "Alive");
     operation.route.least = Role::none;
     return operation;
 }
@@ -391,14 +411,18 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
             [](const ClusterView& view, Moment moment, const Request& /*request*/) {
                 return http::json_response(cluster_answer(view, moment));
             },
-            "getCluster", "The cluster in a few figures", "Cluster"),
+            "getCluster",
+            "Returns a summary of the cluster: brokers, quorum, topics and partition counts",
+            "Cluster"),
         health(parts),
         get_view(
             parts, "/v1/nodes",
             [](const ClusterView& view, Moment moment, const Request& /*request*/) {
                 return http::json_response(nodes_answer(view, moment));
             },
-            "listNodes", "Brokers and ZooKeeper servers, each as it was heard last", "Nodes"),
+            "listNodes",
+            "Lists brokers, controllers and ZooKeeper servers with their last reported state",
+            "Nodes"),
         topics(parts),
         may_stop(parts),
         departures(parts),
@@ -414,7 +438,8 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
     std::ranges::move(make_document_rows(parts), std::back_inserter(operations));
     std::ranges::move(make_revision_rows(parts), std::back_inserter(operations));
     std::ranges::move(make_setting_rows(parts), std::back_inserter(operations));
-    operations.push_back(get("/openapi.json", {}, "getDocument", "This document", "Document"));
+    operations.push_back(get("/openapi.json", {}, "getDocument",
+                             "Returns the OpenAPI document of this API", "Document"));
     const auto document =
         http::json_response(make_openapi(operations, parts.version, parts.access.cookie()));
     operations.back().route.handler =
@@ -439,7 +464,7 @@ http::Policy make_policy(ApiParts& parts) {
                          const http::Peer& peer) {
                     return parts.access.identify(method, headers, peer);
                 },
-            .credentials = "a bearer token, a login or a client certificate with",
+            .credentials = "a bearer token, a session or a client certificate with",
             .challenge = "Bearer realm=\"ballast\"",
             .headers = page_headers(),
             .answered = [&parts](std::string_view pattern,

@@ -33,11 +33,13 @@ Result<StoredSession> read_session(const JsonView& entry) {
 Result<std::vector<StoredSession>> read_sessions(const std::filesystem::path& file) {
     struct stat status{};
     if (lstat(file.c_str(), &status) != 0) {
-        return std::unexpected(system_error("cannot look at " + file.string(), errno));
+        return std::unexpected(system_error("cannot access " + file.string(), errno));
     }
     if (!S_ISREG(status.st_mode) || status.st_uid != geteuid() || (status.st_mode & 0077U) != 0) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("{} is not a file of mode 0600 of this user", file.string()));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("{} must be a regular file with mode 0600 that the current user owns",
+                        file.string()));
     }
     TRY(const auto text, read_file(file, kSessionsLimit));
     TRY(const auto root, parse_json(text));

@@ -58,7 +58,7 @@ net::awaitable<Response> get_setting(ApiParts& parts, Request request) {
     const auto& node = request.parameters["name"];
     const auto& name = request.parameters["setting"];
     const auto found = parts.setting ? co_await parts.setting(node, name)
-                                     : fail(ErrorKind::unreachable, "no broker can be asked");
+                                     : fail(ErrorKind::unreachable, "no broker is available");
     if (!found) {
         co_return http::error_response(found.error());
     }
@@ -75,7 +75,8 @@ net::awaitable<Response> get_setting(ApiParts& parts, Request request) {
     out["why"] = document::without_secret(found->verdict.why);
     if (const auto owned = document::find_owned_key(ballast::Role::kafka, name)) {
         out["changes"] = "refused";
-        out["why"] = fmt::format("Ballast sets it: {}; {}", owned->reason, owned->instead);
+        out["why"] =
+            fmt::format("Ballast manages this setting: {}; {}", owned->reason, owned->instead);
     }
     out["explanation"] = found->explanation;
     out["document"] = Json::Value();  // where the chart has it, the file tells
@@ -91,11 +92,13 @@ net::awaitable<Response> get_setting(ApiParts& parts, Request request) {
 }  // namespace
 
 std::vector<ApiOperation> make_setting_rows(ApiParts& parts) {
-    auto drift =
-        document_row(parts, "GET", "/v1/drift", get_drift, "getDrift",
-                     "What running brokers were given by hand, beside the document", "Drift");
-    auto setting = document_row(parts, "GET", "/v1/nodes/{name}/settings/{setting}", get_setting,
-                                "getSetting", "What a running broker works by, and why", "Setting");
+    auto drift = document_row(parts, "GET", "/v1/drift", get_drift, "getDrift",
+                              "Lists dynamic broker configuration that was set outside Ballast and "
+                              "differs from the cluster configuration",
+                              "Drift");
+    auto setting = document_row(
+        parts, "GET", "/v1/nodes/{name}/settings/{setting}", get_setting, "getSetting",
+        "Returns the effective value of a setting on a running broker, and its source", "Setting");
     drift.refusals = setting.refusals = {409, 503, 504};
     return {std::move(drift), std::move(setting)};
 }

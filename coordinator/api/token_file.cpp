@@ -30,16 +30,17 @@ Result<Token> make_token(std::string name, std::string_view role, std::string_vi
                          const std::string& where) {
     const auto parsed = tls::parse_role(role);
     if (parsed < http::Role::viewer) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("{}: '{}' is not a role; there are viewer, operator and "
-                                "coordinator",
-                                where, role));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("{}: '{}' is not a role; the roles are viewer, operator and coordinator",
+                        where, role));
     }
     if (token.size() < kLeastLength || token.size() > kMostLength ||
         !std::ranges::all_of(token, is_token_character)) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("{}: a token has {} to {} letters, digits or -._~+/=", where,
-                                kLeastLength, kMostLength));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("{}: a token must be {} to {} letters, digits or the characters -._~+/=",
+                        where, kLeastLength, kMostLength));
     }
     return Token{.name = std::move(name), .role = parsed, .digest = sha256_hex(token)};
 }
@@ -56,7 +57,7 @@ Result<std::vector<Token>> parse_lines(std::string_view text) {
         const auto where = fmt::format("line {}", number);
         const auto colon = line.find(':');
         if (colon == std::string_view::npos) {
-            return fail(ErrorKind::invalid, where + ": role:token is wanted");
+            return fail(ErrorKind::invalid, where + ": the format must be role:token");
         }
         const auto role = line.substr(0, colon);
         TRY(auto token, make_token(std::string(role), role, line.substr(colon + 1), where));
@@ -91,7 +92,7 @@ bool same(const timespec& one, const timespec& other) {
 Result<std::vector<Token>> parse_tokens(std::string_view text) {
     TRY(auto tokens, trim(text).starts_with('{') ? parse_document(text) : parse_lines(text));
     if (tokens.empty()) {
-        return fail(ErrorKind::invalid, "it has no token");
+        return fail(ErrorKind::invalid, "the file contains no token");
     }
     std::vector<std::string> digests;
     for (const auto& token : tokens) {
@@ -99,7 +100,7 @@ Result<std::vector<Token>> parse_tokens(std::string_view text) {
     }
     std::ranges::sort(digests);
     if (std::ranges::adjacent_find(digests) != digests.end()) {
-        return fail(ErrorKind::invalid, "it has the same token twice");
+        return fail(ErrorKind::invalid, "the file contains the same token twice");
     }
     return tokens;
 }
@@ -135,7 +136,7 @@ std::string TokenFile::problem() {
 void TokenFile::refresh() {
     struct stat status{};
     if (::stat(file_.c_str(), &status) != 0) {
-        problem_ = system_error("cannot look at " + file_.string(), errno).message;
+        problem_ = system_error("cannot access " + file_.string(), errno).message;
         tokens_.clear();
         stamp_.reset();
         return;
@@ -158,13 +159,14 @@ void TokenFile::refresh() {
 Result<std::vector<Token>> TokenFile::read(const struct stat& status) const {
     if ((status.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
         return fail(ErrorKind::refused,
-                    fmt::format("{} is open to others (mode {:04o}): chmod 600 {}", file_.string(),
-                                status.st_mode & 07777U, file_.string()));
+                    fmt::format("{} is accessible to other users (mode {:04o}); run `chmod 600 {}`",
+                                file_.string(), status.st_mode & 07777U, file_.string()));
     }
     if (status.st_uid != ::geteuid() && status.st_uid != 0) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} belongs to user {}, not to who runs this, or root",
-                                file_.string(), status.st_uid));
+        return fail(
+            ErrorKind::refused,
+            fmt::format("{} is owned by user {}, but must be owned by the current user or root",
+                        file_.string(), status.st_uid));
     }
     TRY(auto text, read_file(file_, kFileLimit));
     auto tokens = parse_tokens(text);

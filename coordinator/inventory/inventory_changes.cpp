@@ -41,12 +41,13 @@ void compare_topic(InventoryChanges& changes, const std::string& name,
     if (present.partitions < wanted.partitions) {
         restoration.partitions = wanted.partitions;
     } else if (present.partitions > wanted.partitions) {
-        changes.left.push_back(fmt::format("{} keeps its {} partitions: Kafka takes none away",
-                                           name, present.partitions));
+        changes.left.push_back(fmt::format(
+            "{} keeps its {} partitions, because Kafka cannot reduce the partition count", name,
+            present.partitions));
     }
     if (present.replicas != wanted.replicas) {
-        changes.left.push_back(fmt::format("{} keeps its {} replicas, and had {}", name,
-                                           present.replicas, wanted.replicas));
+        changes.left.push_back(fmt::format("{} keeps its replication factor of {}; the file has {}",
+                                           name, present.replicas, wanted.replicas));
     }
     if (restoration != TopicRestoration{}) {
         changes.topics[name] = std::move(restoration);
@@ -64,7 +65,8 @@ void compare_brokers(InventoryChanges& changes, const Settings& present, const S
             changes.brokers.push_back(
                 {.name = name, .operation = ConfigOperation::remove, .value = {}});
         } else {
-            changes.left.push_back(fmt::format("{} stays set for all brokers", name));
+            changes.left.push_back(
+                fmt::format("the cluster-wide setting {} is not in the file and is kept", name));
         }
     }
 }
@@ -80,7 +82,7 @@ void compare_quotas(InventoryChanges& changes, const Quotas& present, const Quot
     all.insert(present.begin(), present.end());
     for (const auto& [entity, ignored] : all) {
         if (!wanted.contains(entity) && !prune) {
-            changes.left.push_back("a quota stays that the file does not have");
+            changes.left.push_back("a quota that is not in the file is kept");
             continue;
         }
         kafka::AlterClientQuotas request{.entity = entity, .changes = {}};
@@ -108,7 +110,8 @@ void compare_acls(InventoryChanges& changes, const Inventory& present, const Inv
     }
     if (!present.acls) {
         if (!wanted.acls->empty()) {
-            changes.left.emplace_back("no ACL is made: the brokers ask no authorizer");
+            changes.left.emplace_back(
+                "no ACLs are created, because the brokers have no authorizer");
         }
         return;
     }
@@ -119,7 +122,7 @@ void compare_acls(InventoryChanges& changes, const Inventory& present, const Inv
         changes.old_acls = std::move(others);
     } else if (!others.empty()) {
         changes.left.push_back(
-            fmt::format("{} ACLs stay that the file does not have", others.size()));
+            fmt::format("{} ACLs that are not in the file are kept", others.size()));
     }
 }
 
@@ -161,7 +164,7 @@ std::vector<std::string> lost_since(const Inventory& before, const Inventory& pr
     }
     for (const auto& login : before.logins) {
         if (!present.logins.contains(login)) {
-            lost.push_back("login " + login);
+            lost.push_back("SCRAM credential " + login);
         }
     }
     return lost;

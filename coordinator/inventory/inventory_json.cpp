@@ -26,12 +26,13 @@ Json::Value object_of(const Settings& settings) {
 Result<Settings> read_settings(const Json::Value& object, const std::string& place) {
     Settings settings;
     if (!object.isNull() && !object.isObject()) {
-        return fail(ErrorKind::invalid, place + ": an object is wanted, {\"NAME\": \"VALUE\"}");
+        return fail(ErrorKind::invalid,
+                    place + ": must be an object, such as {\"NAME\": \"VALUE\"}");
     }
     for (const auto& name : object.getMemberNames()) {
         const auto& value = object[name];
         if (!value.isString() && !value.isIntegral() && !value.isBool()) {
-            return fail(ErrorKind::invalid, fmt::format("{}/{}: a text is wanted", place, name));
+            return fail(ErrorKind::invalid, fmt::format("{}/{}: must be a string", place, name));
         }
         settings[name] = value.asString();
     }
@@ -41,7 +42,7 @@ Result<Settings> read_settings(const Json::Value& object, const std::string& pla
 Result<std::int32_t> read_count(const JsonView& view, const char* key, const std::string& place) {
     TRY(const auto count, view.integer(key));
     if (count < 1 || count > std::numeric_limits<std::int32_t>::max()) {
-        return fail(ErrorKind::invalid, fmt::format("{}/{}: 1 or more", place, key));
+        return fail(ErrorKind::invalid, fmt::format("{}/{}: must be 1 or more", place, key));
     }
     return static_cast<std::int32_t>(count);
 }
@@ -49,12 +50,12 @@ Result<std::int32_t> read_count(const JsonView& view, const char* key, const std
 Result<std::map<std::string, InventoryTopic>> read_topics(const Json::Value& object) {
     std::map<std::string, InventoryTopic> topics;
     if (!object.isObject()) {
-        return fail(ErrorKind::invalid, "/topics: an object is wanted, by the topics' names");
+        return fail(ErrorKind::invalid, "/topics: must be an object with topic names as keys");
     }
     for (const auto& name : object.getMemberNames()) {
         const auto place = "/topics/" + name;
         if (!object[name].isObject()) {
-            return fail(ErrorKind::invalid, place + ": an object is wanted");
+            return fail(ErrorKind::invalid, place + ": must be an object");
         }
         const JsonView view(object[name], place);
         TRY_VOID(view.only({"partitions", "replicas", "config"}));
@@ -100,16 +101,16 @@ Result<Quotas> read_quotas(const Json::Value& array) {
             }
         }
         if (entity.empty()) {
-            return fail(ErrorKind::invalid, place + ": whose? A user, a client, both, or an ip");
+            return fail(ErrorKind::invalid, place + ": must name a user, a client, both, or an ip");
         }
         const auto& values = array[i]["quotas"];
         if (!values.isObject()) {
-            return fail(ErrorKind::invalid, place + "/quotas: an object is wanted");
+            return fail(ErrorKind::invalid, place + "/quotas: must be an object");
         }
         for (const auto& name : values.getMemberNames()) {
             if (!values[name].isNumeric()) {
                 return fail(ErrorKind::invalid,
-                            fmt::format("{}/quotas/{}: a number is wanted", place, name));
+                            fmt::format("{}/quotas/{}: must be a number", place, name));
             }
             quotas[entity][name] = values[name].asDouble();
         }
@@ -162,7 +163,8 @@ Result<std::set<kafka::Acl>> read_acls(const Json::Value& array) {
             const auto code = kafka::acl_code(member.part, word);
             if (!code) {
                 return fail(ErrorKind::invalid,
-                            fmt::format("{}/{}: Kafka has no '{}'", place, member.name, word));
+                            fmt::format("{}/{}: '{}' is not a value that Kafka knows", place,
+                                        member.name, word));
             }
             acl.*member.code = *code;
         }

@@ -65,7 +65,8 @@ net::awaitable<Result<void>> read_topic_configs(kafka::Exchange& exchange, kafka
             } else if (resource.error != 0) {
                 co_return fail(
                     ErrorKind::refused,
-                    fmt::format("the settings of {}: {}", resource.resource.name,
+                    fmt::format("cannot read the configuration of topic {}: {}",
+                                resource.resource.name,
                                 resource.message.empty() ? kafka::error_name(resource.error)
                                                          : resource.message),
                     kafka::error_name(resource.error));

@@ -101,16 +101,16 @@ Result<void> PartitionTableBuilder::add_partition(const PartitionTable::NewParti
         return wrong(fmt::format("has more than {} replicas", kMaxReplicas));
     }
     if (ids_.size() + partition.replicas.size() > kMaxBrokers) {
-        return wrong(fmt::format("brings the brokers to more than {}", kMaxBrokers));
+        return wrong(fmt::format("raises the number of brokers above {}", kMaxBrokers));
     }
     if (has_duplicates(partition.replicas)) {
-        return wrong("has a replica twice");
+        return wrong("lists the same replica twice");
     }
     const auto isr = places_in(partition.replicas, partition.isr);
     const auto adding = places_in(partition.replicas, partition.adding);
     const auto removing = places_in(partition.replicas, partition.removing);
     if (!isr || !adding || !removing) {
-        return wrong("has a broker in its ISR or reassignment that is none of its replicas");
+        return wrong("has a broker in its ISR or reassignment that is not one of its replicas");
     }
     const auto leader = std::ranges::find(partition.replicas, partition.leader);
     if (*adding != 0 || *removing != 0) {

@@ -35,13 +35,13 @@ void claim_agents(const Attention& attention, const Situation& now, Step& step) 
         }
         if (node.epoch > now.epoch) {
             step.fenced = true;
-            step.waits = {{.code = "FENCED",
-                           .message = fmt::format(
-                               "another coordinator (epoch {}) commands {}: this one (epoch {}) "
-                               "does nothing any more; end its process to have a new "
-                               "one take charge",
-                               node.epoch, node.name, now.epoch),
-                           .node = node.name}};
+            step.waits = {
+                {.code = "FENCED",
+                 .message = fmt::format(
+                     "another coordinator (epoch {}) now controls {}, so this one (epoch {}) has "
+                     "stopped sending commands; stop its process so that a new one can take over",
+                     node.epoch, node.name, now.epoch),
+                 .node = node.name}};
             step.orders.clear();
             return;
         }
@@ -52,12 +52,13 @@ void claim_agents(const Attention& attention, const Situation& now, Step& step) 
                                .reason = {},
                                .partitions = {}});
         const auto refused = attention.claims_refused.find(node.name);
-        step.waits.push_back({.code = "TAKING_OVER",
-                              .message = fmt::format("{} is told who is in charge{}", node.name,
-                                                     refused == attention.claims_refused.end()
-                                                         ? ""
-                                                         : ", and refuses: " + refused->second),
-                              .node = node.name});
+        step.waits.push_back(
+            {.code = "TAKING_OVER",
+             .message = fmt::format("this coordinator is taking control of {}{}", node.name,
+                                    refused == attention.claims_refused.end()
+                                        ? ""
+                                        : ", but the agent refuses: " + refused->second),
+             .node = node.name});
     }
 }
 

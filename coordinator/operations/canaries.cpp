@@ -49,11 +49,10 @@ void learn_what_is_usual(Operation& operation, Attention& attention, const Situa
     attention.learns_since.reset();
     if (attention.longest_wait < kNeverUsual) {
         attention.clients_may_wait = attention.longest_wait * 3 / 2;
-        operation.tell(
-            now.wall,
-            fmt::format("clients waited for up to {:.1f} s while nothing was restarted: that is "
-                        "taken for usual here",
-                        std::chrono::duration<double>(attention.longest_wait).count()));
+        operation.tell(now.wall,
+                       fmt::format("canary writes waited up to {:.1f} s while no node was "
+                                   "restarting; this latency is treated as normal for the cluster",
+                                   std::chrono::duration<double>(attention.longest_wait).count()));
     }
 }
 
@@ -93,10 +92,11 @@ std::optional<Blocker> clients_object(Operation& operation, Attention& attention
     const bool may_start =
         !attention.canaries_since || now.now - *attention.canaries_since < kStart;
     if (const auto blind = brokers_without_canary(now.view); !blind.empty() && may_start) {
-        return Blocker{.code = "CANARY_STARTS",
-                       .message = fmt::format("what clients of {} feel is about to be measured",
-                                              blind.front()->name),
-                       .node = blind.front()->name};
+        return Blocker{
+            .code = "CANARY_STARTS",
+            .message = fmt::format("waiting for the canary of {} to start measuring client latency",
+                                   blind.front()->name),
+            .node = blind.front()->name};
     }
     if (auto blocker = clients_waiting(now.view, attention.clients_may_wait)) {
         if (now.now - attention.clients_waited > kCalm) {
@@ -108,8 +108,9 @@ std::optional<Blocker> clients_object(Operation& operation, Attention& attention
     }
     // Brokers that have just started still work on the leaders that came back last.
     if (now.now - std::max(attention.elected, attention.clients_waited) < kCalm) {
-        return Blocker{.code = "CLIENTS_REST",
-                       .message = fmt::format("clients are left in peace for {} s", kCalm.count())};
+        return Blocker{
+            .code = "CLIENTS_REST",
+            .message = fmt::format("pausing for {} s to let clients recover", kCalm.count())};
     }
     return std::nullopt;
 }
@@ -124,14 +125,13 @@ void tell_blind_spots(Operation& operation, const Situation& now) {
         return;
     }
     const auto& first = *blind.front();
-    const auto others = blind.size() == 1
-                            ? ""
-                            : fmt::format(" and of {} more broker{}", blind.size() - 1,
-                                          blind.size() == 2 ? "" : "s");
-    operation.tell(
-        now.wall,
-        fmt::format("what clients of {}{} feel is not known: {}", first.name, others,
-                    first.canary_problem.empty() ? "its canary is off" : first.canary_problem));
+    const auto others = blind.size() == 1 ? ""
+                                          : fmt::format(" and {} more broker{}", blind.size() - 1,
+                                                        blind.size() == 2 ? "" : "s");
+    operation.tell(now.wall, fmt::format("the client impact on {}{} cannot be measured: {}",
+                                         first.name, others,
+                                         first.canary_problem.empty() ? "its canary is disabled"
+                                                                      : first.canary_problem));
 }
 
 }  // namespace ballast::coordinator

@@ -110,8 +110,10 @@ LeadersReturn return_leaders(const std::vector<std::size_t>& away, Attention& at
     if (now.now - std::max(attention.leaders_moved, attention.leaders_excused) >= kPatience) {
         return LeadersReturn::given_up;
     }
-    step.waits.push_back({.code = "LEADERS_AWAY",
-                          .message = fmt::format("{} leaders are still to return", away.size())});
+    step.waits.push_back(
+        {.code = "LEADERS_AWAY",
+         .message =
+             fmt::format("waiting for preferred leader election of {} partitions", away.size())});
     if (blocker) {
         step.waits.push_back(*std::move(blocker));
     } else {
@@ -125,7 +127,9 @@ bool leaders_are_back(Operation& operation, Attention& attention, const Situatio
     const auto away = leaders_away(operation, now.view);
     const auto result = return_leaders(away, attention, now, step);
     if (result == LeadersReturn::given_up) {
-        operation.tell(now.wall, fmt::format("{} leaders did not return", away.size()));
+        operation.tell(
+            now.wall,
+            fmt::format("{} partitions did not return to their preferred leader", away.size()));
     }
     return result != LeadersReturn::under_way;
 }

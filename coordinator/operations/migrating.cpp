@@ -51,7 +51,7 @@ void end_controllers(Operation& operation, Attention& attention, const Situation
         }
         step.waits.push_back(
             {.code = "STOPPING",
-             .message = fmt::format("{} is not known to have ended{}", node->name, problem),
+             .message = fmt::format("{} is not confirmed to have stopped{}", node->name, problem),
              .node = node->name});
         if (orders && node->intent != "stopped") {
             // A new id each time: one that a person's start has overtaken would count as done.
@@ -61,16 +61,16 @@ void end_controllers(Operation& operation, Attention& attention, const Situation
                  .command_id =
                      fmt::format("{}-{}-{}.{}", operation.id, node->name,
                                  now.now.time_since_epoch() / kMigrationOrderAgain, now.epoch),
-                 .reason =
-                     operation.id +
-                     ": the migration is taken back; another one needs an empty volume here"});
+                 .reason = operation.id + ": the migration was reverted; this node needs an empty "
+                                          "volume before another migration"});
         }
     }
     if (!step.waits.empty()) {
         return;
     }
     step.waits.push_back(
-        {.code = "HANDING_BACK", .message = "ZooKeeper takes over from the controllers" + problem});
+        {.code = "HANDING_BACK",
+         .message = "ZooKeeper is taking over from the KRaft controllers" + problem});
     for (const auto* const server : nodes_of(now.view, Role::zookeeper)) {
         if (orders && server->ready && is_fresh(now.view, server->heard)) {
             hand_back.node = server->name;
@@ -96,7 +96,9 @@ bool follow_hand_back(Operation& operation, Attention& attention, const Situatio
         node->ended = now.wall;
     }
     attention.quorum = {};
-    operation.tell(now.wall, "the controllers have ended for good; a broker takes their place");
+    operation.tell(
+        now.wall,
+        "the KRaft controllers have stopped permanently; a broker takes over as controller");
     return true;
 }
 
@@ -145,7 +147,7 @@ std::optional<Batch> next_in_migration(Operation& operation, Attention& attentio
                 node->began = now.wall;
             }
             document.reached = document.text;
-            operation.tell(now.wall, "the controllers end");
+            operation.tell(now.wall, "stopping the KRaft controllers");
         }
         return std::nullopt;
     }
@@ -162,7 +164,8 @@ bool follow_migration(Operation& operation, Attention& attention, const Situatio
                       Step& step) {
     const auto* const phase = document::find_phase(operation.work.document.phase);
     if (phase == nullptr) {
-        give_up(operation, now.wall, kDocumentRefused, "this coordinator does not know its phase");
+        give_up(operation, now.wall, kDocumentRefused,
+                "this version of the coordinator does not know the migration phase");
         return false;
     }
     if (!follow_hand_back(operation, attention, now, step)) {

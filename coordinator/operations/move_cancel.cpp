@@ -91,7 +91,8 @@ bool cancel_reassignments(const Moves& moves, const MoveSurvey& survey, MoveAtte
     }
     const auto* const broker = reassignment_broker(now.view);
     if (broker == nullptr) {
-        step.waits.push_back({.code = "NO_CONTROLLER", .message = "Kafka has no controller now"});
+        step.waits.push_back(
+            {.code = "NO_CONTROLLER", .message = "Kafka has no active controller"});
     } else if (now.now - moving.cancelled >= kCancelledAgain) {
         moving.cancelled = now.now;
         order.node = broker->name;

@@ -247,7 +247,7 @@ bool lift_limits(Operation& operation, Attention& attention, const Situation& no
     if (!moves.limited_topics && with.empty()) {
         return true;
     }
-    step.waits.push_back({.code = "LIMITS_GO", .message = "the limits of brokers are taken back"});
+    step.waits.push_back({.code = "LIMITS_GO", .message = "removing the replication throttles"});
     tell_throttle_problem(moving, step);
     if (may_order(moving, now)) {
         if (moves.limited_topics) {

@@ -58,7 +58,7 @@ bool begin_move_step(Operation& operation, Attention& attention, const Situation
         attention.moving.topics = MoveAttention::Topics::not_known;
         attention.moving.least_lag.clear();
         attention.moving.problem.clear();
-        operation.tell(now.wall, "what has moved goes back to where it was");
+        operation.tell(now.wall, "moving the reassigned replicas back to their original location");
     }
     if (operation.moves.back && !attention.moving.abandoned &&
         now.now - attention.progress.last >= kCancelAbandons) {
@@ -105,18 +105,18 @@ std::string all_named(const NamedPartitions& partitions) {
 bool go_on_moving(Operation& operation, Attention& attention, const Situation& now, Step& step) {
     const auto& moving = attention.moving;
     step.waits.push_back({.code = "REPLICAS_MOVE",
-                          .message = fmt::format("{} of {} partitions, {} of {} have moved",
+                          .message = fmt::format("{} of {} partitions and {} of {} have been moved",
                                                  step.moved.partitions_done, step.moved.partitions,
                                                  rounded_size(step.moved.bytes.done),
                                                  rounded_size(step.moved.bytes.all))});
     tell_problems(moving, step);
     if (const auto limit = operation.moves.limit; limit > 0 && limit <= moving.inbound) {
-        step.waits.push_back(
-            {.code = "THROTTLE_TOO_LOW",
-             .message =
-                 fmt::format("what clients write takes {}/s of a broker's {}/s: copies may never "
-                             "catch up. Cancel it, and give a higher --throttle, or auto",
-                             rounded_size(moving.inbound), rounded_size(limit))});
+        step.waits.push_back({.code = "THROTTLE_TOO_LOW",
+                              .message = fmt::format(
+                                  "client writes use {}/s of a broker's throttle of {}/s, so the "
+                                  "new replicas may never catch up. Cancel the operation and start "
+                                  "it again with a higher --throttle or with --throttle auto",
+                                  rounded_size(moving.inbound), rounded_size(limit))});
     }
     if (!keep_limits(operation, attention, now, step) ||
         operation.state == OperationState::pausing) {
@@ -135,7 +135,8 @@ bool end_moves(Operation& operation, Attention& attention, const Situation& now,
         return false;
     }
     if (waiting == 0 && left_to_others > 0) {
-        operation.tell(now.wall, fmt::format("{} partitions were left to who moved them meanwhile",
+        operation.tell(now.wall, fmt::format("{} partitions were skipped because someone else "
+                                             "reassigned them during the operation",
                                              left_to_others));
     }
     for (auto& node : operation.nodes) {
@@ -154,7 +155,8 @@ bool end_moves(Operation& operation, Attention& attention, const Situation& now,
 
 Blocker broker_away(std::int32_t id) {
     return {.code = "BROKER_AWAY",
-            .message = fmt::format("kafka-{} does not serve: what is to come there waits", id),
+            .message =
+                fmt::format("kafka-{} is not serving, so the reassignments to it are waiting", id),
             .node = fmt::format("kafka-{}", id)};
 }
 

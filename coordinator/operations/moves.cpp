@@ -42,7 +42,7 @@ Result<PartitionMove> parse_line(const std::string& topic, std::string_view line
     const auto bytes = parse_integer(parts.back());
     if (!partition || !from || !to || !bytes) {
         return fail(ErrorKind::invalid,
-                    fmt::format("/moves/topics/{}: '{}' is no move", topic, line));
+                    fmt::format("/moves/topics/{}: '{}' is not a valid move", topic, line));
     }
     return PartitionMove{.topic = topic,
                          .partition = static_cast<std::int32_t>(*partition),
@@ -84,8 +84,9 @@ Result<std::vector<DiskMove>> read_disk_moves(const Json::Value& value) {
             }
             if (numbers.size() != 5 || std::ranges::min(numbers) < 0 ||
                 std::max(numbers[2], numbers[3]) >= known) {
-                return fail(ErrorKind::invalid,
-                            fmt::format("/moves/on_disks/{}: '{}' is no move", topic, line));
+                return fail(
+                    ErrorKind::invalid,
+                    fmt::format("/moves/on_disks/{}: '{}' is not a valid move", topic, line));
             }
             moves.push_back({.topic = topic,
                              .partition = static_cast<std::int32_t>(numbers[0]),
@@ -138,7 +139,7 @@ Result<Moves> read_moves(const Json::Value& value) {
     TRY(const auto brokers, view.string("limited_brokers"));
     const auto limited = brokers.empty() ? Ids{} : parse_ids(brokers);
     if (!limited) {
-        return fail(ErrorKind::invalid, "/moves/limited_brokers: ids of brokers are wanted");
+        return fail(ErrorKind::invalid, "/moves/limited_brokers: must be a list of broker IDs");
     }
     moves.limited_brokers = *limited;
     std::vector<PartitionMove> all;

@@ -167,7 +167,8 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
         return;
     }
     if (broker == nullptr) {
-        step.waits.push_back({.code = "NO_CONTROLLER", .message = "Kafka has no controller now"});
+        step.waits.push_back(
+            {.code = "NO_CONTROLLER", .message = "Kafka has no active controller"});
         return;
     }
     order.node = broker->name;
@@ -187,7 +188,7 @@ bool has_settled(MoveAttention& moving, const KafkaView& kafka) {
 
 RollPlan plan_moves(const ClusterView& view, const RollOptions& options) {
     RollPlan plan;
-    Batch batch{.nodes = {}, .why = "replicas come and go"};
+    Batch batch{.nodes = {}, .why = "replicas are reassigned"};
     for (const auto& name : options.nodes) {
         if (find_node(view, name) == nullptr) {
             plan.refused.push_back({.code = "NO_SUCH_NODE",
@@ -208,7 +209,7 @@ std::optional<Batch> next_moves(Operation& operation, Attention& /*attention*/,
     const auto bytes = operation.moves.bytes();
     Batch batch{.nodes = {},
                 .why = fmt::format("{} partitions, {}", operation.moves.count(),
-                                   bytes == 0 ? "no byte" : rounded_size(bytes))};
+                                   bytes == 0 ? "no data to copy" : rounded_size(bytes))};
     for (const auto& node : operation.nodes) {
         batch.nodes.push_back(node.name);
     }

@@ -30,17 +30,18 @@ void finish(Operation& operation, OperationNode& node, const NodeView& seen, con
     // One that somebody stopped meanwhile is not ours to complain of.
     if (!node.incarnation.empty() && seen.incarnation != node.incarnation &&
         seen.intent != "stopped") {
-        give_up(
-            operation, now.wall, kNodeFailed,
-            fmt::format("{} has its new agent, but its JVM was {} and is {}", node.name,
-                        node.incarnation, seen.incarnation.empty() ? "gone" : seen.incarnation));
+        give_up(operation, now.wall, kNodeFailed,
+                fmt::format("the agent of {} was upgraded, but its JVM did not keep running: it "
+                            "was {} and is now {}",
+                            node.name, node.incarnation,
+                            seen.incarnation.empty() ? "gone" : seen.incarnation));
         return;
     }
     node.turn = Turn::done;
     node.ended = now.wall;
     const auto took = std::chrono::duration<double>(now.wall - node.began.value_or(now.wall));
-    operation.tell(now.wall,
-                   fmt::format("{} has its new agent after {:.1f} s", node.name, took.count()));
+    operation.tell(
+        now.wall, fmt::format("the agent of {} was upgraded in {:.1f} s", node.name, took.count()));
 }
 
 void look(Operation& operation, OperationNode& node, Attention& all, const Situation& now,
@@ -49,12 +50,12 @@ void look(Operation& operation, OperationNode& node, Attention& all, const Situa
         all.nodes.try_emplace(node.name, Attention::Node{.moved = now.now}).first->second;
     const auto* const seen = find_node(now.view, node.name);
     if (seen == nullptr) {
-        leave_out(operation, node, now.wall, "it is not in the cluster any more");
+        leave_out(operation, node, now.wall, "it is no longer part of the cluster");
         return;
     }
     if (!attention.refusal.empty()) {
         give_up(operation, now.wall, attention.taken ? kNodeFailed : kNodeRefused,
-                fmt::format("{} keeps its agent: {}", node.name, attention.refusal));
+                fmt::format("the agent of {} was not upgraded: {}", node.name, attention.refusal));
         return;
     }
     if (attention.obeyed && seen->heard && *seen->heard > *attention.sent) {
@@ -63,7 +64,7 @@ void look(Operation& operation, OperationNode& node, Attention& all, const Situa
     }
     if (now.now - attention.moved >= operation.progress_deadline) {
         give_up(operation, now.wall, attention.taken ? kNoProgress : kNodeSilent,
-                fmt::format("the agent of {} was not there again within {}{}", node.name,
+                fmt::format("the agent of {} did not come back within {}{}", node.name,
                             format_duration(operation.progress_deadline),
                             seen->silence.empty() ? "" : ": " + seen->silence));
         return;
@@ -81,7 +82,7 @@ void look(Operation& operation, OperationNode& node, Attention& all, const Situa
 std::optional<Batch> next_agent(Operation& operation, Attention& /*attention*/,
                                 const Situation& /*now*/, Step& /*step*/) {
     const auto next = std::ranges::find(operation.nodes, Turn::waiting, &OperationNode::turn);
-    return Batch{.nodes = {next->name}, .why = "its JVM goes on"};
+    return Batch{.nodes = {next->name}, .why = "its JVM keeps running"};
 }
 
 bool follow_new_agent(Operation& operation, Attention& attention, const Situation& now,

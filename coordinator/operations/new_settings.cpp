@@ -21,7 +21,7 @@ std::string in_words(const BrokerSettings& settings) {
         words.push_back(setting.value
                             ? fmt::format("{}={}", setting.name,
                                           document::shown_value(setting.name, *setting.value))
-                            : fmt::format("{} as in their files", setting.name));
+                            : fmt::format("{} reset to its static value", setting.name));
     }
     return fmt::format("{}, without a restart", fmt::join(words, ", "));
 }
@@ -32,11 +32,12 @@ void look_at_broker(Operation& operation, OperationNode& node, Attention& all, c
         all.nodes.try_emplace(node.name, Attention::Node{.moved = now.now}).first->second;
     const auto* const seen = find_node(now.view, node.name);
     if (seen == nullptr) {
-        leave_out(operation, node, now.wall, "it is not in the cluster any more");
+        leave_out(operation, node, now.wall, "it is no longer part of the cluster");
         return;
     }
     if (seen->state != "SERVING") {
-        leave_out(operation, node, now.wall, "it does not serve, and takes them when it does");
+        leave_out(operation, node, now.wall,
+                  "it is not serving and will apply the settings when it is");
         return;
     }
     if (attention.obeyed) {
@@ -46,18 +47,19 @@ void look_at_broker(Operation& operation, OperationNode& node, Attention& all, c
     }
     if (!attention.refusal.empty()) {
         give_up(operation, now.wall, kNodeRefused,
-                fmt::format("{} does not take the settings: {}", node.name, attention.refusal));
+                fmt::format("{} rejected the settings: {}", node.name, attention.refusal));
         return;
     }
     if (now.now - attention.moved >= operation.progress_deadline) {
-        give_up(operation, now.wall, kNoProgress,
-                fmt::format("{} does not work by the new settings after {}: its log tells why "
-                            "(ballast logs {})",
-                            node.name, format_duration(operation.progress_deadline), node.name));
+        give_up(
+            operation, now.wall, kNoProgress,
+            fmt::format(
+                "{} has not applied the new settings after {}; run `ballast logs {}` to see why",
+                node.name, format_duration(operation.progress_deadline), node.name));
         return;
     }
     step.waits.push_back({.code = "SETTINGS_NOT_TAKEN",
-                          .message = fmt::format("{} takes the new settings", node.name),
+                          .message = fmt::format("{} is applying the new settings", node.name),
                           .node = node.name});
     attention.sent = now.now;
     step.orders.push_back({.kind = OrderKind::set,

@@ -31,12 +31,15 @@ bool all_run_by_this_one(Operation& operation, const Situation& now, Step& step)
         if (is_heard && !seen->incarnation.empty()) {
             node.turn = Turn::waiting;
             node.note.clear();
-            operation.tell(now.wall, node.name + " runs by the document of before: its turn comes");
+            operation.tell(
+                now.wall,
+                node.name +
+                    " is still running with the previous configuration and will be restarted");
         } else {
             step.waits.push_back(
                 {.code = "NOT_BY_THIS_DOCUMENT",
-                 .message = fmt::format("{} has yet to start by this step's document: after the "
-                                        "next one it might reach nobody",
+                 .message = fmt::format("{} must start with this step's configuration first; after "
+                                        "the next step it might be unable to reach the other nodes",
                                         node.name),
                  .node = node.name});
         }
@@ -86,8 +89,8 @@ std::vector<DocumentStep> plan_documents(const document::Document& present,
         return find_node(view, name)->config_revision == steps.front().revision;
     });
     if (!strays.empty() && change_in_steps(present, way.front().document)) {
-        steps.insert(steps.begin(),
-                     make_step(present, "what was begun before is taken back", std::move(strays)));
+        steps.insert(steps.begin(), make_step(present, "roll back the unfinished earlier change",
+                                              std::move(strays)));
     }
     return steps;
 }

@@ -38,8 +38,8 @@ std::optional<Blocker> restarted_one_is_down(const Operation& operation, const C
             is_fresh(view, seen->heard) && seen->state != "SERVING" && seen->intent != "stopped") {
             return Blocker{
                 .code = "RESTARTED_NODE_DOWN",
-                .message = fmt::format("{} was restarted by this operation, served, and is {} now: "
-                                       "nothing more is stopped until it serves",
+                .message = fmt::format("{} was serving after this operation restarted it, but is "
+                                       "now {}; no other node is stopped until it is serving again",
                                        node.name, seen->state),
                 .node = node.name};
         }
@@ -114,7 +114,7 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
     auto batch = plan.batches.front();
     if (shows_document_first(operation, batch)) {
         batch.nodes.resize(1);
-        batch.why += "; first one alone, to see it serve by the new document";
+        batch.why += "; one node goes first to verify the new configuration";
     }
     // Said by the same facts and another function: a plan alone stops no broker.
     const auto may = may_stop(now.view, batch.nodes,

@@ -79,14 +79,15 @@ class Follower {
                 .first->second;
         const auto* const seen = find_node(now_.view, node.name);
         if (seen == nullptr || !is_fresh(now_.view, seen->heard)) {
-            wait("NODE_SILENT", node, fmt::format("the agent of {} is not heard", node.name));
-            give_up(node, attention, "its agent is silent");
+            wait("NODE_SILENT", node, fmt::format("the agent of {} is not responding", node.name));
+            give_up(node, attention, "its agent is not responding");
             return NodePhase::stopping;
         }
         notice(attention, *seen);
         if (seen->intent == "stopped" && seen->incarnation.empty()) {
             attention_.nodes.erase(node.name);
-            leave_out(operation_, node, now_.wall, "it was stopped on purpose meanwhile");
+            leave_out(operation_, node, now_.wall,
+                      "it was stopped on purpose during the operation");
             return NodePhase::done;
         }
         if (seen->incarnation == node.incarnation) {
@@ -128,7 +129,7 @@ class Follower {
             return NodePhase::leading;
         }
         if (!knows_topics) {
-            const auto words = fmt::format("{} does not know the cluster's topics yet", node.name);
+            const auto words = fmt::format("{} has not loaded the topic metadata yet", node.name);
             wait("TOPICS_NOT_KNOWN", node, words);
             give_up(node, attention, words);
             return NodePhase::catching_up;
@@ -141,12 +142,12 @@ class Follower {
     // It serves by the one of before.
     NodePhase look_at_document(OperationNode& node, const NodeView& seen) {
         if (!seen.document_refused.empty()) {
-            lose(kDocumentRefused, fmt::format("{} does not serve by the new document: {}",
+            lose(kDocumentRefused, fmt::format("{} failed to start with the new configuration: {}",
                                                node.name, seen.document_refused));
             return NodePhase::starting;
         }
-        operation_.tell(now_.wall, fmt::format("{} was restarted otherwise, and not by the new "
-                                               "document: its turn comes again",
+        operation_.tell(now_.wall, fmt::format("{} was restarted outside this operation without "
+                                               "the new configuration, and will be restarted again",
                                                node.name));
         node.turn = Turn::waiting;
         attention_.nodes.erase(node.name);
@@ -166,7 +167,7 @@ class Follower {
                  const std::string& words) {
         if (now_.now - attention.moved >= operation_.progress_deadline && lost_.empty()) {
             lose(kNoProgress,
-                 fmt::format("{} did not come back, and nothing changed for {}: {}", node.name,
+                 fmt::format("{} did not come back and made no progress for {}: {}", node.name,
                              format_duration(operation_.progress_deadline), words));
         }
     }
@@ -190,7 +191,7 @@ class Follower {
         if (stopping.front() != node.name) {
             attention.moved = now_.now;
             wait("STOPPING", node,
-                 fmt::format("{} stops when {} has", node.name, stopping.front()));
+                 fmt::format("{} will stop after {} has stopped", node.name, stopping.front()));
             return NodePhase::stopping;
         }
         if (!attention.taken && (!attention.sent || now_.now - *attention.sent >= kOrderAgain)) {
@@ -239,7 +240,7 @@ class Follower {
                 continue;
             }
             if (!is_fresh(now_.view, seen->heard)) {
-                return fmt::format("the agent of {} is not heard", node.name);
+                return fmt::format("the agent of {} is not responding", node.name);
             }
             if (std::ranges::find(kInTrouble, seen->state) != kInTrouble.end()) {
                 return fmt::format("{} is {}", node.name, seen->state);
@@ -251,17 +252,18 @@ class Follower {
     // Its turn comes again, but not before the last order that was sent can have no effect any
     // more.
     NodePhase take_back(OperationNode& node, const Attention::Node& attention) {
-        wait("REFUSED", node, fmt::format("{} is not restarted: {}", node.name, attention.refusal));
+        wait("REFUSED", node,
+             fmt::format("{} was not restarted: {}", node.name, attention.refusal));
         const auto last = std::max(attention.sent.value_or(SteadyTime{}) + kOrderObeyed,
                                    attention_.quiet_from);  // an earlier coordinator's
         if (now_.now <= last) {
             return NodePhase::stopping;
         }
         operation_.tell(now_.wall,
-                        fmt::format("{} is not restarted: {}", node.name, attention.refusal));
+                        fmt::format("{} was not restarted: {}", node.name, attention.refusal));
         if (attention.would_not_start) {
             lose(kNodeRefused,
-                 fmt::format("{} is not restarted: {}", node.name, attention.refusal));
+                 fmt::format("{} was not restarted: {}", node.name, attention.refusal));
         } else if (attention.disobeys) {
             note_disobedience(node, attention);
         }
@@ -308,7 +310,7 @@ class Follower {
         const auto& kafka = now_.view.kafka;
         if (!kafka.taken || *kafka.taken < *attention.served || !is_registered(kafka, seen.id)) {
             wait("NOT_SEEN_BY_KAFKA", node,
-                 fmt::format("Kafka's metadata do not show {} yet", node.name));
+                 fmt::format("Kafka's metadata does not show {} yet", node.name));
             return false;
         }
         const auto behind = catching_up(kafka.partitions, seen.id);
@@ -321,7 +323,7 @@ class Follower {
         }
         step_.waits.push_back(
             {.code = "CATCHING_UP",
-             .message = fmt::format("{} catches up with {}", node.name, words(behind)),
+             .message = fmt::format("{} is catching up on {}", node.name, words(behind)),
              .node = node.name,
              .partitions = behind});
         for (const auto& name : behind.names) {
@@ -349,7 +351,8 @@ class Follower {
                                return server.heard && *server.heard >= served;
                            });
         if (gaps.empty() && !known) {
-            wait("ZOOKEEPER_NOT_HEARD", node, "not every ZooKeeper server was heard since");
+            wait("ZOOKEEPER_NOT_HEARD", node,
+                 "not every ZooKeeper server has responded since the restart");
             return false;
         }
         std::ranges::move(gaps, std::back_inserter(step_.waits));

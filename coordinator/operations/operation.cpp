@@ -98,7 +98,7 @@ void leave_out(Operation& operation, OperationNode& node, WallTime at, std::stri
     if (node.began) {
         node.ended = at;
     }
-    operation.tell(at, fmt::format("{} is left out: {}", node.name, node.note));
+    operation.tell(at, fmt::format("{} is skipped: {}", node.name, node.note));
 }
 
 PlannedRestarts planned_restarts(const Operation* operation) {
@@ -137,7 +137,7 @@ bool apply(Operation& operation, OperationEvent event, WallTime at, const std::s
         for (auto& node : operation.nodes) {
             if (node.turn == Turn::in_hand) {
                 node.turn = Turn::waiting;
-                node.note = "in hand when the operation ended";
+                node.note = "it was still in progress when the operation ended";
             }
         }
     }

@@ -65,13 +65,13 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
             operation.nodes.push_back(std::move(node));
         }
     }
-    operation.tell(now, fmt::format("asked for by {}{}", request.by,
+    operation.tell(now, fmt::format("requested by {}{}", request.by,
                                     request.reason.empty() ? "" : ": " + request.reason));
     if (auto words = step_in_words(request.work.document); !words.empty()) {
         operation.tell(now, std::move(words));
     }
     for (const auto& cost : plan.costs) {
-        operation.tell(now, fmt::format("unavailable meanwhile, as allowed: {}", cost.message));
+        operation.tell(now, fmt::format("downtime was allowed: {}", cost.message));
     }
     return operation;
 }
@@ -90,34 +90,43 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
         }
         return std::unexpected(refusal(
             "KEY_REUSED",
-            fmt::format("this Idempotency-Key was another request's, that of {}", known->id)));
+            fmt::format(
+                "this Idempotency-Key was already used for a different request, which started {}",
+                known->id)));
     }
     auto* const other = active();
     if (other != nullptr && (!request.supersede || has_node_in_hand(*other))) {
-        auto told = refusal("OPERATION_ACTIVE",
-                            fmt::format("{} is {}: one operation at a time{}", other->id,
-                                        to_lower(to_string(other->state)),
-                                        has_node_in_hand(*other)
-                                            ? " (cancel ends it once the nodes in hand are back)"
-                                            : ", or take its place (supersede)"));
+        auto told = refusal(
+            "OPERATION_ACTIVE",
+            fmt::format(
+                "{} is {}, and only one operation can be active at a time{}", other->id,
+                to_lower(to_string(other->state)),
+                has_node_in_hand(*other)
+                    ? "; wait for it, or cancel it, which lets the nodes in progress finish first"
+                    : "; let it finish, cancel it, or replace it with the supersede option"));
         told.operation = other->id;
         return std::unexpected(std::move(told));
     }
     const auto plan = row_of(request.work.kind).plan(view, request.work.options);
     if (!plan.refused.empty()) {
-        auto told = is_not_known(plan)
-                        ? refusal("NOT_KNOWN", "what that would do now is not known")
-                        : refusal("NOT_SAFE", "not every node can be restarted as things are");
+        auto told =
+            is_not_known(plan)
+                ? refusal("NOT_KNOWN",
+                          "the cluster state is not known well enough to tell whether this "
+                          "operation is safe")
+                : refusal("NOT_SAFE",
+                          "not every node can be restarted safely in the current cluster state");
         told.blockers = plan.refused;
         return std::unexpected(std::move(told));
     }
     if (plan.batches.empty()) {
-        return std::unexpected(refusal("NOTHING_TO_DO", "the cluster has no such node"));
+        return std::unexpected(
+            refusal("NOTHING_TO_DO", "no node of the cluster matches the request"));
     }
     const auto number = operations_.empty() ? 1 : operations_.back().number + 1;
     if (other != nullptr) {
         apply(*other, OperationEvent::cancel, now,
-              fmt::format("{}-{} takes its place", to_string(request.work.kind), number));
+              fmt::format("superseded by {}-{}", to_string(request.work.kind), number));
         apply(*other, OperationEvent::idle, now, other->message);
     }
     operations_.push_back(make_operation(request, plan, view, number, now));
@@ -158,9 +167,10 @@ Result<const Operation*> OperationBook::steer(std::string_view id, OperationEven
         return &*found;
     }
     if (is_over(found->state)) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} is over: {}", id, to_lower(to_string(found->state))),
-                    "OPERATION_OVER");
+        return fail(
+            ErrorKind::refused,
+            fmt::format("{} has already ended: it is {}", id, to_lower(to_string(found->state))),
+            "OPERATION_OVER");
     }
     if (event == OperationEvent::cancel && found->state == OperationState::paused &&
         found->moves.all) {
@@ -172,7 +182,7 @@ Result<const Operation*> OperationBook::steer(std::string_view id, OperationEven
     }
     if (!apply(*found, event, now, "by " + by)) {
         return fail(ErrorKind::refused,
-                    fmt::format("{} is {}: it cannot {}", id, to_lower(to_string(found->state)),
+                    fmt::format("{} is {}, so it cannot {}", id, to_lower(to_string(found->state)),
                                 to_string(event)),
                     "NOT_NOW");
     }

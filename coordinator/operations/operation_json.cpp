@@ -220,7 +220,7 @@ Result<Operation> read_operation(std::string_view json) {
     TRY(const auto kind, view.string("kind"));
     const auto known_kind = parse_operation_kind(kind);
     if (!known_kind) {
-        return fail(ErrorKind::invalid, fmt::format("/kind: there is no '{}'", kind));
+        return fail(ErrorKind::invalid, fmt::format("/kind: unknown operation kind '{}'", kind));
     }
     operation.work.kind = *known_kind;
     TRY(operation.id, view.string("id"));
@@ -246,7 +246,7 @@ Result<Operation> read_operation(std::string_view json) {
     TRY(const auto state, view.string("state"));
     const auto known = parse_operation_state(state);
     if (!known) {
-        return fail(ErrorKind::invalid, fmt::format("/state: there is no '{}'", state));
+        return fail(ErrorKind::invalid, fmt::format("/state: unknown operation state '{}'", state));
     }
     operation.state = *known;
     TRY(operation.message, view.string("message"));

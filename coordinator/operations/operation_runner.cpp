@@ -37,9 +37,10 @@ bool is_untouched(const Operation& operation) {
 }
 
 Blocker journal_not_written(const Error& error) {
-    return {.code = "JOURNAL_NOT_WRITTEN",
-            .message = "no order leaves, for the coordinator's journal cannot be written: " +
-                       error.message};
+    return {
+        .code = "JOURNAL_NOT_WRITTEN",
+        .message = "no commands are sent because the coordinator's journal cannot be written: " +
+                   error.message};
 }
 
 }  // namespace
@@ -93,7 +94,7 @@ struct OperationRunner::State {
             unkept.erase(id);
         } else {
             if (unkept.empty()) {
-                parts.log("the journal cannot be written, nothing is begun: " +
+                parts.log("no operation can start because the journal cannot be written: " +
                           done.error().message);
             }
             unkept.insert(id);
@@ -150,7 +151,7 @@ struct OperationRunner::State {
         CO_TRY_VOID(co_await run_blocking(
             parts.disk, [&journal = parts.journal, mine] { return journal.save_epoch(mine); }));
         epoch = mine;
-        parts.log(fmt::format("in charge with epoch {}", epoch));
+        parts.log(fmt::format("took control of the cluster with epoch {}", epoch));
         co_return Result<void>{};
     }
 

@@ -83,8 +83,10 @@ LeaderStep look_after_leaders(LeaderWatch& watch, const Situation& now) {
     }
     if (!names.empty() && watch.returning.empty()) {
         watch.returning = fmt::format("{}", fmt::join(names, ", "));
-        out.events.push_back(fmt::format("{} leaders return to {}, started without an operation",
-                                         away.size(), watch.returning));
+        out.events.push_back(
+            fmt::format("electing the preferred leaders of {} partitions on {}, which started "
+                        "outside an operation",
+                        away.size(), watch.returning));
     }
     Step step;
     const auto result = return_leaders(away, watch.attention, now, step);
@@ -93,10 +95,11 @@ LeaderStep look_after_leaders(LeaderWatch& watch, const Situation& now) {
         return out;
     }
     if (!watch.returning.empty()) {
-        out.events.push_back(result == LeadersReturn::done
-                                 ? fmt::format("the leaders are back on {}", watch.returning)
-                                 : fmt::format("{} leaders did not return to {}", away.size(),
-                                               fmt::join(names, ", ")));
+        out.events.push_back(
+            result == LeadersReturn::done
+                ? fmt::format("preferred leaders are restored on {}", watch.returning)
+                : fmt::format("{} partitions did not return to their preferred leader on {}",
+                              away.size(), fmt::join(names, ", ")));
     }
     for (const auto& name : names) {
         watch.brokers[name].is_settled = true;  // given up

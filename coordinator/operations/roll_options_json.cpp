@@ -21,7 +21,7 @@ std::unexpected<Error> wrong(std::string message) {
 Result<void> refuse_nulls(const Json::Value& root) {
     for (const auto& name : root.getMemberNames()) {
         if (root[name].isNull()) {
-            return wrong(fmt::format("/{}: null is no value for it; leave it out", name));
+            return wrong(fmt::format("/{}: must not be null; omit the member instead", name));
         }
     }
     return {};
@@ -31,7 +31,7 @@ Result<RollRole> read_role(const JsonView& plan) {
     TRY(const auto role, plan.string_or("role", "all"));
     const auto* const at = std::ranges::find(kRoles, role);
     if (at == kRoles.end()) {
-        return wrong("/role: kafka, zookeeper, controller or all is wanted");
+        return wrong("/role: must be kafka, zookeeper, controller or all");
     }
     return static_cast<RollRole>(at - kRoles.begin());
 }
@@ -42,7 +42,7 @@ Result<std::optional<int>> read_max_parallel(const Json::Value& root) {
     }
     const auto number = integer_within(root["max_parallel"], 1, kMostParallel);
     if (!number) {
-        return wrong(fmt::format("/max_parallel: an integer from 1 to {} or \"auto\" is wanted",
+        return wrong(fmt::format("/max_parallel: must be an integer from 1 to {} or \"auto\"",
                                  kMostParallel));
     }
     return number;
@@ -51,7 +51,7 @@ Result<std::optional<int>> read_max_parallel(const Json::Value& root) {
 Result<int> read_spare(const Json::Value& root) {
     const auto number = root.isMember("spare") ? integer_within(root["spare"], 0, kMostSpare) : 0;
     if (!number) {
-        return wrong(fmt::format("/spare: an integer from 0 to {} is wanted", kMostSpare));
+        return wrong(fmt::format("/spare: must be an integer from 0 to {}", kMostSpare));
     }
     return *number;
 }
@@ -72,7 +72,7 @@ Result<RollOptions> read_roll_options(const Json::Value& object) {
     TRY(options.role, read_role(view));
     TRY(options.nodes, view.strings("nodes"));
     if (options.nodes.size() > kMostNodes) {
-        return wrong(fmt::format("/nodes: at most {} are wanted", kMostNodes));
+        return wrong(fmt::format("/nodes: must have at most {} entries", kMostNodes));
     }
     TRY(options.max_parallel, read_max_parallel(object));
     TRY(options.spare, read_spare(object));

@@ -116,7 +116,7 @@ net::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, const Ord
                                                 order.kind == OrderKind::add_vote, limit));
         }
         case OrderKind::hand_back:
-            co_return fail(ErrorKind::internal, "this order is for several agents");
+            co_return fail(ErrorKind::internal, "this command cannot be sent to a single agent");
         case OrderKind::stop:
         case OrderKind::claim:
         case OrderKind::restart:

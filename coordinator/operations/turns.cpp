@@ -14,7 +14,7 @@ namespace {
 void leave_out_the_gone(Operation& operation, const Situation& now) {
     for (auto& node : operation.nodes) {
         if (node.turn == Turn::waiting && find_node(now.view, node.name) == nullptr) {
-            leave_out(operation, node, now.wall, "it is not in the cluster any more");
+            leave_out(operation, node, now.wall, "it is no longer part of the cluster");
         }
     }
 }
@@ -28,7 +28,8 @@ void take_in_hand(const Turns& turns, const Batch& batch, Operation& operation,
         }
         const auto& seen = *find_node(now.view, node.name);
         if (turns.ends_jvm && seen.incarnation.empty()) {
-            leave_out(operation, node, now.wall, fmt::format("no JVM runs there ({})", seen.state));
+            leave_out(operation, node, now.wall,
+                      fmt::format("its JVM is not running ({})", seen.state));
             continue;
         }
         node.turn = Turn::in_hand;
@@ -53,8 +54,8 @@ void begin_batch(const Turns& turns, Operation& operation, Attention& attention,
                  const Situation& now, Step& step) {
     if (now.now < attention.quiet_from) {
         step.waits.push_back({.code = "ORDERS_UNDER_WAY",
-                              .message = "orders of an earlier coordinator may still be under way; "
-                                         "they run out within seconds"});
+                              .message = "commands from the previous coordinator may still be in "
+                                         "flight; they expire within seconds"});
     } else if (const auto batch = turns.choose(operation, attention, now, step)) {
         take_in_hand(turns, *batch, operation, attention, now);
     }

@@ -21,18 +21,18 @@ bool votes_and_follows(const ClusterView& view, const NodeView& node) {
 // Empty: the change may be asked for.
 std::string vote_objection(const ClusterView& view, const NodeView& node, bool adds) {
     if (!has_fresh_quorum(view) || way_to_controller(view) == nullptr) {
-        return "no leader of the controllers is heard";
+        return "the leader of the controller quorum is not responding";
     }
     if (adds) {
-        return is_fresh(view, node.heard) && node.ready ? "" : "it does not serve";
+        return is_fresh(view, node.heard) && node.ready ? "" : "it is not serving";
     }
     const auto& voters = view.kafka.quorum.voters;
     if (voters.size() == 1) {
-        return "it is the last one that votes";
+        return "it is the last voter";
     }
     const bool is_needed =
         votes_and_follows(view, node) && !std::ranges::all_of(voters, &QuorumView::Voter::follows);
-    return is_needed ? "another controller does not follow" : "";
+    return is_needed ? "another voter is not caught up with the leader" : "";
 }
 
 void look_at_vote(Operation& operation, OperationNode& node, Attention& attention,
@@ -40,7 +40,7 @@ void look_at_vote(Operation& operation, OperationNode& node, Attention& attentio
     const bool adds = operation.work.kind == OperationKind::add_votes;
     const auto* const seen = find_node(now.view, node.name);
     if (seen == nullptr) {
-        leave_out(operation, node, now.wall, "it is not in the cluster any more");
+        leave_out(operation, node, now.wall, "it is no longer part of the cluster");
         return;
     }
     const auto began = attention.nodes.try_emplace(node.name, Attention::Node{.moved = now.now})
@@ -51,14 +51,14 @@ void look_at_vote(Operation& operation, OperationNode& node, Attention& attentio
         node.turn = Turn::done;
         node.ended = now.wall;
         attention.quorum.problem.clear();
-        operation.tell(now.wall,
-                       node.name + (adds ? " votes on the metadata" : " has no vote any more"));
+        operation.tell(now.wall, node.name + (adds ? " is now a voter in the controller quorum"
+                                                   : " is no longer a voter"));
         return;
     }
     const auto objection = vote_objection(now.view, *seen, adds);
     const auto& why = objection.empty() ? attention.quorum.problem : objection;
-    const auto words =
-        fmt::format("the vote of {} has not changed{}{}", node.name, why.empty() ? "" : ": ", why);
+    const auto words = fmt::format("the voter status of {} has not changed yet{}{}", node.name,
+                                   why.empty() ? "" : ": ", why);
     if (now.now - began >= operation.progress_deadline) {
         give_up(operation, now.wall, kNoProgress, words);
     } else if (operation.state != OperationState::running && !objection.empty()) {
@@ -91,7 +91,8 @@ RollPlan plan_votes(const ClusterView& view, const RollOptions& options) {
     }
     if (plan.refused.empty() && !has_fresh_quorum(view)) {
         plan.refused.push_back({.code = "CONTROLLERS_SILENT",
-                                .message = "no broker tells who votes; those with ZooKeeper cannot",
+                                .message = "no broker reports the voters of the controller quorum; "
+                                           "brokers in ZooKeeper mode cannot report them",
                                 .unknown = true});
     }
     plan.expected = 2 * kVoteOrderAgain * plan.batches.size();
@@ -106,7 +107,7 @@ std::optional<Batch> next_vote(Operation& operation, Attention& /*attention*/, c
                : votes_and_follows(now.view, *find_node(now.view, node.name)) ? 1
                                                                               : 0;
     });
-    return Batch{.nodes = {next->name}, .why = "one change at a time"};
+    return Batch{.nodes = {next->name}, .why = "voters are changed one at a time"};
 }
 
 bool follow_vote(Operation& operation, Attention& attention, const Situation& now, Step& step) {

@@ -23,7 +23,8 @@ Result<bool> judge_birth(const ClusterView& view, Role role) {
     if (silent.empty()) {
         return true;
     }
-    return fail(ErrorKind::refused, "nothing is heard of " + join(silent, ", "), "BIRTH_UNKNOWN");
+    return fail(ErrorKind::refused, "there is no response from " + join(silent, ", "),
+                "BIRTH_UNKNOWN");
 }
 
 }  // namespace ballast::coordinator

@@ -19,7 +19,7 @@ ServerStop may_stop_controllers(const ClusterView& view, std::span<const std::st
     auto stop = may_stop_members(ensemble, names, policy);
     if (voting > 1) {
         stop.blockers.push_back({.code = ensemble.code("NO_SPARE"),
-                                 .message = "controllers are stopped one at a time"});
+                                 .message = "only one controller can be stopped at a time"});
     }
     return stop;
 }

@@ -88,11 +88,12 @@ MayStop Departures::ask(const ClusterView& view, const std::string& node, Steady
     leaver.incarnation = self == nullptr ? "" : self->incarnation;
     if (const auto brokers = brokers_before(view, node); !brokers.empty()) {
         MayStop no{.answer = Answer::no, .nodes = {node}, .blockers = {}, .costs = {}};
-        no.blockers.push_back({.code = "BROKERS_FIRST",
-                               .message = fmt::format(
-                                   "{} needs {} to end in order", join(brokers, ", "),
-                                   self->role == Role::zookeeper ? "ZooKeeper" : "the controllers"),
-                               .node = brokers.front()});
+        no.blockers.push_back(
+            {.code = "BROKERS_FIRST",
+             .message = fmt::format(
+                 "{} must stop first, because a controlled shutdown needs {}", join(brokers, ", "),
+                 self->role == Role::zookeeper ? "ZooKeeper" : "the controllers"),
+             .node = brokers.front()});
         return no;
     }
     std::vector<std::string> gone{node};

@@ -22,8 +22,9 @@ int percent_used(const NodeView& node) {
 
 // Others' room helps only where replicas lie unevenly.
 std::string next_step(bool is_uneven) {
-    return is_uneven ? "ballast rebalance --dry-run says what mends it"
-                     : "a larger disk, a shorter retention, or more brokers: ballast scale kafka N";
+    return is_uneven ? "run `ballast rebalance --dry-run` to see a plan that fixes this"
+                     : "enlarge the disk, shorten the retention, or add brokers with `ballast "
+                       "scale kafka N`";
 }
 
 }  // namespace
@@ -46,8 +47,9 @@ std::vector<Finding> find_disk_troubles(const ClusterView& view) {
         found.push_back(
             {.code = "DISKS_UNEVEN",
              .severity = Severity::info,
-             .message = fmt::format("the disk of {} is {} % full, that of {} {} %", (*most)->name,
-                                    percent_used(**most), (*least)->name, percent_used(**least)),
+             .message = fmt::format("the disk of {} is {}% full, while the disk of {} is {}% full",
+                                    (*most)->name, percent_used(**most), (*least)->name,
+                                    percent_used(**least)),
              .next_step = next_step(true),
              .nodes = {(*most)->name, (*least)->name}});
     }
@@ -56,10 +58,9 @@ std::vector<Finding> find_disk_troubles(const ClusterView& view) {
             found.push_back(
                 {.code = "DISK_FILLS",
                  .severity = *node->disk_left <= kVerySoon ? Severity::warning : Severity::info,
-                 .message =
-                     fmt::format("the disk of {} is full on {:%a, %d %b} (UTC) if it goes on "
-                                 "as it went",
-                                 node->name, view.wall + *node->disk_left),
+                 .message = fmt::format("at its current growth rate, the disk of {} will be full "
+                                        "on {:%a, %d %b} (UTC)",
+                                        node->name, view.wall + *node->disk_left),
                  .next_step = next_step(is_uneven && node == *most),
                  .nodes = {node->name}});
         }

@@ -38,7 +38,8 @@ void plan_broker(const NodeView& node, const kafka::LogDirs& directories,
     };
     if (is_copying(directories)) {
         refuse("REASSIGNING",
-               "replicas move between its directories already: wait until they are there");
+               "replicas are already moving between its log directories; wait until they have "
+               "finished");
         return;
     }
     auto moves = level_disks(directories, options.empty, options.exclude);
@@ -47,12 +48,13 @@ void plan_broker(const NodeView& node, const kafka::LogDirs& directories,
             plan.held.add(name);
         }
         if (emptied->error != 0) {
-            refuse("LOG_DIR_OFFLINE", emptied->path + " is offline: nothing can be read there");
+            refuse("LOG_DIR_OFFLINE",
+                   emptied->path + " is offline, so its replicas cannot be read");
         } else if (const auto left = left_behind(*emptied, moves); left.count > 0) {
             refuse("NO_PLACE",
-                   fmt::format(
-                       "{} would stay in {}: no other directory has room, or --exclude names them",
-                       words(left), emptied->path),
+                   fmt::format("{} would stay in {}, because no other log directory has enough "
+                               "space or --exclude names the topic",
+                               words(left), emptied->path),
                    left);
         }
     }
@@ -68,7 +70,7 @@ Blocker no_such_directory(const std::map<std::int32_t, DiskUse>& disks, const st
         paths += (paths.empty() ? "" : ", ") + directory.path;
     }
     return {.code = "NO_SUCH_DIRECTORY",
-            .message = fmt::format("no broker has a directory {}; kafka-{} has {}", name,
+            .message = fmt::format("no broker has the log directory {}; kafka-{} has {}", name,
                                    disks.begin()->first, paths)};
 }
 
@@ -81,10 +83,11 @@ RebalancePlan plan_disks(const ClusterView& view, const std::map<std::int32_t, D
     for (const auto* const node : nodes_of(view, Role::kafka)) {
         const auto use = disks.find(node->id);
         if (use == disks.end()) {
-            plan.refused.push_back({.code = "BROKER_DOWN",
-                                    .message = node->name + " does not tell what is on its disks",
-                                    .node = node->name,
-                                    .unknown = node->state == "SERVING"});
+            plan.refused.push_back(
+                {.code = "BROKER_DOWN",
+                 .message = node->name + " did not report the contents of its log directories",
+                 .node = node->name,
+                 .unknown = node->state == "SERVING"});
         } else if (options.empty.empty() ||
                    find_directory(use->second.directories, options.empty) != nullptr) {
             is_found = true;

@@ -23,14 +23,18 @@ struct Rule {
     std::string_view refusal;  // empty: the restart is all that it takes
 };
 constexpr std::string_view kWhileDown =
-    "`ballast down`, then `ballast up --file DOCUMENT` takes it over";
+    "this change requires downtime; run `ballast down`, then `ballast up --file FILE`";
 constexpr std::array<Rule, 21> kRules{{
-    {"name:", "", "a cluster keeps its name"},
-    {"kafka.replicas:", "", "apply this number alone, or `ballast scale kafka N`"},
+    {"name:", "", "a cluster cannot be renamed"},
+    {"kafka.replicas:", "",
+     "change the number of brokers with `ballast scale kafka N`, or with `ballast apply` and no "
+     "other change"},
     {"kafka.jvm.home:", "", kWhileDown},
-    {"zookeeper.replicas:", "", "`ballast scale zookeeper N` changes the members one by one"},
+    {"zookeeper.replicas:", "",
+     "run `ballast scale zookeeper N`, which adds or removes servers one at a time"},
     {"zookeeper.jvm.home:", "", kWhileDown},
-    {"controllers.replicas:", "", "`ballast scale controllers N` changes who votes, one by one"},
+    {"controllers.replicas:", "",
+     "run `ballast scale controllers N`, which adds or removes voters one at a time"},
     {"controllers.jvm.home:", "", kWhileDown},
     {"controllers.", "controller", ""},
     {"metrics.", "", kWhileDown},
@@ -45,7 +49,7 @@ constexpr std::array<Rule, 21> kRules{{
     {"kerberos.", "kafka", ""},
     {"oauth.", "kafka", ""},
     {"secrets.", "kafka", ""},
-    {"", "", "this Ballast cannot change it"},
+    {"", "", "this version of Ballast cannot change this key"},
 }};
 
 // In `kafka.config`, whose topics without a setting of their own take it: records go, or a replica
@@ -69,8 +73,9 @@ std::optional<Blocker> protocol_blocker(const document::Document& from,
     }
     return Blocker{
         .code = "NOT_AT_ONCE",
-        .message = fmt::format("kafka.config.{}: first the new version, and once it is good the "
-                               "protocol: write {}, and later `ballast upgrade finalize`",
+        .message = fmt::format("kafka.config.{}: the protocol version cannot change together with "
+                               "the Kafka version. Keep it at {} for the upgrade, and run `ballast "
+                               "upgrade finalize` once the new version works well",
                                document::kProtocolKey, document::protocol_version(from)),
         .node = {}};
 }
@@ -82,8 +87,8 @@ std::optional<Blocker> version_blocker(const document::Document& from,
     }
     return Blocker{.code = "NOT_AT_ONCE",
                    .message =
-                       "kafka.version: beside another version 4.2.0 fails transactional "
-                       "producers (KAFKA-20322): take 4.2.1 or later",
+                       "kafka.version: transactional producers fail while Kafka 4.2.0 runs "
+                       "alongside another version (KAFKA-20322); use 4.2.1 or later",
                    .node = {}};
 }
 
@@ -94,11 +99,12 @@ std::optional<Blocker> zookeeper_blocker(const document::Document& from,
         from.zookeeper.version == to.zookeeper.version) {
         return std::nullopt;
     }
-    return Blocker{.code = "NOT_AT_ONCE",
-                   .message = fmt::format("zookeeper.version: first without TLS, and then another "
-                                          "version: leave {} for now",
-                                          from.zookeeper.version),
-                   .node = {}};
+    return Blocker{
+        .code = "NOT_AT_ONCE",
+        .message = fmt::format("zookeeper.version: the version cannot change while TLS is being "
+                               "disabled; keep {} until TLS is off, then change the version",
+                               from.zookeeper.version),
+        .node = {}};
 }
 
 // Voters are known by one listener, which cannot take both ways at once.
@@ -109,8 +115,9 @@ std::optional<Blocker> controllers_blocker(const document::Document& from,
         return std::nullopt;
     }
     return Blocker{.code = "NOT_WHILE_IT_RUNS",
-                   .message = fmt::format("tls.replication: controllers change it all at once: {}",
-                                          kWhileDown),
+                   .message = fmt::format(
+                       "tls.replication: all KRaft controllers must switch at the same time, so {}",
+                       kWhileDown),
                    .node = {}};
 }
 
@@ -157,7 +164,8 @@ bool DocumentChange::is_less_secure() const {
 DocumentChange compare_documents(const document::Document& from, const document::Document& to,
                                  const ClusterView& view, bool is_finalized) {
     DocumentChange change;
-    for (auto& what : document::differences(from, to)) {
+    for (auto& parts : document::changes(from, to)) {
+        auto what = document::to_string(parts);
         const auto& rule = *std::ranges::find_if(
             kRules, [&](const Rule& row) { return what.starts_with(row.key); });
         if (!rule.refusal.empty()) {
@@ -166,7 +174,8 @@ DocumentChange compare_documents(const document::Document& from, const document:
                                       .node = {}});
         }
         DocumentChange::Difference difference{.what = std::move(what),
-                                              .restarts = std::string(rule.restarts)};
+                                              .restarts = std::string(rule.restarts),
+                                              .parts = std::move(parts)};
         // The default min ISR follows default.replication.factor.
         const bool sets_min_isr = is_about(difference.what, kMinInsync) ||
                                   is_about(difference.what, "default.replication.factor");
@@ -198,9 +207,10 @@ DocumentChange compare_documents(const document::Document& from, const document:
     if (const auto* const listener = in_brokers_way(to); listener != nullptr) {
         change.refused.push_back(
             {.code = "PORT_TAKEN",
-             .message = fmt::format("kafka.listeners: {} has port {}, where brokers would meet: "
-                                    "give it another one first",
-                                    listener->name, listener->port),
+             .message =
+                 fmt::format("kafka.listeners: listener {} uses port {}, which is needed for "
+                             "inter-broker communication; move the listener to another port first",
+                             listener->name, listener->port),
              .node = {}});
     }
     for (auto blocker : {protocol_blocker(from, to), version_blocker(from, to),

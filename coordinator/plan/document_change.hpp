@@ -21,6 +21,7 @@ struct DocumentChange {
         bool may_lose = false;  // records
         bool less_secure = false;
         std::vector<std::string> cuts_off = {};  // listeners whose clients come otherwise then
+        document::Change parts = {};             // the key and the values in `what`
     };
     std::vector<Difference> differences;
     std::vector<std::string> nodes;  // that it concerns: they restart, but for `settings`

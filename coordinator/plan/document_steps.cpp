@@ -53,12 +53,12 @@ std::string step_replication(const Document& from, Document& next) {
         case Stage::opens:
             after.replication_tls = before.replication_tls;
             after.replication_port = before.replication_port;
-            return fmt::format("brokers open port {} for one another", other);
+            return fmt::format("brokers open port {} for inter-broker communication", other);
         case Stage::moves:
-            return fmt::format("brokers meet on port {}, {}", other,
-                               after.replication_tls ? "over TLS" : "in clear");
+            return fmt::format("inter-broker communication moves to port {}, {}", other,
+                               after.replication_tls ? "over TLS" : "in plaintext");
         case Stage::closes:
-            return fmt::format("port {} closes", other);
+            return fmt::format("brokers close port {}", other);
     }
     return {};
 }
@@ -79,12 +79,14 @@ std::string step_zookeeper(const Document& from, Document& next) {
             return {};
         case Stage::opens:
             after.zookeeper_tls = before.zookeeper_tls;
-            return to_tls ? "ZooKeeper takes TLS, too" : "ZooKeeper takes who comes in clear, too";
+            return to_tls ? "ZooKeeper also accepts TLS connections"
+                          : "ZooKeeper also accepts plaintext connections";
         case Stage::moves:
-            return to_tls ? "ZooKeeper and brokers meet over TLS"
-                          : "ZooKeeper and brokers meet in clear";
+            return to_tls ? "ZooKeeper and the brokers switch to TLS"
+                          : "ZooKeeper and the brokers switch to plaintext";
         case Stage::closes:
-            return to_tls ? "ZooKeeper takes TLS alone" : "ZooKeeper closes its port with TLS";
+            return to_tls ? "ZooKeeper accepts only TLS connections"
+                          : "ZooKeeper closes its TLS port";
     }
     return {};
 }

@@ -1,6 +1,7 @@
 #include "coordinator/plan/ensemble.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>
@@ -20,11 +21,12 @@ Blocker doubt_of(const ClusterView& view, const ZooKeeperView& server, const std
     Blocker doubt{.node = name, .unknown = true};
     if (!is_fresh(view, server.heard) || node == nullptr || !is_fresh(view, node->heard)) {
         doubt.code = "NODE_SILENT";
-        doubt.message = fmt::format("what {} does is not known", name);
+        doubt.message = fmt::format("the state of {} is not known", name);
     } else if (server.serving && node->state != "SERVING") {
         doubt.code = "EVIDENCE_DISAGREES";
         doubt.message = fmt::format(
-            "{} is {} by its agent's word and served when it was last asked", name, node->state);
+            "the agent reports {} as {}, but the server was serving when it was last polled", name,
+            node->state);
     }
     return doubt;
 }
@@ -103,8 +105,8 @@ Ensemble read_controllers(const ClusterView& view) {
         } else if (!is_fresh_word) {
             ensemble.doubts.push_back(
                 {.code = "CONTROLLERS_SILENT",
-                 .message = fmt::format("whether {} still votes is not known{}{}", name,
-                                        quorum.failure.empty() ? "" : ": ", quorum.failure),
+                 .message = fmt::format("it is not known whether {} is still an active voter{}{}",
+                                        name, quorum.failure.empty() ? "" : ": ", quorum.failure),
                  .node = name,
                  .unknown = true});
         } else {
@@ -115,7 +117,7 @@ Ensemble read_controllers(const ClusterView& view) {
         ensemble.wanted = 1;
         ensemble.doubts.push_back(
             {.code = "CONTROLLERS_SILENT",
-             .message = fmt::format("who the controllers are is not known{}{}",
+             .message = fmt::format("the voters of the controller quorum are not known{}{}",
                                     quorum.failure.empty() ? "" : ": ", quorum.failure),
              .unknown = true});
     } else if (is_fresh_word) {
@@ -128,17 +130,17 @@ Ensemble read_controllers(const ClusterView& view) {
 
 Blocker no_spare(const Ensemble& ensemble, const std::string& down) {
     return {.code = ensemble.code("NO_SPARE"),
-            .message = fmt::format("{} does not serve{}: no other node is stopped while the "
-                                   "ensemble is not whole",
-                                   down, ensemble.words == &kControllers ? " as a controller" : ""),
+            .message = fmt::format(
+                "{} is not serving{}; no other node can be stopped until the quorum is complete",
+                down, ensemble.words == &kControllers ? " as a controller" : ""),
             .node = down};
 }
 
 Blocker no_leader(const Ensemble& ensemble) {
-    return {
-        .code = ensemble.code("LEADER_UNKNOWN"),
-        .message = fmt::format("no {}, or more than one, says it leads", ensemble.words->member),
-        .unknown = true};
+    return {.code = ensemble.code("LEADER_UNKNOWN"),
+            .message = fmt::format("no {} reports being the leader, or more than one does",
+                                   ensemble.words->member),
+            .unknown = true};
 }
 
 }  // namespace
@@ -233,11 +235,13 @@ ServerStop may_stop_members(const Ensemble& ensemble, std::span<const std::strin
                       std::ranges::count_if(ensemble.down, is_meant);
     const int left = ensemble.serving - static_cast<int>(lost);
     if (lost > 0 && left < ensemble.majority()) {
-        Blocker blocker{.code = ensemble.code("NO_MAJORITY"),
-                        .message = fmt::format(
-                            "without {} only {} of {} {}s serve, and {} are needed", names.front(),
-                            left, ensemble.wanted, ensemble.words->member, ensemble.majority()),
-                        .node = names.front()};
+        Blocker blocker{
+            .code = ensemble.code("NO_MAJORITY"),
+            .message = fmt::format(
+                "stopping {} would leave only {} of {} {}s serving, but a quorum needs {}",
+                fmt::join(names, ", "), left, ensemble.wanted, ensemble.words->member,
+                ensemble.majority()),
+            .node = names.front()};
         // An ensemble of one or two can never spare a member.
         const bool never = ensemble.wanted - 1 < ensemble.majority() && ensemble.down.empty();
         (never && policy.allow_unavailable ? stop.costs : stop.blockers)
@@ -271,9 +275,9 @@ std::optional<Blocker> followers_behind(const Ensemble& ensemble) {
     }
     const auto synced = ensemble.synced_followers;
     return Blocker{.code = ensemble.code("FOLLOWERS_NOT_SYNCED"),
-                   .message = synced ? fmt::format("{} of {} followers are synced", *synced,
+                   .message = synced ? fmt::format("{} of {} followers are in sync", *synced,
                                                    ensemble.serving - 1)
-                                     : "the leader does not say how many followers are synced",
+                                     : "the leader does not report how many followers are in sync",
                    .unknown = !synced};
 }
 

@@ -33,7 +33,7 @@ Finding finding(const char* code, std::string message) {
     return {.code = code,
             .severity = Severity::info,
             .message = std::move(message),
-            .next_step = "ballast rebalance --dry-run says what mends it"};
+            .next_step = "run `ballast rebalance --dry-run` to see a plan that fixes this"};
 }
 
 }  // namespace
@@ -74,18 +74,19 @@ std::vector<Finding> find_unevenness(const ClusterView& view) {
         const auto at = table.find_broker(broker.id);
         const auto count = at ? has[*at] : 0;
         if (mean >= kWorthTelling && count < mean / 2) {
-            short_of.push_back(fmt::format("kafka-{} {}", broker.id, count));
+            short_of.push_back(fmt::format("kafka-{} has {}", broker.id, count));
         }
     }
     if (!short_of.empty()) {
         found.push_back(
-            finding("BROKERS_UNEVEN", fmt::format("brokers have {} replicas on average, {}", mean,
-                                                  fmt::join(short_of, ", "))));
+            finding("BROKERS_UNEVEN", fmt::format("brokers have {} replicas on average, but {}",
+                                                  mean, fmt::join(short_of, ", "))));
     }
     if (together.count > 0) {
-        found.push_back(finding(
-            "RACKS_UNUSED",
-            fmt::format("{} with replicas in fewer racks than there are", words(together))));
+        found.push_back(
+            finding("RACKS_UNUSED",
+                    fmt::format("the replicas of {} are not spread across all available racks",
+                                words(together))));
         found.back().partitions = std::move(together);
     }
     return found;

@@ -12,13 +12,13 @@ Blocker doubt_of(const ClusterView& view, std::int32_t id, const NodeView* node,
     Blocker doubt{.code = "EVIDENCE_DISAGREES", .unknown = true};
     if (node == nullptr) {
         doubt.message =
-            fmt::format("broker {} is in Kafka's metadata and is no node of this cluster", id);
+            fmt::format("broker {} is in Kafka's metadata but is not a node of this cluster", id);
         return doubt;
     }
     doubt.node = node->name;
     if (!is_fresh(view, node->heard)) {
         doubt.code = "NODE_SILENT";
-        doubt.message = fmt::format("the agent of {} is not heard{}{}", node->name,
+        doubt.message = fmt::format("the agent of {} is not responding{}{}", node->name,
                                     node->silence.empty() ? "" : ": ", node->silence);
         return doubt;
     }
@@ -26,17 +26,20 @@ Blocker doubt_of(const ClusterView& view, std::int32_t id, const NodeView* node,
     if (serving && registered && node->serves_from && view.kafka.taken < node->serves_from) {
         // Who was killed stays in sync by the metadata of before, until it registers again.
         doubt.code = "VIEW_STALE";
-        doubt.message = fmt::format("Kafka's metadata are older than {}'s start", node->name);
+        doubt.message =
+            fmt::format("the snapshot of Kafka's metadata was taken before {} started", node->name);
         return doubt;
     }
     if (serving == registered) {
         return {};
     }
     doubt.message =
-        serving ? fmt::format("{} serves by its agent's word and is not registered in Kafka",
-                              node->name)
-                : fmt::format("{} is {} by its agent's word and still registered in Kafka",
-                              node->name, node->state);
+        serving
+            ? fmt::format(
+                  "the agent reports {} as serving, but the broker is not registered in Kafka",
+                  node->name)
+            : fmt::format("the agent reports {} as {}, but the broker is still registered in Kafka",
+                          node->name, node->state);
     return doubt;
 }
 
@@ -115,8 +118,8 @@ std::vector<Blocker> missing_facts(const ClusterView& view) {
     }
     if (!kafka.reassignments_known) {
         return {{.code = "REASSIGNMENTS_UNKNOWN",
-                 .message = fmt::format("it is not known which partitions are being reassigned, "
-                                        "and so which in-sync replicas are about to go{}{}",
+                 .message = fmt::format("it is not known which partitions are being reassigned, so "
+                                        "in-sync replicas may be about to be removed{}{}",
                                         kafka.why_reassignments_unknown.empty() ? "" : ": ",
                                         kafka.why_reassignments_unknown),
                  .unknown = true}};
@@ -136,7 +139,7 @@ std::vector<const NodeView*> nodes_of(const ClusterView& view, Role role) {
 
 Blocker not_heard(const NodeView& node) {
     return {.code = "NODE_SILENT",
-            .message = fmt::format("what {} does is not known", node.name),
+            .message = fmt::format("the state of {} is not known", node.name),
             .node = node.name,
             .unknown = true};
 }

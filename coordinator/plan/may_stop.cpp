@@ -140,11 +140,12 @@ MayStop may_stop(const ClusterView& view, std::span<const std::string> names,
     if (servers > 0 && servers < std::ssize(nodes)) {
         result.blockers.push_back(
             {.code = fmt::format("BROKERS_AND_{}_TOGETHER", prefix),
-             .message = fmt::format("a broker and a {} are never stopped together", member)});
+             .message =
+                 fmt::format("a broker and a {} cannot be stopped at the same time", member)});
     } else if (servers > 1) {
         result.blockers.push_back(
             {.code = fmt::format("{}_NO_SPARE", prefix),
-             .message = fmt::format("{}s are stopped one at a time", member)});
+             .message = fmt::format("only one {} can be stopped at a time", member)});
     }
     if (nodes.empty() || std::ranges::any_of(result.blockers, [](const Blocker& blocker) {
             return !blocker.unknown;

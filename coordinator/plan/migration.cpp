@@ -23,8 +23,11 @@ Blocker of_node(const char* code, const NodeView& node, std::string_view what) {
 }
 
 Blocker no_way_back() {
-    return {.code = "MIGRATION_FINALIZED",
-            .message = "there is no way back any more: `ballast migrate finalize` has begun"};
+    return {
+        .code = "MIGRATION_FINALIZED",
+        .message =
+            "the cluster already runs in KRaft mode and cannot be reverted to ZooKeeper; a revert "
+            "is possible only during a migration, before `ballast migrate finalize` starts"};
 }
 
 bool some_broker_has(const ClusterView& view, MetadataFrom from) {
@@ -46,7 +49,7 @@ void check_agents(const ClusterView& view, Blockers& refused) {
             refused.push_back(not_heard(node));
         } else if (runs_kafka(node.role) && !node.controllers) {
             refused.push_back(
-                of_node("AGENT_TOO_OLD", node, "needs a newer agent: ballast agent upgrade"));
+                of_node("AGENT_TOO_OLD", node, "needs a newer agent; run `ballast agent upgrade`"));
         }
     }
 }
@@ -56,21 +59,22 @@ void check_document(const Document& present, Blockers& refused) {
     if (document::minor_version(present.kafka.version) != "3.9" || protocol != "3.9") {
         refused.push_back(
             {.code = "OLD_PROTOCOL",
-             .message = fmt::format(
-                 "a migration takes Kafka 3.9 in version and protocol; this cluster has {} and {}: "
-                 "ballast upgrade --to 3.9.2, then ballast upgrade finalize",
-                 present.kafka.version, protocol)});
+             .message = fmt::format("a migration requires Kafka 3.9 with inter-broker protocol "
+                                    "3.9, but this cluster has version {} and protocol {}; run "
+                                    "`ballast upgrade --to 3.9.2`, then `ballast upgrade finalize`",
+                                    present.kafka.version, protocol)});
         return;
     }
     if (present.security.replication_moves || present.security.zookeeper_moves) {
         refused.push_back({.code = "CHANGE_UNFINISHED",
-                           .message = "a change of `tls` is half done: apply it again first"});
+                           .message = "a change to `tls` is unfinished; apply it again first"});
     }
     const auto at_the_end =
         with_replicas(with_replicas(present, Role::controller, 3), Role::zookeeper, 0);
     for (const auto& problem : document::check(at_the_end)) {
-        refused.push_back(
-            {.code = "INVALID_DOCUMENT", .message = "without ZooKeeper: " + to_string(problem)});
+        refused.push_back({.code = "INVALID_DOCUMENT",
+                           .message = "the cluster configuration would be invalid in KRaft mode: " +
+                                      to_string(problem)});
     }
 }
 
@@ -80,19 +84,19 @@ void check_brokers(const ClusterView& view, Blockers& refused) {
         if (find_broker(view, id) == nullptr) {
             refused.push_back(
                 {.code = "BROKER_GONE",
-                 .message = fmt::format("broker {} has replicas and is not in the cluster: give "
-                                        "them to others first (ballast rebalance --plan)",
+                 .message = fmt::format("broker {} has replicas but is not a node of this cluster; "
+                                        "reassign them first with `ballast rebalance --plan FILE`",
                                         id)});
         }
     }
     for (const auto* const node : nodes_of(view, Role::kafka)) {
         if (is_fresh(view, node->heard) && !node->ready) {
-            refused.push_back(
-                of_node("BROKER_DOWN", *node, "does not serve, and all brokers have to"));
+            refused.push_back(of_node("BROKER_DOWN", *node,
+                                      "is not serving, and a migration requires all brokers"));
         } else if (node->offline_log_dirs > 0) {
-            refused.push_back(
-                of_node("LOG_DIR_OFFLINE", *node,
-                        "has a log directory offline, which ends a broker during a migration"));
+            refused.push_back(of_node(
+                "LOG_DIR_OFFLINE", *node,
+                "has an offline log directory, which makes a broker shut down during a migration"));
         }
     }
 }
@@ -100,14 +104,16 @@ void check_brokers(const ClusterView& view, Blockers& refused) {
 void check_zookeeper_is_level(const ClusterView& view, Blockers& refused) {
     const auto* const leader = leading_controller(view);
     if (leader == nullptr || leader->controller.copy == Copy::not_known) {
-        refused.push_back(
-            {.code = "CONTROLLERS_LEADER_UNKNOWN",
-             .message = "no controller tells that it leads, and whether ZooKeeper has all changes",
-             .unknown = true});
-    } else if (leader->controller.copy == Copy::done && leader->controller.zookeeper_lag != 0) {
-        refused.push_back({.code = "ZOOKEEPER_BEHIND",
-                           .message = "ZooKeeper lacks the last changes of the controllers",
+        refused.push_back({.code = "CONTROLLERS_LEADER_UNKNOWN",
+                           .message = "no controller reports being the leader, so it is not known "
+                                      "whether ZooKeeper has all metadata changes",
                            .unknown = true});
+    } else if (leader->controller.copy == Copy::done && leader->controller.zookeeper_lag != 0) {
+        refused.push_back(
+            {.code = "ZOOKEEPER_BEHIND",
+             .message =
+                 "ZooKeeper has not received the latest metadata changes from the controllers",
+             .unknown = true});
     }
 }
 
@@ -117,9 +123,9 @@ void plan_forward(const Document& present, const ClusterView& view, MigrationPla
         return;
     }
     if (phase == document::kReverted.name) {
-        plan.refused.push_back(
-            {.code = "MIGRATION_REVERTED",
-             .message = "the last one is being taken back: finish `ballast migrate revert` first"});
+        plan.refused.push_back({.code = "MIGRATION_REVERTED",
+                                .message = "the previous migration is being reverted; finish it "
+                                           "with `ballast migrate revert` first"});
     }
     check_document(present, plan.refused);
     check_brokers(view, plan.refused);
@@ -161,7 +167,7 @@ void plan_end(const Document& present, const ClusterView& view, MigrationPlan& p
     if (!has_arrived(present, view, document::kMoved)) {
         plan.refused.push_back(
             {.code = "BROKERS_WITH_ZOOKEEPER",
-             .message = "not all brokers have left ZooKeeper: first ballast migrate kraft",
+             .message = "not all brokers are in KRaft mode yet; run `ballast migrate kraft` first",
              .unknown = !plan.refused.empty()});
         return;
     }
@@ -170,7 +176,7 @@ void plan_end(const Document& present, const ClusterView& view, MigrationPlan& p
     if (const auto* const leader = leading_controller(view);
         leader != nullptr && leader->controller.zookeeper_brokers != 0) {
         plan.refused.push_back({.code = "BROKERS_WITH_ZOOKEEPER",
-                                .message = "the controllers still count brokers with ZooKeeper",
+                                .message = "the controllers still report brokers in ZooKeeper mode",
                                 .unknown = true});
     }
 }
@@ -195,12 +201,24 @@ MigrationPlan plan_migration(const Document& present, const ClusterView& view, M
     } else if (goal == MigrationGoal::finalize &&
                std::ranges::count(view.nodes, std::optional(MetadataFrom::both),
                                   &NodeView::metadata_from) > 0) {
-        plan.refused.push_back(
-            {.code = "CONTROLLERS_WITH_ZOOKEEPER",
-             .message =
-                 "controllers still write to ZooKeeper: first ballast roll --role controller"});
+        plan.refused.push_back({.code = "CONTROLLERS_WITH_ZOOKEEPER",
+                                .message = "the controllers still write to ZooKeeper; run `ballast "
+                                           "roll --role controller` first"});
     }
     return plan;
+}
+
+const char* why_no_phase_is_left(const Document& present, MigrationGoal goal) {
+    if (!has_zookeeper(present)) {
+        return "the cluster already runs in KRaft mode";
+    }
+    if (goal == MigrationGoal::revert) {
+        return "the cluster runs in ZooKeeper mode, so there is no migration to revert";
+    }
+    return present.controllers.migration == document::kFinalized.name
+               ? "the migration to KRaft is already finalized"
+               : "the brokers already run in KRaft mode; run `ballast migrate finalize` to "
+                 "complete the migration";
 }
 
 std::vector<std::string> nodes_of_phase(const ClusterView& view, const MigrationPhase& phase) {
@@ -236,11 +254,11 @@ Blockers controllers_not_known(const ClusterView& view) {
     Blockers waits;
     for (const auto& node : view.nodes) {
         if (node.role == Role::kafka && node.controllers != addresses) {
-            waits.push_back(
-                of_node("CONTROLLERS_UNKNOWN", node, "is told where the controllers are"));
+            waits.push_back(of_node("CONTROLLERS_UNKNOWN", node,
+                                    "has not received the addresses of the controllers yet"));
         } else if (node.role == Role::controller && !node.ready) {
             waits.push_back(
-                of_node("CONTROLLERS_NO_SPARE", node, "does not serve: " + node.reason));
+                of_node("CONTROLLERS_NO_SPARE", node, "is not serving: " + node.reason));
         }
     }
     return waits;
@@ -252,8 +270,8 @@ Blockers metadata_not_copied(const ClusterView& view) {
         return {};
     }
     return {{.code = "METADATA_NOT_COPIED",
-             .message = "the controllers have not copied ZooKeeper's metadata yet; if that lasts: "
-                        "ballast logs --grep KRaftMigrationDriver"}};
+             .message = "the controllers have not copied the metadata from ZooKeeper yet; if this "
+                        "persists, run `ballast logs --grep KRaftMigrationDriver`"}};
 }
 
 Blockers zookeeper_cannot_take_over(const ClusterView& view) {
@@ -262,7 +280,8 @@ Blockers zookeeper_cannot_take_over(const ClusterView& view) {
     for (const auto& node : view.nodes) {
         if (node.role == Role::kafka && node.metadata_from == MetadataFrom::controllers) {
             waits.push_back(
-                of_node("BROKER_WITHOUT_ZOOKEEPER", node, "could not go on without controllers"));
+                of_node("BROKER_WITHOUT_ZOOKEEPER", node,
+                        "is still in KRaft mode and cannot run without the controllers"));
         }
     }
     // Without a broker they have copied nothing; who has stopped all of them accepts what it lacks.

@@ -24,6 +24,8 @@ struct MigrationPlan {
 // By what the nodes run with, so that it goes on wherever another one ended.
 MigrationPlan plan_migration(const document::Document& present, const ClusterView& view,
                              MigrationGoal goal);
+// The message for a plan that has neither phases nor refusals.
+const char* why_no_phase_is_left(const document::Document& present, MigrationGoal goal);
 
 // Whose JVMs a phase ends.
 std::vector<std::string> nodes_of_phase(const ClusterView& view,

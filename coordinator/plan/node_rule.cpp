@@ -23,16 +23,17 @@ struct HarmRow {
 
 constexpr std::array<HarmRow, 6> kHarm{{
     {"UNDER_MIN_ISR", false, true,
-     "without {} {} would be below min.insync.replicas, or stay there: writes with acks=all fail"},
+     "without {}, {} would fall or stay below min.insync.replicas, and writes with acks=all would "
+     "fail"},
     {"SPARE_NOT_KEPT", false, true,
-     "without {} {} would not survive as many further failures as were asked for"},
+     "without {}, {} would not tolerate the requested number of additional failures"},
     {"LAST_IN_SYNC_REPLICA", false, false, "{} has the last in-sync replica of {}"},
     {"RF_ONE", true, false, "{} has the only replica of {}"},
     {"RF_AT_MIN_ISR", true, true,
-     "without {} {} cannot be written with acks=all: they have no more replicas than "
-     "min.insync.replicas"},
+     "without {}, {} would reject writes with acks=all, because the replication factor is not "
+     "higher than min.insync.replicas"},
     {kMinIsrUnknown, false, true,
-     "whether {} can be spared is not known: min.insync.replicas of {} is not"},
+     "it is not known whether {} can be stopped, because min.insync.replicas of {} is not known"},
 }};
 
 const HarmRow* find_row(std::string_view code) {
@@ -49,28 +50,30 @@ const HarmRow* find_row(std::string_view code) {
 std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node) {
     std::vector<Blocker> blockers;
     if (!is_fresh(view, node.heard)) {
-        blockers.push_back({.code = "NODE_SILENT",
-                            .message = fmt::format("the agent of {} is not heard{}{}", node.name,
-                                                   node.silence.empty() ? "" : ": ", node.silence),
-                            .node = node.name,
-                            .unknown = true});
+        blockers.push_back(
+            {.code = "NODE_SILENT",
+             .message = fmt::format("the agent of {} is not responding{}{}", node.name,
+                                    node.silence.empty() ? "" : ": ", node.silence),
+             .node = node.name,
+             .unknown = true});
     } else if (node.on_hold) {
         blockers.push_back(
             {.code = "NODE_ON_HOLD",
-             .message = fmt::format("{} is on hold: {}", node.name,
+             .message = fmt::format("{} is on maintenance hold: {}", node.name,
                                     node.reason.empty() ? "release it first" : node.reason),
              .node = node.name});
     } else if (!node.incarnation.empty() && node.state != "SERVING") {
-        blockers.push_back(
-            {.code = "NODE_NOT_SERVING",
-             .message = fmt::format("{} is {}: a JVM in its start is never stopped for being slow",
-                                    node.name, node.state),
-             .node = node.name});
-    } else if (!node.next_start_held.empty() && node.state == "SERVING") {
-        blockers.push_back({.code = kCannotStartAgain,
-                            .message = fmt::format("{} runs and could not start again: {}",
-                                                   node.name, node.next_start_held),
+        blockers.push_back({.code = "NODE_NOT_SERVING",
+                            .message = fmt::format("{} is {}; Ballast does not stop a JVM that is "
+                                                   "still starting, even if the start is slow",
+                                                   node.name, node.state),
                             .node = node.name});
+    } else if (!node.next_start_held.empty() && node.state == "SERVING") {
+        blockers.push_back(
+            {.code = kCannotStartAgain,
+             .message = fmt::format("{} is running, but its next start would be blocked: {}",
+                                    node.name, node.next_start_held),
+             .node = node.name});
     }
     return blockers;
 }
@@ -85,8 +88,8 @@ std::vector<Blocker> broker_blockers(const ClusterView& view) {
     }
     if (!view.kafka.controller) {
         blockers.push_back({.code = "CONTROLLER_UNKNOWN",
-                            .message = "Kafka names no controller, and nobody else moves the "
-                                       "leaders of a broker that stops",
+                            .message = "Kafka has no active controller, so leadership cannot move "
+                                       "away from a broker that stops",
                             .unknown = true});
     }
     return blockers;

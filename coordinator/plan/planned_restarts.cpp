@@ -30,8 +30,10 @@ std::vector<Finding> tell_planned(const ClusterView& view, const PlannedRestarts
              .severity = is_up ? Severity::info : Severity::warning,
              .message = fmt::format("{} {} as planned, {} of {} ({})", name, planned.does, place,
                                     planned.total, planned.operation),
-             .next_step = planned.trouble ? "ballast operations explain"
-                                          : "nothing needs you; ballast operations watch shows it",
+             .next_step =
+                 planned.trouble
+                     ? "run `ballast operations explain`"
+                     : "no action is needed; run `ballast operations watch` to follow the progress",
              .blocks_restart = true,
              .nodes = {name},
              .partitions = {}});
@@ -48,7 +50,8 @@ std::vector<Finding> tell_planned(const ClusterView& view, const PlannedRestarts
 void excuse_planned(const PlannedRestarts& planned, std::vector<Finding>& findings) {
     for (auto& finding : findings) {
         if (!planned.nodes.empty() && std::ranges::find(kPass, finding.code) != kPass.end()) {
-            finding.next_step = fmt::format("{} waits until that is over", planned.operation);
+            finding.next_step = fmt::format(
+                "no action is needed yet; {} waits until this has cleared", planned.operation);
         }
     }
 }

@@ -118,9 +118,11 @@ class Maker {
             }
         }
         if (moving.count > 0) {
-            auto why = blocker("REASSIGNING", fmt::format("{} move already: wait until they are "
-                                                          "there",
-                                                          words(moving)));
+            auto why = blocker(
+                "REASSIGNING",
+                fmt::format(
+                    "a reassignment is already in progress for {}; wait until it has finished",
+                    words(moving)));
             why.partitions = std::move(moving);
             plan_.refused.push_back(std::move(why));
         }
@@ -166,8 +168,8 @@ class Maker {
             if (!is_there && !leaves(id)) {
                 plan_.refused.push_back(
                     blocker("BROKER_DOWN",
-                            fmt::format("kafka-{0} does not serve: start it, or have its replicas "
-                                        "made elsewhere (--leave kafka-{0})",
+                            fmt::format("kafka-{0} is not serving; start it, or re-create its "
+                                        "replicas on other brokers with --leave kafka-{0}",
                                         id),
                             fmt::format("kafka-{}", id)));
             }
@@ -187,8 +189,8 @@ class Maker {
             const auto least = topic->min_isr.value_or(0);
             if (options_.replicas < least) {
                 plan_.refused.push_back(blocker(
-                    "UNDER_MIN_ISR", fmt::format("{} has min.insync.replicas={}: lower that "
-                                                 "first, or keep at least {} replicas",
+                    "UNDER_MIN_ISR", fmt::format("{} has min.insync.replicas={}; lower that "
+                                                 "setting first, or keep at least {} replicas",
                                                  topic->name, least, least)));
             }
             // Nothing else moves then.
@@ -221,10 +223,10 @@ class Maker {
             for (const auto place : result.stuck) {
                 stuck.add(table_.name(place));
             }
-            auto why = blocker("NO_PLACE", fmt::format("no broker that is left may have a replica "
-                                                       "of {}: each has one already, or too "
-                                                       "little room",
-                                                       words(stuck)));
+            auto why = blocker("NO_PLACE",
+                               fmt::format("no remaining broker can take a replica of {}: each one "
+                                           "already has a replica or has too little disk space",
+                                           words(stuck)));
             why.partitions = std::move(stuck);
             plan_.refused.push_back(std::move(why));
             return;
@@ -243,16 +245,16 @@ class Maker {
             const auto* const topic = find_topic(given.topic);
             const auto number = static_cast<std::uint32_t>(given.partition);
             if (topic == nullptr || number >= topic->count) {
-                plan_.refused.push_back(
-                    blocker("NO_SUCH_PARTITION",
-                            fmt::format("there is no {}-{}", given.topic, given.partition)));
+                plan_.refused.push_back(blocker(
+                    "NO_SUCH_PARTITION",
+                    fmt::format("there is no partition {}-{}", given.topic, given.partition)));
                 continue;
             }
             for (const auto id : given.to) {
                 if (!is_registered(view_.kafka, id)) {
-                    plan_.refused.push_back(
-                        blocker("NO_SUCH_BROKER", fmt::format("{}-{}: there is no broker {} now",
-                                                              given.topic, given.partition, id)));
+                    plan_.refused.push_back(blocker(
+                        "NO_SUCH_BROKER", fmt::format("{}-{}: broker {} is not registered in Kafka",
+                                                      given.topic, given.partition, id)));
                 }
             }
             auto move = move_of(topic->first + number);

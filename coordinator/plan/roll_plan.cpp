@@ -97,7 +97,7 @@ class Roll {
             } else if (!is_of(node->role, options_.role)) {
                 plan_.refused.push_back(
                     {.code = "OTHER_ROLE",
-                     .message = fmt::format("{} is of the role {}, and only another one is meant",
+                     .message = fmt::format("{} has the role {}, which is not the requested role",
                                             name, to_string(node->role)),
                      .node = name});
             }
@@ -147,11 +147,11 @@ class Roll {
             std::ranges::move(stop.costs, std::back_inserter(plan_.costs));
             plan_.batches.push_back(
                 {.nodes = {node->name},
-                 .why = !is_spared ? "nobody keeps the metadata meanwhile, as allowed"
+                 .why = !is_spared ? "the quorum is unavailable during this restart, as allowed"
                         : leads(node) && servers_.size() > 1
-                            ? "the leader: last, when all followers are synced"
-                            : "one server at a time: the majority stays, and it is synced before "
-                              "the next",
+                            ? "the leader restarts last, when all followers are in sync"
+                            : "servers restart one at a time to keep the quorum, and each is in "
+                              "sync before the next",
                  .expected = kServerRestart});
         }
     }
@@ -235,13 +235,14 @@ class Roll {
                 largest = std::max(largest, harm.replicas[broker]);
                 if (broker == controller) {
                     plan_.last = batch.nodes.back();
-                    plan_.last_why = "it is the controller: last, so that it moves once";
+                    plan_.last_why =
+                        "the active controller restarts last, so that the role moves only once";
                 }
             }
             batch.why = why(brokers, names, most);
             if (std::ranges::any_of(brokers,
                                     [&](auto broker) { return !harm.allowed[broker].empty(); })) {
-                batch.why += ", but for those that may be unavailable";
+                batch.why += ", except partitions for which downtime was allowed";
             }
             batch.expected = kBrokerRestart + std::chrono::duration_cast<std::chrono::seconds>(
                                                   kPerReplica * largest);
@@ -256,7 +257,7 @@ class Roll {
                                : std::string("min.insync.replicas");
         if (brokers.size() == 1) {
             return fmt::format("every partition keeps {} without it{}", keeps,
-                               most == 1 ? "; one at a time, as asked" : "");
+                               most == 1 ? "; one at a time, as requested" : "");
         }
         const auto& rack = names.at(brokers.front())->rack;
         const bool one_rack =
@@ -264,7 +265,7 @@ class Roll {
                 return names.at(broker)->rack == rack;
             });
         return fmt::format("{} brokers{}: every partition keeps {} without all of them",
-                           brokers.size(), one_rack ? " of rack " + rack : "", keeps);
+                           brokers.size(), one_rack ? " in rack " + rack : "", keeps);
     }
 
     BrokerSet voters() const {

@@ -23,9 +23,9 @@ std::vector<Blocker> brokers_down(const ClusterView& view, const EnsembleWords& 
         }
         blockers.push_back(
             {.code = heard ? fmt::format("BROKERS_AND_{}_TOGETHER", words.prefix) : "NODE_SILENT",
-             .message = heard ? fmt::format("{} is {}: no {} is stopped while a broker is down",
+             .message = heard ? fmt::format("{} is {}; no {} can be stopped while a broker is down",
                                             node.name, node.state, words.member)
-                              : fmt::format("what {} does is not known", node.name),
+                              : fmt::format("the state of {} is not known", node.name),
              .node = node.name,
              .unknown = !heard});
     }
@@ -67,8 +67,8 @@ std::vector<Blocker> partitions_that_wait(const ClusterView& view, const Ensembl
     if (waiting.count > 0) {
         blockers.push_back({.code = "UNDER_MIN_ISR",
                             .message = fmt::format(
-                                "{} {} below min.insync.replicas: no {} is stopped until enough "
-                                "replicas are back in sync",
+                                "{} {} below min.insync.replicas; no {} can be stopped until "
+                                "enough replicas are back in sync",
                                 words(waiting), waiting.count == 1 ? "is" : "are", server.member),
                             .partitions = waiting});
     }

@@ -84,11 +84,11 @@ std::optional<Blocker> clients_waiting(const ClusterView& view, std::chrono::mil
     if (node == nullptr || *node->clients_wait < limit) {
         return std::nullopt;
     }
-    return Blocker{
-        .code = "CLIENTS_WAIT",
-        .message = fmt::format("a record that {}'s canary wrote waits for {:.1f} s", node->name,
-                               std::chrono::duration<double>(*node->clients_wait).count()),
-        .node = node->name};
+    return Blocker{.code = "CLIENTS_WAIT",
+                   .message = fmt::format(
+                       "a record written by the canary of {} has been waiting for {:.1f} s",
+                       node->name, std::chrono::duration<double>(*node->clients_wait).count()),
+                   .node = node->name};
 }
 
 std::optional<Blocker> just_gone_silent(const ClusterView& view) {
@@ -96,10 +96,11 @@ std::optional<Blocker> just_gone_silent(const ClusterView& view) {
         if (one.silence.empty() || !is_fresh(view, one.heard)) {
             return std::nullopt;
         }
-        return Blocker{.code = "NODE_SILENT",
-                       .message = fmt::format("{} does not answer just now: {}", name, one.silence),
-                       .node = name,
-                       .unknown = true};
+        return Blocker{
+            .code = "NODE_SILENT",
+            .message = fmt::format("{} has just stopped responding: {}", name, one.silence),
+            .node = name,
+            .unknown = true};
     };
     for (const auto& node : view.nodes) {
         if (auto found = blocker(node.name, node)) {

@@ -13,11 +13,12 @@ struct NewDefault {
 };
 // Of Kafka 4, without those that Ballast sets itself.
 constexpr std::array kNewDefaults{
-    NewDefault{"log.message.timestamp.after.max.ms",
-               "1 hour, no longer unlimited: records with later timestamps are refused"},
-    NewDefault{"group.coordinator.threads", "4, no longer 1"},
-    NewDefault{"group.coordinator.rebalance.protocols", "classic and the new ones"},
-    NewDefault{"group.consumer.migration.policy", "bidirectional, no longer disabled"},
+    NewDefault{
+        "log.message.timestamp.after.max.ms",
+        "1 hour instead of unlimited; records with timestamps further in the future are rejected"},
+    NewDefault{"group.coordinator.threads", "4 instead of 1"},
+    NewDefault{"group.coordinator.rebalance.protocols", "classic plus the new protocols"},
+    NewDefault{"group.consumer.migration.policy", "bidirectional instead of disabled"},
 };
 
 }  // namespace
@@ -29,23 +30,22 @@ std::vector<std::string> upgrade_notes(const document::Document& from,
         return {};
     }
     std::vector<std::string> notes{
-        "Kafka 4 refuses clients older than Kafka 2.1; `ballast jmx kafka-0 "
-        "'kafka.network:name=DeprecatedRequestsPerSec,*'` shows who would be",
-        "Kafka 4 refuses SCRAM logins from librdkafka before 2.6.1, which kcat and the Python, Go "
-        "and .NET clients of Confluent use: upgrade those clients first",
-        "Kafka 4 needs Java 17 and logs by log4j 2: appenders of your own for log4j 1 may not "
-        "load"};
+        "Kafka 4 rejects clients older than Kafka 2.1; run `ballast jmx kafka-0 "
+        "'kafka.network:name=DeprecatedRequestsPerSec,*'` to find affected clients",
+        "Kafka 4 rejects SCRAM authentication from librdkafka before 2.6.1, which kcat and "
+        "Confluent's Python, Go and .NET clients use; upgrade those clients first",
+        "Kafka 4 requires Java 17 and uses Log4j 2; custom Log4j 1 appenders may not load"};
     const auto& config = to.kafka.config;
     for (const auto& [key, change] : kNewDefaults) {
         if (!config.contains(key)) {
-            notes.push_back(fmt::format("the default of {} is {}", key, change));
+            notes.push_back(fmt::format("the default of {} is now {}", key, change));
         }
     }
     if (const auto own = config.find("metric.reporters");
         own != config.end() && !own->second.contains("JmxReporter")) {
         notes.emplace_back(
-            "metric.reporters has to name org.apache.kafka.common.metrics.JmxReporter now, or "
-            "metrics go missing");
+            "metric.reporters must now include org.apache.kafka.common.metrics.JmxReporter, or "
+            "metrics will be missing");
     }
     return notes;
 }

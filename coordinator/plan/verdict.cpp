@@ -31,26 +31,31 @@ struct TroubleRow {
 // The worst first.
 constexpr std::array<TroubleRow, kTroubleKinds> kTroubles{{
     {Trouble::offline, "OFFLINE_PARTITIONS", Severity::critical, true, false,
-     "{} without a leader: they can be neither read nor written",
-     "start the brokers that have their replicas"},
+     "there is no leader for {}, so reads and writes fail",
+     "start the brokers that host these partitions"},
     {Trouble::under_min_isr, "UNDER_MIN_ISR", Severity::critical, true, true,
-     "{} below min.insync.replicas: writes with acks=all fail",
+     "the ISR of {} is below min.insync.replicas, so writes with acks=all fail",
      "start the brokers that are down and wait until their replicas are in sync"},
     {Trouble::min_isr_unknown, "MIN_ISR_UNKNOWN", Severity::unknown, true, true,
-     "min.insync.replicas is not known of {}", "look at `failure` in GET /v1/cluster"},
+     "min.insync.replicas is not known for {}",
+     "check `snapshot.failure` in the response of GET /v1/cluster"},
     {Trouble::at_min_isr, "AT_MIN_ISR", Severity::warning, true, true,
-     "{} with no in-sync replica to spare",
-     "wait until the missing replicas are in sync: until then none of their brokers may stop"},
+     "the ISR of {} is at min.insync.replicas, so losing one more replica blocks writes with "
+     "acks=all",
+     "wait until the missing replicas are in sync; until then, none of the brokers in the ISR can "
+     "be stopped"},
     {Trouble::under_replicated, "UNDER_REPLICATED", Severity::warning, false, false,
-     "{} with replicas that are not in sync", "start the brokers that are down, or wait"},
-    {Trouble::reassigning, "REASSIGNING", Severity::info, false, false, "{} being reassigned", ""},
+     "some replicas of {} are not in sync",
+     "start the brokers that are down, or wait for the replicas to catch up"},
+    {Trouble::reassigning, "REASSIGNING", Severity::info, false, false,
+     "a reassignment is in progress for {}", ""},
     {Trouble::rf_one, "RF_ONE", Severity::info, true, false,
-     "{} with one replica: unavailable whenever its broker restarts",
-     "raise their replication factor, or allow it with --allow-unavailable"},
+     "the replication factor of {} is 1, so a restart of the broker makes the data unavailable",
+     "raise the replication factor, or accept the downtime with --allow-unavailable"},
     {Trouble::rf_at_min_isr, "RF_AT_MIN_ISR", Severity::info, true, true,
-     "{} with no more replicas than min.insync.replicas: no write with acks=all whenever one of "
-     "their brokers restarts",
-     "raise their replication factor, or allow it with --allow-unavailable"},
+     "the replication factor of {} is not higher than min.insync.replicas, so writes with acks=all "
+     "fail whenever one of the brokers restarts",
+     "raise the replication factor, or accept the downtime with --allow-unavailable"},
 }};
 
 void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
@@ -59,6 +64,8 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
     const MinIsr min_isr(view.kafka);
     std::array<NamedPartitions, kTroubles.size()> found;
     std::bitset<kTroubles.size()> by_brokers;  // some get their min.insync.replicas from leaders
+    std::bitset<kTroubles.size()>
+        with_leaving;  // some have an in-sync replica that is being removed
     for (std::size_t place = 0; place < table.partitions(); ++place) {
         const auto partition = table.at(place);
         const auto troubles = troubles_of(partition, min_isr, alive);
@@ -70,16 +77,25 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
         if (table.topics()[partition.topic].min_isr == kOfTheLeader) {
             by_brokers |= troubles;
         }
+        if ((partition.isr & partition.removing) != 0) {
+            with_leaving |= troubles;
+        }
     }
     for (const auto& row : kTroubles) {
         const auto kind = static_cast<std::size_t>(row.trouble);
         auto& partitions = found.at(kind);
         if (partitions.count > 0) {
             const bool differs = by_brokers.test(kind) && row.of_min_isr;
+            const bool counts_isr =
+                row.trouble == Trouble::at_min_isr || row.trouble == Trouble::under_min_isr;
+            const auto* const note = counts_isr && with_leaving.test(kind)
+                                         ? "; replicas that a reassignment is removing are not "
+                                           "counted, although Kafka still lists them in the ISR"
+                                         : "";
             findings.push_back({.code = std::string(row.code),
                                 .severity = row.severity,
                                 .message = fmt::format(fmt::runtime(row.words), words(partitions)) +
-                                           (differs ? min_isr.differences() : ""),
+                                           (differs ? min_isr.differences() : "") + note,
                                 .next_step = std::string(row.next_step),
                                 .blocks_restart = row.blocks_restart,
                                 .nodes = {},
@@ -103,19 +119,22 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
     };
     if (!is_fresh(view, node.heard)) {
         add("NODE_SILENT", Severity::warning, true,
-            fmt::format("the agent of {} is not heard{}{}", node.name,
+            fmt::format("the agent of {} is not responding{}{}", node.name,
                         node.silence.empty() ? "" : ": ", node.silence),
-            "ballast status tells whether it runs");
+            "run `ballast status` to check whether the agent is running");
         return;
     }
     if (node.on_hold) {
-        add("NODE_ON_HOLD", Severity::info, true, fmt::format("{} is on hold", node.name),
+        add("NODE_ON_HOLD", Severity::info, true,
+            fmt::format("{} is on maintenance hold", node.name),
             fmt::format("ballast node release {}", node.name));
     }
     if (!node.next_start_held.empty() && node.state == "SERVING") {
         add(kCannotStartAgain, Severity::warning, true,
-            fmt::format("{} runs and could not start again: {}", node.name, node.next_start_held),
-            fmt::format("mend that before anything ends it: ballast node show {}", node.name));
+            fmt::format("{} is running, but its next start would be blocked: {}", node.name,
+                        node.next_start_held),
+            fmt::format("fix this before the node restarts; run `ballast node show {}` for details",
+                        node.name));
     }
     const bool is_stuck = node.state == "HELD" || node.state == "BACKOFF" || node.state == "FROZEN";
     if (is_planned && !is_stuck) {
@@ -132,16 +151,18 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
     const bool registered = is_registered(view.kafka, node.id);
     if (node.role == Role::kafka && has_fresh_metadata(view) && node.ready && !registered) {
         add("BROKER_NOT_REGISTERED", Severity::warning, true,
-            fmt::format("{} serves by its agent's word and is not registered in Kafka", node.name),
-            fmt::format("if it stays so, look at its session with {}: ballast logs {}",
+            fmt::format(
+                "the agent reports {} as serving, but the broker is not registered in Kafka",
+                node.name),
+            fmt::format("if this persists, check its session with {} in `ballast logs {}`",
                         has_controllers(view) ? "the controllers" : "ZooKeeper", node.name));
     }
     if (node.role == Role::kafka && has_fresh_metadata(view) && node.state != "SERVING" &&
         registered) {
         add("EVIDENCE_DISAGREES", Severity::warning, true,
-            fmt::format("{} is {} by its agent's word and still registered in Kafka", node.name,
-                        node.state),
-            fmt::format("it passes when its session with {} ends",
+            fmt::format("the agent reports {} as {}, but the broker is still registered in Kafka",
+                        node.name, node.state),
+            fmt::format("this clears when its session with {} expires",
                         has_controllers(view) ? "the controllers" : "ZooKeeper"));
     }
 }
@@ -157,9 +178,10 @@ void add_lost_votes(const ClusterView& view, std::vector<Finding>& findings) {
                 {.code = "CONTROLLER_WITHOUT_VOTE",
                  .severity = Severity::warning,
                  .message =
-                     node.name +
-                     (only_observes ? " has no vote on the metadata"
-                                    : " has another disk than the one that votes on the metadata"),
+                     node.name + (only_observes
+                                      ? " is an observer, not a voter, in the controller quorum"
+                                      : " has a different metadata directory than the one "
+                                        "registered for its voter in the controller quorum"),
                  .next_step = "ballast node replace " + node.name,
                  .blocks_restart = !only_observes,
                  .nodes = {node.name},
@@ -170,20 +192,21 @@ void add_lost_votes(const ClusterView& view, std::vector<Finding>& findings) {
 
 void add_snapshot(const ClusterView& view, std::vector<Finding>& findings) {
     for (auto& missing : missing_facts(view)) {
-        findings.push_back({.code = missing.code,
-                            .severity = Severity::unknown,
-                            .message = missing.message,
-                            .next_step = "what is said of partitions is as old as that",
-                            .blocks_restart = true,
-                            .nodes = {},
-                            .partitions = {}});
+        findings.push_back(
+            {.code = missing.code,
+             .severity = Severity::unknown,
+             .message = missing.message,
+             .next_step = "partition information may be missing or outdated until this clears",
+             .blocks_restart = true,
+             .nodes = {},
+             .partitions = {}});
     }
     if (has_fresh_metadata(view) && !view.kafka.controller) {
         findings.push_back({.code = "CONTROLLER_UNKNOWN",
                             .severity = Severity::warning,
-                            .message = "Kafka names no controller",
-                            .next_step = "it passes when one is elected; ballast logs --grep "
-                                         "controller",
+                            .message = "Kafka has no active controller",
+                            .next_step = "this clears when a controller is elected; if it "
+                                         "persists, run `ballast logs --grep controller`",
                             .blocks_restart = true,
                             .nodes = {},
                             .partitions = {}});
@@ -206,23 +229,23 @@ void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
     const int possible = ensemble.serving + static_cast<int>(ensemble.doubts.size());
     if (possible < ensemble.majority()) {
         add(ensemble.code("NO_MAJORITY"), Severity::critical,
-            fmt::format("{} of {} {}s serve, and {} are needed", ensemble.serving, ensemble.wanted,
-                        member, ensemble.majority()),
+            fmt::format("{} of {} {}s are serving, but a quorum needs {}", ensemble.serving,
+                        ensemble.wanted, member, ensemble.majority()),
             fmt::format("start the {}s that are down; never start them with empty volumes",
                         ensemble.words == &words_of(Role::zookeeper) ? "server" : "node"));
         return;
     }
     if (!ensemble.down.empty()) {
         add(ensemble.code("NO_SPARE"), Severity::warning,
-            fmt::format("{} of {} {}s serve", ensemble.serving, ensemble.wanted, member),
-            "start the others: until then no node may stop");
+            fmt::format("{} of {} {}s are serving", ensemble.serving, ensemble.wanted, member),
+            "start the ones that are down; until then, no other node can be stopped");
     }
     for (const auto& doubt : ensemble.doubts) {
         const auto* const node = find_node(view, doubt.node);
         // Else told of the node: silent, or not ready.
         if (node != nullptr && is_fresh(view, node->heard) && node->state == "SERVING") {
             add(doubt.code, Severity::warning, doubt.message,
-                "ballast node show " + doubt.node + " has its server's own words");
+                "run `ballast node show " + doubt.node + "` to see what the server itself reports");
         }
     }
     if (!ensemble.doubts.empty()) {
@@ -230,19 +253,20 @@ void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
     }
     if (ensemble.down.empty() && ensemble.wanted - 1 < ensemble.majority()) {
         add(ensemble.code("FEW_SERVERS"), Severity::info,
-            fmt::format("{} {}{}: Kafka waits whenever one restarts", ensemble.wanted, member,
-                        ensemble.wanted == 1 ? "" : "s"),
-            "run three, or allow it with --allow-unavailable");
+            fmt::format(
+                "the quorum has only {} {}{}, so it is unavailable during each restart of a member",
+                ensemble.wanted, member, ensemble.wanted == 1 ? "" : "s"),
+            "run three members, or accept the downtime with --allow-unavailable");
     }
     if (!ensemble.leader) {
         add(ensemble.code("LEADER_UNKNOWN"), Severity::warning,
-            fmt::format("no {}, or more than one, says it leads", member),
-            "it passes when one is elected");
+            fmt::format("no {} reports being the leader, or more than one does", member),
+            "this clears when a leader is elected");
     } else if (!ensemble.standalone && ensemble.synced_followers != ensemble.serving - 1) {
         add(ensemble.code("FOLLOWERS_NOT_SYNCED"), Severity::warning,
-            fmt::format("{} of {} followers are synced", ensemble.synced_followers.value_or(0),
+            fmt::format("{} of {} followers are in sync", ensemble.synced_followers.value_or(0),
                         ensemble.serving - 1),
-            "wait until they are");
+            "wait until all followers are in sync");
     }
 }
 

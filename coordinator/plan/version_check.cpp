@@ -107,7 +107,7 @@ class Checker {
                                              const std::string& value) const {
         if (crosses(kSegmentMinimumSince) && std::ranges::count(kInternalSegmentKeys, key) > 0 &&
             is_small_segment(value)) {
-            return fmt::format("write {} or more", kSegmentMinimum);
+            return fmt::format("use {} or more", kSegmentMinimum);
         }
         if (crosses(kKafka4) && key.ends_with(".class") &&
             trim(value).starts_with(kRemovedOAuthPackage)) {

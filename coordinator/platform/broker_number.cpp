@@ -52,11 +52,11 @@ net::awaitable<std::optional<Notice>> BrokerNumber::look(PodKeeper& keeper, Clus
     }
     auto next = with_nodes_of(Role::kafka, present, wanted);
     if (next.document.kafka.replicas < present.nodes.voting_brokers) {
-        co_return Notice{
-            .code = "DOCUMENT_NOT_APPLIED",
-            .message = fmt::format("kafka.replicas: {} brokers are controllers, too, and stay",
-                                   present.nodes.voting_brokers),
-            .next_step = "take it back with `helm upgrade`"};
+        co_return Notice{.code = "DOCUMENT_NOT_APPLIED",
+                         .message = fmt::format("kafka.replicas: {} brokers are also KRaft "
+                                                "controllers (combined mode) and cannot be removed",
+                                                present.nodes.voting_brokers),
+                         .next_step = "revert the change with `helm upgrade`"};
     }
     const auto differences = fmt::format(
         "kafka.replicas: {} -> {}", present.document.kafka.replicas, next.document.kafka.replicas);
@@ -97,7 +97,7 @@ net::awaitable<std::optional<Notice>> BrokerNumber::resize(
     if (!resized) {
         co_return Notice{.code = "KUBERNETES_REFUSES", .message = resized.error().message};
     }
-    coordinator.tell(fmt::format("the cluster has {} brokers from now on", brokers));
+    coordinator.tell(fmt::format("the cluster now has {} brokers", brokers));
     co_await coordinator.offer(document);
     co_return std::nullopt;  // the next look finds the mark changed
 }

@@ -46,11 +46,14 @@ std::vector<Notice> rack_notices(const Machines& machines, const ClusterView& vi
         notices.push_back(
             {.code = "MACHINE_WITHOUT_RACK",
              .message = fmt::format(
-                 "machines have no label {}, and their brokers no rack: {}{}", label,
-                 join(words, ", "),
-                 others_have_one ? "; while others have one, Kafka makes no new topics" : ""),
-             .next_step = fmt::format("kubectl label node {} {}=ZONE, then: ballast roll --node {}",
-                                      join(names, " "), label, join(brokers, " "))});
+                 "some Kubernetes nodes have no label {}, so their brokers have no rack: {}{}",
+                 label, join(words, ", "),
+                 others_have_one
+                     ? "; Kafka cannot create topics while only some brokers have a rack"
+                     : ""),
+             .next_step =
+                 fmt::format("run `kubectl label node {} {}=ZONE`, then `ballast roll --node {}`",
+                             join(names, " "), label, join(brokers, " "))});
     }
     std::vector<std::string> elsewhere;
     std::vector<std::string> brokers;
@@ -58,17 +61,17 @@ std::vector<Notice> rack_notices(const Machines& machines, const ClusterView& vi
         const auto machine = machines.find(node.name);
         if (machine != machines.end() && runs_elsewhere(node, machine->second)) {
             brokers.push_back(node.name);
-            elsewhere.push_back(fmt::format("{} ({}, and {} is in {})", node.name,
+            elsewhere.push_back(fmt::format("{} ({}, but {} is in {})", node.name,
                                             node.rack.empty() ? "no rack" : node.rack,
                                             machine->second.name, machine->second.rack));
         }
     }
     if (!elsewhere.empty()) {
-        notices.push_back(
-            {.code = "RACK_OUTDATED",
-             .message = "brokers run with another rack than their machines have by now: " +
-                        join(elsewhere, ", "),
-             .next_step = "ballast roll --node " + join(brokers, " ")});
+        notices.push_back({.code = "RACK_OUTDATED",
+                           .message = "some brokers are running with a rack that differs from that "
+                                      "of their Kubernetes node: " +
+                                      join(elsewhere, ", "),
+                           .next_step = "ballast roll --node " + join(brokers, " ")});
     }
     return notices;
 }
@@ -76,8 +79,8 @@ std::vector<Notice> rack_notices(const Machines& machines, const ClusterView& vi
 net::awaitable<Result<std::string>> BrokerRacks::ask(ClusterNode node) {
     if (label_.empty()) {
         co_return fail(ErrorKind::not_found,
-                       "the coordinator was not told which label of a machine is a rack: the "
-                       "chart's kafka.rack.topologyKey is not set");
+                       "the coordinator does not know which Kubernetes node label is the rack, "
+                       "because the chart value kafka.rack.topologyKey is not set");
     }
     auto seen = co_await machine_of(node);
     if (!seen) {
@@ -117,10 +120,11 @@ net::awaitable<void> BrokerRacks::look(const std::vector<ClusterNode>& nodes) {
 std::vector<Notice> BrokerRacks::notices(const ClusterView& view) const {
     auto notices = rack_notices(machines_, view, label_);
     if (!refusal_.empty()) {
-        notices.push_back({.code = "RACKS_NOT_SEEN",
-                           .message = "racks are not known: " + refusal_,
-                           .next_step = "the chart gives this right where kafka.rack.topologyKey "
-                                        "is set: have `helm upgrade` make its ClusterRole"});
+        notices.push_back(
+            {.code = "RACKS_NOT_SEEN",
+             .message = "the racks cannot be read: " + refusal_,
+             .next_step = "set kafka.rack.topologyKey and run `helm upgrade`, so that the chart "
+                          "creates the ClusterRole with this permission"});
     }
     return notices;
 }
@@ -129,7 +133,8 @@ net::awaitable<Result<Machine>> BrokerRacks::machine_of(ClusterNode node) const 
     CO_TRY(const auto pod, co_await api_.ask({.resource = kPods, .name = host_of(node.address)}));
     const auto name = pod["spec"]["nodeName"].asString();
     if (name.empty()) {
-        co_return fail(ErrorKind::not_found, "the pod of " + node.name + " is on no machine yet");
+        co_return fail(ErrorKind::not_found,
+                       "the pod of " + node.name + " is not scheduled on a Kubernetes node yet");
     }
     CO_TRY(const auto machine, co_await api_.ask({.resource = kMachines, .name = name}));
     co_return Machine{.name = name,

@@ -15,8 +15,9 @@ constexpr std::chrono::seconds kAgain{10};
 
 Notice not_applied(const std::string& differences, const std::string& why, std::string next_step) {
     return {.code = "DOCUMENT_NOT_APPLIED",
-            .message = fmt::format("the chart's document changed and is not applied, {}: {}", why,
-                                   differences),
+            .message = fmt::format(
+                "the chart's cluster configuration has changed but is not applied {}: {}", why,
+                differences),
             .next_step = std::move(next_step)};
 }
 
@@ -24,35 +25,36 @@ Notice not_applied(const std::string& differences, const std::string& why, std::
 
 std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,
                                  WallTime now) {
-    constexpr const char* kTakeBack = "correct it, or take it back, with `helm upgrade`";
+    constexpr const char* kTakeBack = "correct or revert the change with `helm upgrade`";
     if (!begun) {
         const auto& error = begun.error();
         if (error.code == "OPERATION_ACTIVE") {
             return std::nullopt;  // its turn comes
         }
         if (error.code == "MAY_LOSE_RECORDS") {
-            return not_applied(differences, "since records may be lost by it",
-                               "`ballast apply /cluster/cluster.yaml` in the coordinator's pod "
-                               "says that they may");
+            return not_applied(differences, "because it can cause records to be lost",
+                               "to accept that, run `ballast apply /cluster/cluster.yaml` in the "
+                               "coordinator's pod");
         }
         if (error.code == "LESS_SECURITY") {
-            return not_applied(differences, "since the cluster would be less secure",
-                               "`ballast apply /cluster/cluster.yaml --allow-less-security` in the "
-                               "coordinator's pod says that it may");
+            return not_applied(differences, "because it weakens security",
+                               "to accept that, run `ballast apply /cluster/cluster.yaml "
+                               "--allow-less-security` in the coordinator's pod");
         }
         if (error.code == "NOT_WHILE_IT_RUNS") {  // its words are for who has `ballast down`
-            return not_applied(differences, "since not all of it can change while the cluster runs",
+            return not_applied(differences,
+                               "because some of it cannot change while the cluster is running",
                                kTakeBack);
         }
-        return not_applied(differences, "for now: " + error.message, kTakeBack);
+        return not_applied(differences, "yet, because " + error.message, kTakeBack);
     }
     // The cluster's document follows a moment after the last step.
     if (!is_over(begun->state) || (begun->ended && now - *begun->ended < kAgain)) {
         return std::nullopt;
     }
     const auto why = begun->state == OperationState::done
-                         ? fmt::format("since {} was taken back", begun->id)
-                         : fmt::format("since {} ended: {}", begun->id, begun->message);
+                         ? fmt::format("because {} was rolled back", begun->id)
+                         : fmt::format("because {} ended ({})", begun->id, begun->message);
     return not_applied(differences, why, kTakeBack);
 }
 
@@ -62,8 +64,8 @@ std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,
         return std::nullopt;
     }
     return not_applied(
-        differences, fmt::format("since it waits for {} UTC", window->text()),
-        "`ballast apply /cluster/cluster.yaml` in the coordinator's pod does it now");
+        differences, fmt::format("until the maintenance window {} UTC", window->text()),
+        "to apply it now, run `ballast apply /cluster/cluster.yaml` in the coordinator's pod");
 }
 
 net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present,

@@ -16,8 +16,8 @@ Result<void> check_name(const std::string& name, const std::string& cluster,
                         const std::string& file) {
     return name == cluster
                ? Result<void>()
-               : fail(ErrorKind::invalid,
-                      fmt::format("{}: the cluster is {}, and {} is wanted", file, name, cluster));
+               : fail(ErrorKind::invalid, fmt::format("{}: the cluster name is {}, but must be {}",
+                                                      file, name, cluster));
 }
 
 }  // namespace
@@ -51,10 +51,11 @@ Result<ClusterFiles> parse_cluster_files(const std::string& document, const std:
     files.nodes = *std::move(nodes);
     TRY_VOID(check_name(files.nodes.cluster, cluster, nodes_file));
     if (files.nodes.coordinator.empty()) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("{}: /coordinator is missing: the name of the coordinator's "
-                                "service is wanted",
-                                nodes_file));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format(
+                "{}: /coordinator is missing; it must be the name of the coordinator's Service",
+                nodes_file));
     }
     return files;
 }

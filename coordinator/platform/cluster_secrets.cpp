@@ -68,7 +68,8 @@ Result<std::optional<Secret>> read_secret(const KubernetesApi& api, const std::s
     for (const auto& key : data.getMemberNames()) {
         const auto text = data[key].isString() ? from_base64(data[key].asString()) : std::nullopt;
         if (!text) {
-            return fail(ErrorKind::invalid, fmt::format("Secret {}: {} is no base64", name, key));
+            return fail(ErrorKind::invalid,
+                        fmt::format("Secret {}: {} is not valid base64", name, key));
         }
         secret.texts[key] = *text;
     }
@@ -153,11 +154,11 @@ Result<bool> keep_once(const KubernetesApi& api, const ClusterNodes& cluster,
     TRY(const auto authority, read_secret(api, authority_name));
     TRY(auto nodes, read_secret(api, nodes_name));
     if (!authority && nodes) {
-        return fail(ErrorKind::refused,
-                    fmt::format("Secret {} is missing, and with it the certificate authority that "
-                                "the nodes trust: put it back, or delete Secret {}, too, and then "
-                                "all pods of the cluster",
-                                authority_name, nodes_name));
+        return fail(
+            ErrorKind::refused,
+            fmt::format("Secret {} is missing, and it holds the CA that the nodes trust; restore "
+                        "it, or delete Secret {} as well and then delete all pods of the cluster",
+                        authority_name, nodes_name));
     }
     const auto operators = files_of_operators(folder);
     auto pairs = files_of_nodes(folder, cluster);
@@ -192,8 +193,10 @@ Result<void> keep_secrets(const KubernetesApi& api, const ClusterNodes& cluster,
             return {};
         }
     }
-    return fail(ErrorKind::unreachable,
-                fmt::format("others change the Secrets of {} again and again", cluster.cluster));
+    return fail(
+        ErrorKind::unreachable,
+        fmt::format("cannot update the Secrets of {}, because another client keeps changing them",
+                    cluster.cluster));
 }
 
 }  // namespace ballast::coordinator

@@ -45,8 +45,8 @@ Result<void> keep_inventory(const KubernetesApi& api, const std::string& cluster
                             const std::string& operation, const std::string& text) {
     if (text.size() > kInventoryBytes) {
         return fail(ErrorKind::refused,
-                    fmt::format("{} KiB are more than Kubernetes keeps in an object: `ballast "
-                                "export` writes it to a file",
+                    fmt::format("{} KiB is more than a Kubernetes object can hold; run `ballast "
+                                "export` to save the inventory to a file",
                                 text.size() >> 10U));
     }
     const auto name = inventories_of(cluster);

@@ -61,7 +61,7 @@ class ConfigMapJournal final : public OperationJournal {
             if (operation) {
                 operations.emplace(operation->number, *std::move(operation));
             } else {  // what is under way is seen at the agents
-                fmt::print(stderr, "ConfigMap {}: {} is left out: {}\n", name_, key,
+                fmt::print(stderr, "ConfigMap {}: skipping {}: {}\n", name_, key,
                            operation.error().message);
             }
         }
@@ -174,7 +174,8 @@ class ConfigMapJournal final : public OperationJournal {
     std::unexpected<Error> replaced() const {
         return fail(
             ErrorKind::refused,
-            fmt::format("ConfigMap {}: another coordinator of this cluster writes it", name_),
+            fmt::format("ConfigMap {}: another coordinator of this cluster is writing to it",
+                        name_),
             "JOURNAL_IN_USE");
     }
 };

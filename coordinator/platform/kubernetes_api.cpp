@@ -86,8 +86,8 @@ Result<KubernetesApi::Place> KubernetesApi::place_of_pod() {
     const auto number = port == nullptr ? std::nullopt : parse_integer(port);
     if (host == nullptr || !number || *number < 1 || *number > 65'535) {
         return fail(ErrorKind::invalid,
-                    "this is no pod of Kubernetes: KUBERNETES_SERVICE_HOST and "
-                    "KUBERNETES_SERVICE_PORT are not set");
+                    "the coordinator is not running in a Kubernetes pod: KUBERNETES_SERVICE_HOST "
+                    "and KUBERNETES_SERVICE_PORT are not set");
     }
     return Place{.server = {.address = host, .port = static_cast<std::uint16_t>(*number)}};
 }
@@ -118,7 +118,7 @@ net::awaitable<Result<Json::Value>> KubernetesApi::ask(KubernetesCall call) cons
         co_await http::request(place_.server, std::move(context), std::move(request), kAnswer);
     if (!response) {
         co_return std::unexpected(
-            in_context(std::move(response).error(), "Kubernetes' API server"));
+            in_context(std::move(response).error(), "the Kubernetes API server"));
     }
     if (response->status >= 300) {
         co_return std::unexpected(explain(call, *response));
@@ -129,8 +129,8 @@ net::awaitable<Result<Json::Value>> KubernetesApi::ask(KubernetesCall call) cons
 Error KubernetesApi::explain(const KubernetesCall& call, const http::Response& response) const {
     const auto* const verb = method_of(call.verb).verb;
     const auto words = words_of(response);
-    const auto place =
-        call.resource.in_namespace ? "in the namespace " + name_space_ : std::string("at all");
+    const auto place = call.resource.in_namespace ? "in the namespace " + name_space_
+                                                  : std::string("in the Kubernetes cluster");
     switch (response.status) {
         case 401:
             return {ErrorKind::refused, "Kubernetes does not accept this pod's token: " + words,

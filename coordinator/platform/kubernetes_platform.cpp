@@ -49,9 +49,11 @@ bool may_pass(const Error& error) {
 }
 
 std::unexpected<Error> kept_by_chart(std::string_view what) {
-    return fail(ErrorKind::refused,
-                fmt::format("in Kubernetes the chart's values are the document: {}", what),
-                "KEPT_BY_CHART");
+    return fail(
+        ErrorKind::refused,
+        fmt::format("in Kubernetes, the cluster configuration comes from the chart's values: {}",
+                    what),
+        "KEPT_BY_CHART");
 }
 
 class KubernetesPlatform final : public Platform {
@@ -102,10 +104,12 @@ class KubernetesPlatform final : public Platform {
             }
             std::ranges::move(racks_->notices(coordinator.view()), std::back_inserter(notices));
             if (!outdated_.empty()) {
-                notices.push_back({.code = "PODS_OUTDATED",
-                                   .message = "pods are as the chart was before its upgrade: " +
-                                              join(outdated_, ", "),
-                                   .next_step = "ballast roll replaces them"});
+                notices.push_back(
+                    {.code = "PODS_OUTDATED",
+                     .message =
+                         "these pods still use the pod template from before the chart upgrade: " +
+                         join(outdated_, ", "),
+                     .next_step = "run `ballast roll` to replace them"});
             }
             if (auto wish = co_await look_at_wish(coordinator)) {
                 notices.push_back(*std::move(wish));
@@ -114,7 +118,7 @@ class KubernetesPlatform final : public Platform {
             pause.expires_after(next.value_or(kAfterError));
             (void)co_await pause.async_wait(net::as_tuple(net::use_awaitable));
         }
-        coordinator.start_anew("another coordinator of this cluster is in charge");
+        coordinator.start_anew("another coordinator has taken control of this cluster");
     }
 
     net::awaitable<Result<bool>> replace(std::string name, Preparing first) override {
@@ -132,7 +136,9 @@ class KubernetesPlatform final : public Platform {
         const auto chart = read_cluster_files(in_.files, in_.cluster, &present);
         if (!chart ||
             !document::differences(as_wished(chart->document), as_wished(wanted)).empty()) {
-            return kept_by_chart("`helm upgrade` changes it, and it is applied by itself");
+            return kept_by_chart(
+                "change them with `helm upgrade`, and the coordinator applies the change "
+                "automatically");
         }
         return {};
     }
@@ -156,7 +162,7 @@ class KubernetesPlatform final : public Platform {
     }
 
     Result<std::vector<Revision>> revisions() override {
-        return kept_by_chart("`helm history` has its revisions");
+        return kept_by_chart("run `helm history` to list the revisions");
     }
 
     Result<void> keep_inventory(const std::string& operation, const std::string& text) override {
@@ -206,8 +212,9 @@ class KubernetesPlatform final : public Platform {
         outdated_.clear();
         for (const auto& node : *nodes) {
             if (node.never_ran && (co_await replace(node.name, {})).value_or(false)) {
-                coordinator.tell(node.name +
-                                 ": its pod never ran, and is made as the chart is now");
+                coordinator.tell(
+                    node.name +
+                    ": its pod never started and is being recreated from the current chart");
             } else {
                 outdated_.push_back(node.name);
             }
@@ -270,7 +277,8 @@ class KubernetesPlatform final : public Platform {
         if (!wanted) {
             co_return Notice{
                 .code = "DOCUMENT_INVALID",
-                .message = "the chart's document is not applied: " + wanted.error().message,
+                .message = "the chart's cluster configuration is invalid and is not applied: " +
+                           wanted.error().message,
                 .next_step = "correct it with `helm upgrade`"};
         }
         auto wish = as_wished(wanted->document);
@@ -278,7 +286,8 @@ class KubernetesPlatform final : public Platform {
             const ClusterFiles present{.document = present_document(), .nodes = files_.nodes};
             if (auto step = next_quorum_step(present, *wanted, coordinator.view());
                 step.files || step.votes || !step.waits.empty()) {
-                auto closed = wait_for(in_.window, "who keeps the metadata", SystemClock().wall());
+                auto closed = wait_for(in_.window, "the controllers or ZooKeeper servers",
+                                       SystemClock().wall());
                 co_return closed
                     ? closed
                     : co_await take_quorum_step(std::move(step), *keeper_, coordinator);

@@ -47,7 +47,7 @@ class LocalPlatform final : public Platform {
         }
         const auto aside =
             fmt::format("{}.damaged-{}", file.string(), to_rfc3339(SystemClock().wall()));
-        fmt::print(stderr, "{}; put aside as {}\n", journal.error().message, aside);
+        fmt::print(stderr, "{}; the file was moved to {}\n", journal.error().message, aside);
         std::error_code failed;
         std::filesystem::rename(file, aside, failed);
         std::filesystem::rename(file.string() + "-wal", aside + "-wal", failed);
@@ -63,7 +63,7 @@ class LocalPlatform final : public Platform {
             const auto now = co_await run_blocking(coordinator.disk,
                                                    [file = identity()] { return read_file(file); });
             if (now && *now != known_) {
-                coordinator.start_anew("its list of nodes has changed");
+                coordinator.start_anew("the list of nodes has changed");
                 co_return;
             }
         }
@@ -93,7 +93,8 @@ class LocalPlatform final : public Platform {
     }
 
     boost::asio::awaitable<Result<std::string>> rack_of(std::string) override {
-        co_return fail(ErrorKind::not_found, "the racks of this cluster are in its document");
+        co_return fail(ErrorKind::not_found,
+                       "the racks of this cluster are set in its cluster configuration");
     }
 
   private:

@@ -37,9 +37,9 @@ SetChange plan_node_set(const NodeSet& set, int members) {
     }
     // A new StatefulSet has one pod, and nobody set that.
     if (members != 0 && change.pods && set.pods != 1) {
-        change.undone =
-            fmt::format("somebody set the StatefulSet of {} to {} pods: it has {} again",
-                        to_string(set.role), set.pods, right);
+        change.undone = fmt::format(
+            "the StatefulSet of {} was scaled to {} pods outside Ballast and has been reset to {}",
+            to_string(set.role), set.pods, right);
     }
     return change;
 }

@@ -56,7 +56,7 @@ net::awaitable<Result<std::chrono::milliseconds>> PodKeeper::look(
         if (!mark_) {
             mark_ = std::move(known);  // somebody deleted it: it is written again below
         } else if (!mark_->claims.empty() && !has_same_nodes(mark_->files.nodes, files.nodes)) {
-            coordinator.start_anew("the cluster has other nodes now");
+            coordinator.start_anew("the nodes of the cluster have changed");
             co_return kPeriod;
         }
     }
@@ -171,7 +171,8 @@ net::awaitable<Result<void>> PodKeeper::look_at_birth(const ClusterFiles& files,
         case BirthStep::take_back:
             CO_TRY_VOID(co_await take_mark_back(found.own, files));
             if (!mark_) {
-                coordinator.start_anew("all volumes of the cluster are gone: a new one may begin");
+                coordinator.start_anew(
+                    "all volumes of the cluster are gone, so a new cluster can be bootstrapped");
             }
             break;
     }
@@ -200,8 +201,8 @@ net::awaitable<Result<void>> PodKeeper::grow(std::vector<Json::Value> claims,
             not_growing_.insert(name);
         }
         coordinator.tell(
-            grown ? fmt::format("{} grows to {}", name, *size)
-                  : fmt::format("{} does not grow to {}: {}", name, *size, grown.error().message));
+            grown ? fmt::format("expanding {} to {}", name, *size)
+                  : fmt::format("cannot expand {} to {}: {}", name, *size, grown.error().message));
     }
     co_return Result<void>{};
 }

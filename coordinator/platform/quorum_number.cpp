@@ -15,7 +15,7 @@ QuorumStep first_controllers_come(const ClusterFiles& present, const ClusterFile
                                   const ClusterView& view) {
     const auto plan = plan_migration(present.document, view, MigrationGoal::kraft);
     if (!plan.refused.empty() || view.kafka.cluster_id.empty()) {
-        return {.waits = plan.refused.empty() ? "no broker tells the cluster's id"
+        return {.waits = plan.refused.empty() ? "no broker reports the cluster ID"
                                               : plan.refused.front().message};
     }
     auto files = with_nodes_of(Role::controller, present, wanted.nodes);
@@ -34,7 +34,7 @@ QuorumStep migration_ends(const ClusterFiles& present, const ClusterFiles& wante
         std::ranges::all_of(nodes_of(view, goes_back ? Role::kafka : Role::controller),
                             [&](const NodeView* node) { return runs_in_phase(*node, phase); });
     if (!is_over) {
-        return {.waits = fmt::format("`ballast migrate {}` comes first",
+        return {.waits = fmt::format("run `ballast migrate {}` first",
                                      goes_back ? "revert" : "finalize")};
     }
     auto files =
@@ -50,7 +50,7 @@ QuorumStep voters_change(const ClusterFiles& present, const ClusterFiles& wanted
     const bool differs =
         present.document.controllers.replicas != wanted.document.controllers.replicas;
     if (!has_fresh_quorum(view)) {
-        return {.waits = differs ? "no leader of the controllers is heard" : ""};
+        return {.waits = differs ? "the leader of the controller quorum is not responding" : ""};
     }
     Work leave{.kind = OperationKind::remove_votes};
     Work join{.kind = OperationKind::add_votes};
@@ -101,9 +101,8 @@ boost::asio::awaitable<std::optional<Notice>> take_quorum_step(
             !resized) {
             co_return Notice{.code = "KUBERNETES_REFUSES", .message = resized.error().message};
         }
-        coordinator.tell(
-            fmt::format("the cluster has {} controllers and {} ZooKeeper servers from now on",
-                        document.controllers.replicas, document.zookeeper.replicas));
+        coordinator.tell(fmt::format("the cluster now has {} controllers and {} ZooKeeper servers",
+                                     document.controllers.replicas, document.zookeeper.replicas));
         co_await coordinator.offer(document::to_yaml(document));
     }
     if (step.waits.empty()) {
@@ -111,9 +110,10 @@ boost::asio::awaitable<std::optional<Notice>> take_quorum_step(
     }
     co_return Notice{
         .code = "DOCUMENT_NOT_APPLIED",
-        .message = "the chart's controllers and ZooKeeper servers are not the cluster's yet: " +
-                   step.waits,
-        .next_step = "see to that, or take it back with `helm upgrade`"};
+        .message =
+            "the chart's numbers of controllers and ZooKeeper servers are not applied yet: " +
+            step.waits,
+        .next_step = "resolve this, or revert the change with `helm upgrade`"};
 }
 
 }  // namespace ballast::coordinator

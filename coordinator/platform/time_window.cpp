@@ -65,10 +65,11 @@ Result<TimeWindow> TimeWindow::parse(std::string_view text) {
     window.days_.fill(!has_days);
     if (!begins || !ends || *begins == *ends ||
         (has_days && !take_days(all.substr(0, blank), window.days_))) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("'{}' is no window: write it like \"Sat 02:00-05:00\", \"Mon-Fri "
-                                "22:00-04:00\" or \"02:00-05:00\", in UTC",
-                                text));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("'{}' is not a valid maintenance window; use a UTC time range such as "
+                        "\"Sat 02:00-05:00\", \"Mon-Fri 22:00-04:00\" or \"02:00-05:00\"",
+                        text));
     }
     window.begins_ = *begins;
     window.ends_ = *ends;

@@ -32,7 +32,8 @@ std::vector<std::string> beyond_newest(std::vector<std::string> operations, std:
 
 Error not_kept(std::string_view operation, std::size_t most) {
     return {ErrorKind::not_found,
-            fmt::format("nothing is kept of the time before {}: only of the last {} operations",
+            fmt::format("there is no inventory from before {}; inventories are kept only for the "
+                        "last {} operations",
                         operation, most),
             {}};
 }

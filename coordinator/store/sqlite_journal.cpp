@@ -117,7 +117,7 @@ class SqliteJournal final : public OperationJournal {
             case SQLITE_BUSY:
             case SQLITE_LOCKED:
                 return fail(ErrorKind::refused,
-                            file_.string() + ": another coordinator of this cluster runs",
+                            file_.string() + ": another coordinator of this cluster is running",
                             "JOURNAL_IN_USE");
             case SQLITE_CORRUPT:
             case SQLITE_NOTADB:

@@ -86,8 +86,8 @@ std::optional<Notice> former_brokers_notice(const ClusterView& view) {
                 .message = fmt::format("kafka-{} is not a node of this cluster but has replicas "
                                        "of {}",
                                        id, words(held)),
-                .next_step =
-                    fmt::format("if it was removed: ballast rebalance --leave kafka-{}", id)};
+                .next_step = fmt::format(
+                    "if the broker was removed, run `ballast rebalance --leave kafka-{}`", id)};
         }
     }
     return std::nullopt;

@@ -36,7 +36,7 @@ TEST(CoordinatorIdentity, SaysWhatIsWrong) {
         {with_nodes(R"({"name":"a","role":"broker","id":0,"address":"127.0.0.1"})"), "broker"},
         {with_nodes(R"({"name":"a","role":"kafka","id":"0","address":"127.0.0.1"})"),
          "/nodes/0/id"},
-        {with_nodes(std::string(kBroker) + "," + kBroker), "kafka-0, kafka 0, is there twice"}};
+        {with_nodes(std::string(kBroker) + "," + kBroker), "kafka-0 (kafka 0) appears twice"}};
     for (const auto& [json, wanted] : cases) {
         const auto identity = parse_coordinator_identity(json);
         ASSERT_FALSE(identity) << json;

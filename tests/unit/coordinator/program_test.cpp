@@ -123,7 +123,7 @@ TEST_F(CoordinatorFolder, ThatLacksAKeyIsAnErrorWithItsName) {
 std::string run_behind(const std::filesystem::path& folder) {
     const auto log = (folder / "log").string();
     return "$B run --node-dir " + folder.string() + " >" + log +
-           " 2>&1 & for try in $(seq 600); do grep -qs watches " + log +
+           " 2>&1 & for try in $(seq 600); do grep -qs monitoring " + log +
            " && break; sleep 0.05; done; ";
 }
 
@@ -131,8 +131,8 @@ TEST_F(CoordinatorFolder, IsKeptUntilASignal) {
     const auto outcome = shell(run_behind(folder_) + "kill %1; wait %1; echo status $?; cat " +
                                (folder_ / "log").string());
     EXPECT_THAT(outcome.output, HasSubstr("status 0"));
-    EXPECT_THAT(outcome.output, HasSubstr("watches 2 nodes"));
-    EXPECT_THAT(outcome.output, HasSubstr("ends: signal 15"));
+    EXPECT_THAT(outcome.output, HasSubstr("is monitoring 2 nodes"));
+    EXPECT_THAT(outcome.output, HasSubstr("is shutting down: signal 15"));
 }
 
 TEST_F(CoordinatorFolder, WithAnAddressThatIsNoneOrTakenIsAnError) {
@@ -152,7 +152,7 @@ TEST_F(CoordinatorFolder, WithAnAddressThatIsNoneOrTakenIsAnError) {
 TEST_F(CoordinatorFolder, BelongsToOneCoordinator) {
     const auto outcome = shell(run_behind(folder_) + "$B run --node-dir " + folder_.string() +
                                "; echo status $?; kill %1; wait");
-    EXPECT_THAT(outcome.output, HasSubstr("another coordinator of this cluster runs"));
+    EXPECT_THAT(outcome.output, HasSubstr("another coordinator of this cluster is running"));
     EXPECT_THAT(outcome.output, HasSubstr("status 1"));
 }
 
@@ -166,8 +166,8 @@ TEST_F(CoordinatorFolder, IsKeptByAnInitThatStartsItAnewAndStopsIt) {
     const auto starts = [&] {
         int count = 0;
         const auto text = log();
-        for (auto at = text.find("watches"); at != std::string::npos;
-             at = text.find("watches", at + 1)) {
+        for (auto at = text.find("monitoring"); at != std::string::npos;
+             at = text.find("monitoring", at + 1)) {
             ++count;
         }
         return count;
@@ -184,7 +184,7 @@ TEST_F(CoordinatorFolder, IsKeptByAnInitThatStartsItAnewAndStopsIt) {
     int status = -1;
     EXPECT_TRUE(eventually([&] { return ::waitpid(init, &status, WNOHANG) == init; }));
     EXPECT_TRUE(WIFEXITED(status) && WEXITSTATUS(status) == 0) << status;
-    EXPECT_THAT(log(), HasSubstr("init was told to stop"));
+    EXPECT_THAT(log(), HasSubstr("the init process was asked to stop"));
 }
 
 }  // namespace

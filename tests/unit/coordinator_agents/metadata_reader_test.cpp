@@ -194,7 +194,7 @@ TEST_F(Reader, WithoutTheControllersWordNothingIsKnownOfMoves) {
     agents_[1]->silent_keys.clear();
     take();
     EXPECT_FALSE(view_.reassignments_known) << "it is not asked again at once";
-    EXPECT_EQ(view_.why_reassignments_unknown, "broker 1 is down or failed to answer a moment ago");
+    EXPECT_EQ(view_.why_reassignments_unknown, "broker 1 is down or recently failed to respond");
     clock_.now += 1min;
     take();
     EXPECT_TRUE(view_.reassignments_known);
@@ -260,7 +260,7 @@ TEST_F(Reader, KeepsTheLastSnapshotWithItsAge) {
         node.pid = 0;
     }
     take();
-    EXPECT_THAT(view_.failure, HasSubstr("no broker runs"));
+    EXPECT_THAT(view_.failure, HasSubstr("no agent reports a running broker"));
 }
 
 TEST_F(Reader, GivesLargerClustersMoreTime) {

@@ -50,7 +50,8 @@ TEST(SettingRules, LeaveWhatSomebodyHasSetByHand) {
     const auto verdict =
         judge_setting({"num.io.threads", "9"}, {entry("num.io.threads", {all})}, {});
     EXPECT_EQ(verdict.result, SettingClass::refused);
-    EXPECT_THAT(verdict.why, HasSubstr("set to 12 by hand"));
+    EXPECT_THAT(verdict.why,
+                HasSubstr("set to 12 as a dynamic broker configuration outside Ballast"));
     EXPECT_EQ(judge({"num.io.threads", "12"}, entry("num.io.threads", {all})), SettingClass::live)
         << "the document says so from now on";
     EXPECT_EQ(
@@ -87,7 +88,7 @@ TEST(SettingRules, TellARefusedValueFromARestart) {
         SettingClass::restart);
     const auto refused = judge_refusal(asked, "Invalid value x for configuration k");
     EXPECT_EQ(refused.result, SettingClass::refused);
-    EXPECT_THAT(refused.why, HasSubstr("Kafka refuses k: Invalid value"));
+    EXPECT_THAT(refused.why, HasSubstr("Kafka rejects k: Invalid value"));
 }
 
 TEST(SettingRules, GoToAnotherNumberOfThreadsInSteps) {

@@ -112,7 +112,8 @@ TEST(AccessOf, AWrongTokenIsNotPassedOverForACertificate) {
 TEST(AccessOf, TellsWhatToShow) {
     Api api;
     const auto refused = api.call("GET", "/v1/health", {});
-    EXPECT_THAT(message_of(refused), HasSubstr("a bearer token, a login or a client certificate"));
+    EXPECT_THAT(message_of(refused),
+                HasSubstr("a bearer token, a session or a client certificate"));
     EXPECT_THAT(refused.headers, ::testing::Contains(::testing::Pair("WWW-Authenticate",
                                                                      "Bearer realm=\"ballast\"")));
 }

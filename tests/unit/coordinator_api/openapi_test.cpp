@@ -201,6 +201,52 @@ TEST_F(OpenApi, DocumentsAreAsItSays) {
     EXPECT_EQ(diff("kafka: {replica: 5}")["error"]["code"], "INVALID_DOCUMENT");
 }
 
+TEST_F(OpenApi, EachChangeOfADiffHasKeyOldAndNewValue) {
+    api.document.name = "demo";
+    api.document.kafka.config = {
+        {"num.io.threads", "8"}, {"num.network.threads", "4"}, {"plugin.password", "hunter2"}};
+    auto wanted = api.document;
+    wanted.kafka.config = {{"num.io.threads", "16"},
+                           {"num.partitions", "6"},
+                           {"plugin.password", "hunter4"},
+                           {"plugin.token", "hunter5"}};
+    Json::Value request;
+    request["document"] = ballast::document::to_yaml(wanted);
+    const auto response = api.order("/v1/diff", to_json(request));
+    ASSERT_EQ(response.status, 200) << response.body;
+    EXPECT_THAT(wrong_with(response, "post", "/v1/diff"), IsEmpty());
+    EXPECT_THAT(response.body, testing::Not(HasSubstr("hunter")));
+
+    using Values = std::pair<Json::Value, Json::Value>;
+    std::map<std::string, Values> values;
+    const auto answer = json(response);
+    for (const auto& change : answer["changes"]) {
+        values[change["key"].asString()] = {change["old"], change["new"]};
+    }
+    const Json::Value absent;
+    EXPECT_EQ(values["kafka.config.num.io.threads"], Values("8", "16"));
+    EXPECT_EQ(values["kafka.config.num.network.threads"], Values("4", absent));
+    EXPECT_EQ(values["kafka.config.num.partitions"], Values(absent, "6"));
+    EXPECT_EQ(values["kafka.config.plugin.password"], Values("(a secret)", "(a secret)"));
+    EXPECT_EQ(values["kafka.config.plugin.token"], Values(absent, "(a secret)"));
+}
+
+TEST_F(OpenApi, AMigrationOfAKraftClusterSaysThatItAlreadyRunsInKraftMode) {
+    api.document.zookeeper.replicas = 0;
+    api.view() = quorum_of(3, 3, {});
+    const auto* const already = "the cluster already runs in KRaft mode";
+    const auto plans = api.get_as_operator("/v1/migration");
+    EXPECT_THAT(wrong_with(plans, "get", "/v1/migration"), IsEmpty());
+    EXPECT_EQ(json(plans)["kraft"]["nothing_to_do"], already);
+    EXPECT_EQ(json(plans)["finalize"]["nothing_to_do"], already);
+    EXPECT_FALSE(json(plans)["revert"].isMember("nothing_to_do"));
+    EXPECT_THAT(json(plans)["revert"]["refused"][0].asString(), HasSubstr(already));
+
+    const auto refusal = api.order("/v1/operations", R"({"kind":"migrate","goal":"kraft"})");
+    EXPECT_EQ(code_of(refusal), "NOTHING_TO_DO");
+    EXPECT_EQ(message_of(refusal), already);
+}
+
 TEST_F(OpenApi, DriftIsAsItSays) {
     api.parts.drift = [](const BrokerSettings& documented)
         -> boost::asio::awaitable<Result<std::vector<SettingDrift>>> {
@@ -264,7 +310,7 @@ TEST_F(OpenApi, RevisionsAreAsItSays) {
     EXPECT_EQ(json(one)["text"], known.front().text);
     for (const auto* absent : {"5", "x", "0"}) {
         const auto none = api.get_as_operator(std::string("/v1/revisions/") + absent);
-        EXPECT_THAT(message_of(none), HasSubstr("3 to 4 are kept"));
+        EXPECT_THAT(message_of(none), HasSubstr("3 to 4 are available"));
     }
     EXPECT_EQ(json(api.get_as_operator("/v1/document"))["number"], 4);
 }
@@ -289,7 +335,8 @@ TEST_F(OpenApi, WhatSomebodyChangedMeanwhileIsNotTakenBack) {
         const auto refused = ask(path, kind + R"(,"against":3)");
         EXPECT_THAT(wrong_with(refused, "post", path), IsEmpty());
         EXPECT_EQ(code_of(refused), "CHANGED_MEANWHILE");
-        EXPECT_THAT(message_of(refused), HasSubstr("4 is in force since noon (apply-1, by ann)"));
+        EXPECT_THAT(message_of(refused),
+                    HasSubstr("the current revision is 4, applied at noon (apply-1, by ann)"));
         EXPECT_EQ(json(refused)["error"]["blockers"][0],
                   "kafka.config.num.partitions: (default) -> 2");
         EXPECT_LT(ask(path, kind + R"(,"against":4)").status, 300);

@@ -51,13 +51,13 @@ TEST(PlanRequest, SaysWhereItIsWrong) {
         {"", 400, "not JSON"},
         {"{", 400, "not JSON"},
         {"\"roll\"", 400, "not JSON"},
-        {"[]", 422, "an object is wanted"},
+        {"[]", 422, "expected an object"},
         {"{}", 422, "/kind"},
-        {R"({"kind":"scale"})", 422, "/kind: roll is wanted"},
+        {R"({"kind":"scale"})", 422, "/kind: must be roll,"},
         {R"({"kind":["roll"]})", 422, "/kind"},
         {R"({"kind":"roll","rolle":"kafka"})", 422, "/rolle: unknown member"},
         {R"({"kind":"roll","role":"observer"})", 422, "/role"},
-        {R"({"kind":"roll","role":null})", 422, "/role: null"},
+        {R"({"kind":"roll","role":null})", 422, "/role: must not be null"},
         {R"({"kind":"roll","nodes":"kafka-1"})", 422, "/nodes"},
         {R"({"kind":"roll","nodes":[1]})", 422, "/nodes"},
         {R"({"kind":"roll","max_parallel":0})", 422, "/max_parallel"},
@@ -106,15 +106,15 @@ TEST(OperationRequest, SaysWhereItIsWrong) {
     const std::string upgrade = R"({"kind":"agent-upgrade","nodes":["kafka-1"],"sha256":")" + kSha;
     const std::pair<std::string, const char*> cases[] = {
         {R"({"kind":"scale"})",
-         "/kind: roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes or "
-         "remove-votes is wanted"},
+         "/kind: must be roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes or "
+         "remove-votes"},
         {R"({"kind":"roll","binary":"/a"})", "/binary: unknown member"},
         {R"({"kind":"restart"})", "/nodes"},
         {R"({"kind":"restart","nodes":[]})", "/nodes"},
         {R"({"kind":"restart","nodes":["kafka-0"],"spare":1})", "/spare: unknown member"},
         {R"({"kind":"restart","nodes":["kafka-0"],"progress_deadline_seconds":5})", "from 30"},
         {upgrade + "\"}", "/binary"},
-        {upgrade + R"(","binary":"agent"})", "/binary: an absolute path"},
+        {upgrade + R"(","binary":"agent"})", "/binary: must be an absolute path"},
         {upgrade + R"(0","binary":"/agent"})", "/sha256"},
     };
     for (const auto& [body, said] : cases) {

@@ -78,20 +78,20 @@ TEST(Routes, SayWhatIsWrongWithAQuery) {
         const char* said;
     };
     const Case cases[] = {
-        {"/v1/health", {{"x", "1"}}, "there is no parameter 'x'"},
-        {"/v1/nodes", {{"x", "1"}}, "there is no parameter 'x'; there is none"},
+        {"/v1/health", {{"x", "1"}}, "unknown parameter 'x'"},
+        {"/v1/nodes", {{"x", "1"}}, "unknown parameter 'x'; this route takes no parameters"},
         {"/v1/topics", {{"limt", "1"}}, "did you mean 'limit'?"},
-        {"/v1/topics", {{"q", "1"}}, "there are under_replicated, "},
-        {"/v1/topics", {{"limit", "0"}}, "limit=0: an integer from 1 to 1000 is wanted"},
+        {"/v1/topics", {{"q", "1"}}, "the parameters are under_replicated, "},
+        {"/v1/topics", {{"limit", "0"}}, "limit=0: must be an integer from 1 to 1000"},
         {"/v1/topics", {{"limit", "1001"}}, "an integer from 1 to 1000"},
         {"/v1/topics", {{"limit", ""}}, "an integer from 1 to 1000"},
         {"/v1/topics", {{"limit", "9999999999999999999999"}}, "an integer"},
-        {"/v1/topics", {{"unavailable", "yes"}}, "unavailable=yes: true or false is wanted"},
+        {"/v1/topics", {{"unavailable", "yes"}}, "unavailable=yes: must be true or false"},
         {"/v1/may-stop", {}, "node is missing"},
         {"/v1/may-stop", {{"node", "kafka-0"}, {"spare", "-1"}}, "from 0 to 100"},
-        {"/v1/may-stop", {{"node", ""}}, "node=: a name is wanted, 1 to 249 letters"},
-        {"/v1/may-stop", {{"node", "kafka 0"}}, "a name is wanted"},
-        {"/v1/topics", {{"after", std::string(250, 'a')}}, "a name is wanted"},
+        {"/v1/may-stop", {{"node", ""}}, "node=: must be a name of 1 to 249 letters"},
+        {"/v1/may-stop", {{"node", "kafka 0"}}, "must be a name"},
+        {"/v1/topics", {{"after", std::string(250, 'a')}}, "must be a name"},
         {"/v1/events", {{"x", "1"}}, ""},
     };
     for (const auto& one : cases) {

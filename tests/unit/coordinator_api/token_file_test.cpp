@@ -39,7 +39,7 @@ TEST(Tokens, WhatIsWrongIsSaidWithoutTheToken) {
     const Case cases[] = {
         {"", "no token"},
         {"# nothing\n", "no token"},
-        {"viewer\n", "line 1: role:token"},
+        {"viewer\n", "line 1: the format must be role:token"},
         {"\nnode:abcdefghijklmnopqrst\n", "line 2: 'node' is not a role"},
         {"root:abcdefghijklmnopqrst\n", "'root' is not a role"},
         {"viewer:secret-short\n", "20 to 512"},
@@ -82,7 +82,7 @@ TEST(TokenFile, IsReadAgainWhenItChanges) {
     EXPECT_EQ(file.find("ABCDEFGHIJKLMNOPQRST")->role, http::Role::operator_);
     std::filesystem::remove(folder.tokens());
     EXPECT_FALSE(file.find("ABCDEFGHIJKLMNOPQRST"));
-    EXPECT_THAT(file.problem(), HasSubstr("cannot look at"));
+    EXPECT_THAT(file.problem(), HasSubstr("cannot access"));
     folder.write_tokens("viewer:abcdefghijklmnopqrst\n");
     EXPECT_TRUE(file.find("abcdefghijklmnopqrst"));
 }
@@ -92,7 +92,7 @@ TEST(TokenFile, ThatCannotBeUsedLetsNobodyIn) {
     folder.write_tokens("viewer:abcdefghijklmnopqrst\n", 0640);
     TokenFile file(folder.tokens());
     EXPECT_FALSE(file.find("abcdefghijklmnopqrst"));
-    EXPECT_THAT(file.problem(), HasSubstr("mode 0640): chmod 600"));
+    EXPECT_THAT(file.problem(), HasSubstr("mode 0640); run `chmod 600"));
     ASSERT_EQ(::chmod(folder.tokens().c_str(), 0600), 0);
     EXPECT_TRUE(file.find("abcdefghijklmnopqrst")) << "a change of the mode is a change";
     folder.write_tokens("viewer:abcdefghijklmnopqrst\nnonsense\n");

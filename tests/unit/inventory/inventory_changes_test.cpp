@@ -58,9 +58,11 @@ TEST(InventoryChanges, LeaveWhatTheyCannotOrShouldNotTouchAndSaySo) {
     const auto careful = compare(present, test::full_inventory(), false);
     EXPECT_TRUE(careful.is_empty());
     EXPECT_THAT(careful.left,
-                ElementsAre(HasSubstr("keeps its 12 partitions"), HasSubstr("keeps its 2 replicas"),
-                            HasSubstr("num.io.threads stays"), HasSubstr("a quota stays"),
-                            HasSubstr("1 ACLs stay")));
+                ElementsAre(HasSubstr("keeps its 12 partitions"),
+                            HasSubstr("keeps its replication factor of 2"),
+                            HasSubstr("num.io.threads is not in the file and is kept"),
+                            HasSubstr("a quota that is not in the file is kept"),
+                            HasSubstr("1 ACLs that are not in the file are kept")));
     const auto pruned = compare(present, test::full_inventory(), true);
     EXPECT_TRUE(pruned.new_topics.empty() && pruned.topics.empty()) << "a topic never goes";
     EXPECT_THAT(pruned.brokers, SizeIs(1));
@@ -84,7 +86,7 @@ TEST(LostSince, NamesWhatIsGoneOrChangedAndNothingNew) {
     present.topics["orders"].config.clear();
     present.logins.clear();
     EXPECT_EQ(lost_since(before, present),
-              (std::vector<std::string>{"topic orders", "login alice SCRAM-SHA-512"}));
+              (std::vector<std::string>{"topic orders", "SCRAM credential alice SCRAM-SHA-512"}));
 }
 
 }  // namespace

@@ -48,17 +48,17 @@ TEST(InventoryJson, SaysWhereItIsWrong) {
     EXPECT_THAT(refusal(R"({"topics":{},"topic":{}})"), HasSubstr("topic"));
     EXPECT_THAT(refusal(R"({"topics":{"a":{"replicas":1}}})"), HasSubstr("/topics/a/partitions"));
     EXPECT_THAT(refusal(R"({"topics":{"a":{"partitions":0,"replicas":1}}})"),
-                HasSubstr("/topics/a/partitions: 1 or more"));
+                HasSubstr("/topics/a/partitions: must be 1 or more"));
     EXPECT_THAT(refusal(R"({"topics":{"a":{"partitions":1,"replicas":1,"config":{"b":[]}}}})"),
                 HasSubstr("/topics/a/config/b"));
     EXPECT_THAT(refusal(R"({"topics":{},"brokers":[]})"), HasSubstr("/brokers"));
     EXPECT_THAT(refusal(R"({"topics":{},"quotas":[{"quotas":{}}]})"),
-                HasSubstr("/quotas/0: whose"));
+                HasSubstr("/quotas/0: must name a user"));
     EXPECT_THAT(refusal(R"({"topics":{},"quotas":[{"user":"a","quotas":{"b":"c"}}]})"),
-                HasSubstr("/quotas/0/quotas/b: a number"));
+                HasSubstr("/quotas/0/quotas/b: must be a number"));
     EXPECT_THAT(refusal(R"({"topics":{},"acls":[{"name":"a","principal":"User:b","resource":"TOPIC",
         "pattern":"LITERAL","operation":"REED","permission":"ALLOW"}]})"),
-                HasSubstr("/acls/0/operation: Kafka has no 'REED'"));
+                HasSubstr("/acls/0/operation: 'REED' is not a value that Kafka knows"));
 }
 
 }  // namespace

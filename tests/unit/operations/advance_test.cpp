@@ -287,7 +287,7 @@ TEST_F(Roll, HaltsAtOnceWhenAnAgentRefusesForItsNodeCouldNotStartAgain) {
         tick();
     }
     EXPECT_EQ(book.active()->state, OperationState::halted);
-    EXPECT_THAT(book.active()->message, HasSubstr("kafka-1 is not restarted: DISK_NEARLY_FULL"));
+    EXPECT_THAT(book.active()->message, HasSubstr("kafka-1 was not restarted: DISK_NEARLY_FULL"));
     EXPECT_EQ(std::ranges::find(book.active()->nodes, "kafka-1", &OperationNode::name)->tries, 1U);
     EXPECT_THAT(cluster.restarted, IsEmpty());
 
@@ -341,7 +341,7 @@ TEST_F(Roll, GoesOnOnlyWhenTheRestartedBrokerKnowsTheTopics) {
     ASSERT_FALSE(step.waits.empty());
     EXPECT_EQ(step.waits.front().code, "TOPICS_NOT_KNOWN");
     EXPECT_EQ(step.waits.front().message,
-              cluster.restarted.front() + " does not know the cluster's topics yet");
+              cluster.restarted.front() + " has not loaded the topic metadata yet");
     first.topics_known = true;
     ASSERT_TRUE(run());
     EXPECT_EQ(cluster.restarted.size(), 4U);
@@ -358,7 +358,7 @@ TEST_F(Roll, HaltsAtItsDeadlineAndNamesTheBrokerThatNeverLearnsTheTopics) {
     }
     EXPECT_EQ(book.active()->state, OperationState::halted);
     EXPECT_THAT(book.active()->message, AllOf(HasSubstr(cluster.restarted.front()),
-                                              HasSubstr("does not know the cluster's topics")));
+                                              HasSubstr("has not loaded the topic metadata")));
     EXPECT_EQ(cluster.restarted.size(), 1U);
 }
 

@@ -58,7 +58,7 @@ TEST_F(Roll, StopsNothingBeforeItIsMeasuredWhatClientsFeel) {
     EXPECT_EQ(step.waits.front().code, "CANARY_STARTS");
     ASSERT_TRUE(run());
     EXPECT_THAT(book.all().back().history,
-                Not(Contains(Field(&OperationEntry::text, HasSubstr("not known")))));
+                Not(Contains(Field(&OperationEntry::text, HasSubstr("cannot be measured")))));
 }
 
 TEST_F(Roll, ACanaryThatNeverMeasuresHoldsNothingUpAndIsNamed) {
@@ -69,10 +69,11 @@ TEST_F(Roll, ACanaryThatNeverMeasuresHoldsNothingUpAndIsNamed) {
         tick();
     }
     EXPECT_LE(cluster.now - began, seconds{15});
-    EXPECT_THAT(book.active()->history,
-                Contains(Field(&OperationEntry::text,
-                               "what clients of kafka-0 and of 3 more brokers feel is not "
-                               "known: it is starting")));
+    EXPECT_THAT(
+        book.active()->history,
+        Contains(Field(
+            &OperationEntry::text,
+            "the client impact on kafka-0 and 3 more brokers cannot be measured: it is starting")));
     EXPECT_TRUE(run());
 }
 

@@ -20,7 +20,7 @@ TEST(KeptInventories, KeepThoseOfTheLastOperations) {
     }
     EXPECT_EQ(kept.read("roll-21"), "21");
     EXPECT_EQ(kept.read("roll-2"), "2");
-    EXPECT_THAT(kept.read("roll-1").error().message, HasSubstr("only of the last 20"));
+    EXPECT_THAT(kept.read("roll-1").error().message, HasSubstr("only for the last 20"));
 }
 
 TEST(KeptInventories, AreWholeOrNotThereAfterACrash) {

@@ -72,7 +72,7 @@ TEST(OperationBook, ListsWhatAnAllowedOneCosts) {
     const auto begun = book.begin({.work = {.options = {.allow_unavailable = true}}}, view, kNow);
     ASSERT_TRUE(begun);
     EXPECT_THAT(begun->operation->history.back().text,
-                AllOf(HasSubstr("as allowed"), HasSubstr("single-0")));
+                AllOf(HasSubstr("downtime was allowed"), HasSubstr("single-0")));
 }
 
 TEST(OperationBook, TellsWhatIsNotKnownFromWhatIsNotSafe) {

@@ -234,7 +234,7 @@ TEST_F(Runner, SteersNothingThatItCannotKeep) {
         EXPECT_EQ(runner->book().active()->reason, "first");
         ASSERT_TRUE(wait(runner->steer("roll-1", OperationEvent::resume, "alice")));
     }
-    EXPECT_THAT(lines, Contains("roll-1: asked for by alice: first"));
+    EXPECT_THAT(lines, Contains("roll-1: requested by alice: first"));
 }
 
 TEST_F(Runner, DoesNothingForWhoIsGoneBeforeItsTurn) {

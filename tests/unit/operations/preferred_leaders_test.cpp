@@ -56,8 +56,9 @@ TEST_F(PreferredLeaders, ReturnToABrokerThatWasStartedByHand) {
     EXPECT_THAT(cluster.elections, IsEmpty()) << "not before it is in sync";
     run(20);
     EXPECT_THAT(cluster.elections, SizeIs(1));
-    EXPECT_THAT(events, ElementsAre(HasSubstr("2 leaders return to kafka-0"),
-                                    HasSubstr("back on kafka-0")));
+    EXPECT_THAT(events,
+                ElementsAre(HasSubstr("electing the preferred leaders of 2 partitions on kafka-0"),
+                            HasSubstr("restored on kafka-0")));
 }
 
 TEST_F(PreferredLeaders, ReturnAlsoWhereTheNextCoordinatorLooks) {
@@ -83,7 +84,8 @@ TEST_F(PreferredLeaders, AreGivenUpWhereTheyDoNotCome) {
     cluster.obeys_elections = false;
     restart("kafka-0");
     run(120);
-    EXPECT_THAT(events, ElementsAre(HasSubstr("return to kafka-0"), HasSubstr("did not return")));
+    EXPECT_THAT(events,
+                ElementsAre(HasSubstr("partitions on kafka-0"), HasSubstr("did not return")));
     const auto tried = cluster.elections.size();
     run(60);
     EXPECT_THAT(cluster.elections, SizeIs(tried));

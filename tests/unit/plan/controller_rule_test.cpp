@@ -23,6 +23,15 @@ TEST(ControllerRule, StopsOneControllerAtATimeEvenOfFive) {
     EXPECT_THAT(against_stop_of(view, {"kafka-1", "kafka-2"}), ElementsAre("CONTROLLERS_NO_SPARE"));
 }
 
+TEST(ControllerRule, NamesAllRequestedNodesWhenTheQuorumWouldBeLost) {
+    const std::vector<std::string> names{"kafka-0", "kafka-1"};
+    const auto blockers = may_stop_controllers(quorum_of(3, 3, {}), names, {}).blockers;
+    ASSERT_THAT(codes(blockers), ElementsAre("CONTROLLERS_NO_MAJORITY", "CONTROLLERS_NO_SPARE"));
+    EXPECT_EQ(blockers[0].message,
+              "stopping kafka-0, kafka-1 would leave only 1 of 3 controllers serving, but a quorum "
+              "needs 2");
+}
+
 // The leader's word is a moment old: it still calls it a follower.
 TEST(ControllerRule, AFrozenControllerCountsAsDown) {
     auto three = quorum_of(3, 3, {});

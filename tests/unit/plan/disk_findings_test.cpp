@@ -31,7 +31,7 @@ TEST_F(DiskFindings, TellOnWhichDayOneIsFull) {
     fill(2, 70, hours{10});
     const auto found = find_disk_troubles(view_);
     ASSERT_THAT(codes(found), ElementsAre("DISK_FILLS", "DISK_FILLS"));
-    EXPECT_THAT(found[0].message, HasSubstr("kafka-1 is full on Thu, 24 Dec"));
+    EXPECT_THAT(found[0].message, HasSubstr("kafka-1 will be full on Thu, 24 Dec"));
     EXPECT_EQ(found[0].severity, Severity::info);
     EXPECT_EQ(found[1].severity, Severity::warning);
     EXPECT_THAT(found[1].next_step, HasSubstr("ballast scale"));
@@ -42,7 +42,8 @@ TEST_F(DiskFindings, TellWhenOthersHaveRoom) {
     fill(1, 30);
     const auto found = find_disk_troubles(view_);
     ASSERT_THAT(codes(found), ElementsAre("DISKS_UNEVEN", "DISK_FILLS"));
-    EXPECT_THAT(found[0].message, HasSubstr("kafka-0 is 90 % full, that of kafka-1 30 %"));
+    EXPECT_THAT(found[0].message,
+                HasSubstr("kafka-0 is 90% full, while the disk of kafka-1 is 30% full"));
     EXPECT_THAT(found[1].next_step, HasSubstr("ballast rebalance"));
     view_.nodes[1].heard.reset();
     EXPECT_THAT(codes(find_disk_troubles(view_)), ElementsAre("DISK_FILLS"));

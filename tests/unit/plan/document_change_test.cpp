@@ -97,7 +97,7 @@ TEST(DocumentChange, GoesToAnotherVersionWithoutZooKeeperAtOnce) {
 TEST(DocumentChange, WalksAroundAVersionThatFailsBesideOthers) {
     const auto found = change("kafka: {version: 4.1.2}", "kafka: {version: 4.2.0}");
     ASSERT_THAT(found.refused, ::testing::SizeIs(1));
-    EXPECT_THAT(found.refused.front().message, HasSubstr("take 4.2.1 or later"));
+    EXPECT_THAT(found.refused.front().message, HasSubstr("use 4.2.1 or later"));
 }
 
 TEST(DocumentChange, MarksWhatMayCostRecords) {

@@ -117,8 +117,8 @@ TEST(DocumentSteps, AllElseChangesWithTheFirst) {
     const auto steps = documents_between({}, at_rest({}, wanted));
     ASSERT_EQ(steps.size(), 3U);
     EXPECT_EQ(steps.front().document.kafka.config.at("num.io.threads"), "9");
-    EXPECT_EQ(steps.front().what, "brokers open port 9089 for one another");
-    EXPECT_EQ(steps.back().what, "port 9091 closes");
+    EXPECT_EQ(steps.front().what, "brokers open port 9089 for inter-broker communication");
+    EXPECT_EQ(steps.back().what, "brokers close port 9091");
     wanted.security = {};
     const auto alone = documents_between({}, at_rest({}, wanted));
     ASSERT_EQ(alone.size(), 1U);

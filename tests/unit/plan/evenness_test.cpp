@@ -18,7 +18,7 @@ std::vector<TopicOf> twenty(const std::vector<std::int32_t>& replicas) {
 TEST(Evenness, TellsOfABrokerThatHasNothing) {
     const auto found = find_unevenness(cluster_of(3, 1, twenty({0, 1})));
     ASSERT_THAT(codes(found), ElementsAre("BROKERS_UNEVEN"));
-    EXPECT_THAT(found.front().message, HasSubstr("13 replicas on average, kafka-2 0"));
+    EXPECT_THAT(found.front().message, HasSubstr("13 replicas on average, but kafka-2 has 0"));
     EXPECT_THAT(found.front().next_step, HasSubstr("ballast rebalance"));
     EXPECT_THAT(find_unevenness(cluster_of(2, 1, twenty({0, 1}))), IsEmpty());
     EXPECT_THAT(find_unevenness(cluster_of(3, 1, {{"t", 1, {{{0}, {0}}}}})), IsEmpty()) << "few";

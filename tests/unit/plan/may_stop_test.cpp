@@ -116,7 +116,7 @@ TEST(MayStop, NamesThePartitionsInWords) {
     EXPECT_EQ(result.answer, Answer::no);
     ASSERT_THAT(codes(result.blockers), ElementsAre("UNDER_MIN_ISR"));
     EXPECT_THAT(result.blockers[0].message,
-                HasSubstr("without kafka-0 2 partitions (orders-0, orders-1)"));
+                HasSubstr("without kafka-0, 2 partitions (orders-0, orders-1)"));
     EXPECT_THAT(result.blockers[0].partitions.names, ElementsAre("orders-0", "orders-1"));
 }
 
@@ -263,8 +263,9 @@ TEST(MayStop, NoNodeThatCouldNotStartAgainWhateverIsAllowed) {
         const auto told = ask(view, {name}, {.allow_unavailable = true});
         EXPECT_EQ(told.answer, Answer::no);
         ASSERT_THAT(codes(told.blockers), ElementsAre("CANNOT_START_AGAIN"));
-        EXPECT_THAT(told.blockers[0].message, HasSubstr(name + " runs and could not start again: "
-                                                               "DISK_NEARLY_FULL: 3 MiB are free"));
+        EXPECT_THAT(told.blockers[0].message,
+                    HasSubstr(name + " is running, but its next start would be blocked: "
+                                     "DISK_NEARLY_FULL: 3 MiB are free"));
         EXPECT_EQ(ask(view, {"kafka-1"}).answer, Answer::yes) << "the others can be spared";
         take_down(view, name);
         EXPECT_EQ(ask(view, {name}).answer, Answer::yes) << "it does not run";

@@ -57,6 +57,15 @@ TEST(Migration, HasThePhasesThatAreLeft) {
     EXPECT_THAT(Migrating(kFinalized).phases(MigrationGoal::finalize), IsEmpty());
 }
 
+TEST(Migration, SaysWhyNoPhaseIsLeft) {
+    EXPECT_THAT(why_no_phase_is_left(Migrating(kMoved).document, MigrationGoal::kraft),
+                HasSubstr("the brokers already run in KRaft mode"));
+    EXPECT_THAT(why_no_phase_is_left(Migrating(kFinalized).document, MigrationGoal::finalize),
+                HasSubstr("already finalized"));
+    EXPECT_THAT(why_no_phase_is_left(document::Document{}, MigrationGoal::revert),
+                HasSubstr("no migration to revert"));
+}
+
 TEST(Migration, LetsZooKeeperGoOnlyAfterItsEnd) {
     for (const auto* const phase : {&kMoved, &kFinalized}) {
         Migrating cluster(*phase);

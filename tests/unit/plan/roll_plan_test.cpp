@@ -70,7 +70,7 @@ TEST(PlanRoll, RacksGoTogether) {
     EXPECT_THAT(batches(plan), ElementsAre(Names{"kafka-1", "kafka-4", "kafka-7"},
                                            Names{"kafka-2", "kafka-5", "kafka-8"},
                                            Names{"kafka-3", "kafka-6", "kafka-0"}));
-    EXPECT_THAT(plan.batches[0].why, HasSubstr("3 brokers of rack b"));
+    EXPECT_THAT(plan.batches[0].why, HasSubstr("3 brokers in rack b"));
 }
 
 TEST(PlanRoll, NoMoreAtOnceThanAsked) {

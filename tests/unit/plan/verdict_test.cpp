@@ -59,7 +59,7 @@ TEST(Judge, BelowTheMinimumAndWithoutALeaderIsUnsafe) {
                 ElementsAre("OFFLINE_PARTITIONS", "UNDER_MIN_ISR", "UNDER_REPLICATED"));
     EXPECT_THAT(health.findings[0].partitions.names, ElementsAre("b-0"));
     EXPECT_THAT(health.findings[1].partitions.names, ElementsAre("a-0", "b-0"));
-    EXPECT_THAT(health.findings[0].message, HasSubstr("1 partition (b-0) without a leader"));
+    EXPECT_THAT(health.findings[0].message, HasSubstr("there is no leader for 1 partition (b-0)"));
 }
 
 TEST(Judge, WhatCanNeverSpareAReplicaIsToldAndNotWrong) {
@@ -96,7 +96,8 @@ TEST(Judge, APlannedRestartIsToldAsSuchAndFirst) {
     EXPECT_EQ(health.verdict, Verdict::degraded) << "who waits for OK goes on waiting";
     EXPECT_THAT(codes(health.findings), ElementsAre("PLANNED_RESTART", "AT_MIN_ISR"));
     EXPECT_EQ(health.findings[0].message, "kafka-2 restarts as planned, 4 of 6 (roll-3)");
-    EXPECT_EQ(health.findings[1].next_step, "roll-3 waits until that is over");
+    EXPECT_EQ(health.findings[1].next_step,
+              "no action is needed yet; roll-3 waits until this has cleared");
 }
 
 TEST(Judge, WhatGoesWrongInAPlannedRestartIsToldAllTheSame) {
@@ -117,6 +118,24 @@ TEST(Judge, AReplicaThatIsBeingAddedIsNotMissing) {
                 AllOf(Contains("REASSIGNING"), Not(Contains("UNDER_REPLICATED"))));
     EXPECT_THAT(codes(judge(view).findings), Contains("AT_MIN_ISR"))
         << "one of the healthy_three in-sync replicas is about to go";
+}
+
+TEST(Judge, SaysThatAReplicaBeingRemovedIsNotCounted) {
+    const auto message = [](const ClusterView& view, const std::string& code) {
+        const auto findings = judge(view).findings;
+        const auto found = std::ranges::find(findings, code, &Finding::code);
+        return found == findings.end() ? "no such finding" : found->message;
+    };
+    const auto* const note = "replicas that a reassignment is removing are not counted";
+    const auto with_isr = [](const std::vector<std::int32_t>& isr) {
+        return cluster_of(4, 3, {{"t", 2, {{{0, 1, 2, 3}, isr}}, {3}, {0}}});
+    };
+    EXPECT_THAT(message(with_isr({0, 1, 2}), "AT_MIN_ISR"), HasSubstr(note));
+    EXPECT_THAT(message(with_isr({0, 1}), "UNDER_MIN_ISR"), HasSubstr(note));
+    EXPECT_THAT(message(with_isr({0, 1, 2}), "REASSIGNING"), Not(HasSubstr(note)));
+    EXPECT_THAT(message(with_isr({1, 2}), "AT_MIN_ISR"),
+                AllOf(HasSubstr("t-0"), Not(HasSubstr(note))))
+        << "the replica being removed is not in the ISR anyway";
 }
 
 struct VerdictCase {

@@ -50,7 +50,7 @@ TEST(RackNotices, NameMachinesWithoutTheLabel) {
                                   Not(HasSubstr("topics")))));
     machines["kafka-1"].rack = "b";
     EXPECT_THAT(notice_words(rack_notices(machines, {}, kZoneLabel)),
-                ElementsAre(HasSubstr("Kafka makes no new topics")));
+                ElementsAre(HasSubstr("Kafka cannot create topics")));
 }
 
 TEST(RackNotices, NameBrokersThatRunWithAnotherRack) {
@@ -82,7 +82,7 @@ TEST(RackNotices, NameBrokersThatRunWithAnotherRack) {
     view.nodes = {rows[2].node};
     EXPECT_THAT(notice_words(rack_notices(machines, view, kZoneLabel)),
                 ElementsAre(AllOf(HasSubstr("RACK_OUTDATED"),
-                                  HasSubstr("kafka-0 (no rack, and worker-1 is in b)"),
+                                  HasSubstr("kafka-0 (no rack, but worker-1 is in b)"),
                                   HasSubstr("-> ballast roll --node kafka-0"))));
 }
 
@@ -133,7 +133,8 @@ TEST_F(BrokerRacksTest, FollowThePod) {
     EXPECT_THAT(notices(), ElementsAre(HasSubstr("worker-2 (kafka-0)")));
     EXPECT_EQ(ask(1).error().kind, ErrorKind::not_found) << "it has no pod";
     put_pod("demo-kafka-1", "");
-    EXPECT_THAT(ask(1).error().message, HasSubstr("kafka-1 is on no machine yet"));
+    EXPECT_THAT(ask(1).error().message,
+                HasSubstr("kafka-1 is not scheduled on a Kubernetes node yet"));
 }
 
 TEST_F(BrokerRacksTest, NameTheRightThatIsMissingAndWhoGivesIt) {

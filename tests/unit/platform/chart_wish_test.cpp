@@ -35,9 +35,9 @@ TEST(ChartWish, IsNoTroubleWhileItIsApplied) {
 
 TEST(ChartWish, ThatFailedOrWasTakenBackWaitsForAnother) {
     EXPECT_THAT(said(operation(OperationState::cancelled)),
-                AllOf(HasSubstr("since apply-3 ended: kafka-0 did not serve: kafka.memory"),
+                AllOf(HasSubstr("because apply-3 ended (kafka-0 did not serve): kafka.memory"),
                       HasSubstr("helm upgrade")));
-    EXPECT_THAT(said(operation(OperationState::done)), HasSubstr("apply-3 was taken back"));
+    EXPECT_THAT(said(operation(OperationState::done)), HasSubstr("apply-3 was rolled back"));
 }
 
 TEST(ChartWish, ThatIsRefusedSaysWhatWouldDoIt) {
@@ -48,7 +48,7 @@ TEST(ChartWish, ThatIsRefusedSaysWhatWouldDoIt) {
     EXPECT_THAT(said(fail(ErrorKind::refused, "`ballast down`", "NOT_WHILE_IT_RUNS")),
                 ::testing::Not(HasSubstr("ballast down")));
     EXPECT_THAT(said(fail(ErrorKind::unreachable, "no broker serves", "BROKER_DOWN")),
-                HasSubstr("for now: no broker serves"));
+                HasSubstr("not applied yet, because no broker serves"));
     EXPECT_EQ(said(fail(ErrorKind::refused, "roll-2 is running", "OPERATION_ACTIVE")), "");
 }
 

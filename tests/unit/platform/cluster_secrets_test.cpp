@@ -125,7 +125,7 @@ TEST_F(ClusterSecrets, AreNotMadeAnewForNodesThatTrustALostAuthority) {
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().kind, ErrorKind::refused);
     EXPECT_THAT(refused.error().message,
-                AllOf(HasSubstr("Secret demo-ca is missing"), HasSubstr("put it back")));
+                AllOf(HasSubstr("Secret demo-ca is missing"), HasSubstr("restore it")));
     EXPECT_TRUE(server_.object("secrets/demo-ca").isNull());
 }
 

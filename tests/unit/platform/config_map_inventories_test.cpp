@@ -24,7 +24,7 @@ TEST(ConfigMapInventories, KeepThoseOfTheLastOperations) {
     EXPECT_EQ(kept_inventory(api, "demo", "roll-6"), "6");
     EXPECT_EQ(kept_inventory(api, "demo", "roll-2"), "2");
     EXPECT_THAT(kept_inventory(api, "demo", "roll-1").error().message,
-                HasSubstr("only of the last 5"));
+                HasSubstr("only for the last 5"));
 }
 
 TEST(ConfigMapInventories, GiveWayWhereAnObjectHasNoRoom) {

@@ -100,7 +100,7 @@ TEST(KubernetesPlace, IsInTheVariablesOfAPod) {
         const ScopedVariable host("KUBERNETES_SERVICE_HOST", nullptr);
         const auto none = KubernetesApi::place_of_pod();
         ASSERT_FALSE(none);
-        EXPECT_THAT(none.error().message, HasSubstr("this is no pod of Kubernetes"));
+        EXPECT_THAT(none.error().message, HasSubstr("not running in a Kubernetes pod"));
     }
     const ScopedVariable host("KUBERNETES_SERVICE_HOST", "10.96.0.1");
     const ScopedVariable port("KUBERNETES_SERVICE_PORT", "443");

@@ -173,7 +173,7 @@ TEST_F(KubernetesPlatformTest, TakesAndFillsNewBrokers) {
         view_.kafka.brokers.push_back({.id = id});
     }
     begun_ = fail(ErrorKind::refused, "kafka-0 is down", "NOT_SAFE");
-    EXPECT_THAT(first_words(), ElementsAre(HasSubstr("for now: kafka-0 is down")));
+    EXPECT_THAT(first_words(), ElementsAre(HasSubstr("not applied yet, because kafka-0 is down")));
     begun_ = Operation();
     EXPECT_THAT(first_words(), IsEmpty());
     begun_->state = OperationState::done;
@@ -347,7 +347,8 @@ TEST_F(KubernetesPlatformTest, SaysWhichFileIsWrong) {
     write("nodes.json", R"({"schema": 1, "cluster": "other", "nodes": []})");
     refused = prepare();
     ASSERT_FALSE(refused);
-    EXPECT_THAT(refused.error().message, HasSubstr("nodes.json: the cluster is other, and demo"));
+    EXPECT_THAT(refused.error().message,
+                HasSubstr("nodes.json: the cluster name is other, but must be demo"));
     write("nodes.json", R"({"schema": 1, "cluster": "demo", "nodes": []})");
     refused = prepare();
     ASSERT_FALSE(refused);

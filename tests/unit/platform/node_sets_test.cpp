@@ -50,12 +50,12 @@ TEST(NodeSet, GetsItsPodsAndKeepsThem) {
         {"another wish before anything was born", 5, 3, 0, 5, ""},
         {"all is well", 3, 3, 3, {}, ""},
         {"installed anew", 3, 1, 3, 3, ""},
-        {"scaled down by hand", 3, 2, 3, 3, "set the StatefulSet of kafka to 2 pods"},
-        {"scaled to nothing", 3, 0, 3, 3, "to 0 pods: it has 3 again"},
+        {"scaled down by hand", 3, 2, 3, 3, "the StatefulSet of kafka was scaled to 2 pods"},
+        {"scaled to nothing", 3, 0, 3, 3, "to 0 pods outside Ballast and has been reset to 3"},
         {"scaled up by hand", 3, 4, 3, 3, "to 4 pods"},
         {"a larger wish", 5, 3, 3, {}, ""},
         {"a smaller wish", 2, 3, 3, {}, ""},
-        {"a smaller wish and by hand", 2, 2, 3, 3, "it has 3 again"},
+        {"a smaller wish and by hand", 2, 2, 3, 3, "has been reset to 3"},
     };
     for (const auto& row : rows) {
         const auto change = plan_node_set({Role::kafka, row.wanted, row.pods}, row.members);

@@ -101,7 +101,9 @@ TEST_F(PodKeeperTest, KeepsTheSizeOfAClusterThatWasBorn) {
     look(next);
     EXPECT_EQ(pods("zookeeper"), 1);
     EXPECT_TRUE(pods("kafka").isNull()) << "one";
-    EXPECT_THAT(told_, ElementsAre(HasSubstr("zookeeper to 0 pods: it has 1 again")));
+    EXPECT_THAT(told_,
+                ElementsAre(HasSubstr(
+                    "zookeeper was scaled to 0 pods outside Ballast and has been reset to 1")));
 }
 
 TEST_F(PodKeeperTest, MarksTheBirthWithTheFirstQuorum) {
@@ -144,7 +146,7 @@ TEST_F(PodKeeperTest, ChangesTheNumberOfBrokers) {
     ASSERT_TRUE(run_here(keeper.resize(larger, {.wish = "7", .names = {"kafka-1"}})));
     EXPECT_TRUE(pods("kafka").isNull()) << "one";
     look(keeper);
-    EXPECT_THAT(anew_, HasSubstr("other nodes"));
+    EXPECT_THAT(anew_, HasSubstr("the nodes of the cluster have changed"));
     EXPECT_TRUE(pods("kafka").isNull());
 
     files_ = larger;
@@ -193,8 +195,9 @@ TEST_F(PodKeeperTest, GrowsVolumesWithTheChart) {
                    : std::nullopt;
     };
     look_at("1Ti");
-    EXPECT_THAT(told_, ElementsAre("data-demo-zookeeper-1 grows to 6000Mi",
-                                   HasSubstr("does not grow to 1Ti: Kubernetes refuses")));
+    EXPECT_THAT(told_, ElementsAre("expanding data-demo-zookeeper-1 to 6000Mi",
+                                   testing::AllOf(HasSubstr("cannot expand "),
+                                                  HasSubstr(" to 1Ti: Kubernetes refuses"))));
 }
 
 TEST_F(PodKeeperTest, TakesTheMarkBackOnceAllVolumesAreGone) {

@@ -118,7 +118,7 @@ TEST_F(RebalanceCancel, EndsWhicheverBrokerIsDeadAndAfterARestart) {
         EXPECT_EQ(cluster.senders + cluster.takers, "");
         if (id == 2) {
             EXPECT_THAT(last().message, AllOf(HasSubstr("not restored for t-0, t-1,"),
-                                              HasSubstr("kafka-2 does not serve")));
+                                              HasSubstr("kafka-2 is not serving")));
         }
         cluster.down.clear();
         tick();
