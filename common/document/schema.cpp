@@ -14,8 +14,8 @@ using yaml::Node;
 void read_api_version(Document& /*document*/, const std::string& path, const Node& node,
                       Reporter& out) {
     if (node.kind != yaml::Kind::scalar || node.text != "ballast/v1") {
-        out.add(node.position, path, fmt::format("'{}' is not known here", node.text),
-                "write apiVersion: ballast/v1");
+        out.add(node.position, path, fmt::format("'{}' is not a supported API version", node.text),
+                "use apiVersion: ballast/v1");
     }
 }
 
@@ -35,127 +35,232 @@ void into_authorization(Document& document, const std::string& path, const Node&
 
 #define BALLAST_MEMBER(member) [](Document& d) -> auto& { return d.member; }
 
+// What a change takes. The rules themselves are in the coordinator's plan.
+constexpr std::string_view kNever = "Not possible.";
+constexpr std::string_view kScale = "`ballast scale`, or `ballast apply` with no other change.";
+constexpr std::string_view kManaged = "Ballast sets it.";
+constexpr std::string_view kBrokers = "Rolling restart of the brokers.";
+constexpr std::string_view kKafkaNodes = "Rolling restart of the brokers and controllers.";
+constexpr std::string_view kControllers = "Rolling restart of the controllers.";
+constexpr std::string_view kServers = "Rolling restart of the ZooKeeper servers.";
+constexpr std::string_view kAllNodes = "Rolling restart of all nodes.";
+constexpr std::string_view kDowntime = "Full cluster restart.";
+
+constexpr std::string_view kAbsolutePath = "An absolute path.";
+constexpr std::string_view kHeapSizes = "At least `64Mi`, and less than `memory`.";
+constexpr std::string_view kMemorySizes = "At least `128Mi`.";
+constexpr std::string_view kJvmOptions = "One option per element, each starting with `-`.";
+constexpr std::string_view kBooleans = "`true`, `false`";
+constexpr std::string_view kJavaHome = "`JAVA_HOME`, or else Java 17 of the host";
+
 constexpr std::array kSchema{
-    SchemaKey{"apiVersion", "ballast/v1", "", "the form of this document; required",
+    SchemaKey{"apiVersion", "string", "", "`ballast/v1`", "The version of the file format.", kNever,
               read_api_version},
-    SchemaKey{"name", "name", "demo", "the cluster's name: a-z, 0-9 and -, at most 40",
-              into<read_string, BALLAST_MEMBER(name)>},
-    SchemaKey{"kafka.version", "version", "3.9.2", "which Kafka of the cache runs",
-              into<read_string, BALLAST_MEMBER(kafka.version)>},
-    SchemaKey{"kafka.replicas", "integer", "3", "brokers",
+    SchemaKey{"name", "string", "`demo`",
+              "1 to 40 characters from `a-z`, `0-9` and `-`, with a letter or digit at both ends.",
+              "The name of the cluster.", kNever, into<read_string, BALLAST_MEMBER(name)>},
+    SchemaKey{"kafka.version", "string", "`3.9.2`",
+              "A full version of Kafka 3.7 to 3.9 or 4.x, like `4.4.0`.",
+              "The Kafka version to run. It must be installed on each host. Kafka 3.7 and 3.8 run "
+              "only with ZooKeeper, and Kafka 4 only in KRaft mode.",
+              kKafkaNodes, into<read_string, BALLAST_MEMBER(kafka.version)>},
+    SchemaKey{"kafka.replicas", "integer", "`3`", "1 to 99", "The number of brokers.", kScale,
               into<read_integer, BALLAST_MEMBER(kafka.replicas)>},
-    SchemaKey{"kafka.removed", "list", "[]", "brokers that left a gap; Ballast writes it",
+    SchemaKey{"kafka.removed", "list", "`[]`", "Node names, like `kafka-1`.",
+              "The decommissioned brokers that left a gap in the broker IDs.", kManaged,
               into<read_strings, BALLAST_MEMBER(kafka.removed)>},
-    SchemaKey{"kafka.racks", "list", "[]", "racks, dealt out to the brokers in turn",
-              into<read_strings, BALLAST_MEMBER(kafka.racks)>},
-    SchemaKey{"kafka.jvm.heap", "size", "from memory, else 512Mi", "-Xms and -Xmx of a broker",
-              into<read_size, BALLAST_MEMBER(kafka.jvm.heap)>},
-    SchemaKey{"kafka.jvm.options", "list", "[]", "more options of the JVM; they win over ours",
+    SchemaKey{"kafka.racks", "list", "`[]`", "Rack names.",
+              "The racks for rack awareness. They are assigned to the brokers round-robin, as "
+              "`broker.rack`.",
+              kBrokers, into<read_strings, BALLAST_MEMBER(kafka.racks)>},
+    SchemaKey{"kafka.jvm.heap", "size", "From `memory`, or else `512Mi`", kHeapSizes,
+              "The heap size (`-Xms` and `-Xmx`) of each broker. With a memory limit, the default "
+              "is half of the limit, kept between `256Mi` and `6Gi` and at most three quarters of "
+              "the limit.",
+              kBrokers, into<read_heap_size, BALLAST_MEMBER(kafka.jvm.heap)>},
+    SchemaKey{"kafka.jvm.options", "list", "`[]`", kJvmOptions,
+              "Additional JVM options for each broker. They override Ballast's defaults.", kBrokers,
               into<read_strings, BALLAST_MEMBER(kafka.jvm.options)>},
-    SchemaKey{"kafka.jvm.home", "path", "JAVA_HOME, else Java 17", "the Java to run",
-              into<read_string, BALLAST_MEMBER(kafka.jvm.home)>},
-    SchemaKey{"kafka.memory", "size", "the cgroup's limit", "a broker's memory, which heap follows",
-              into<read_size, BALLAST_MEMBER(kafka.memory)>},
-    SchemaKey{"kafka.listeners", "list", "[]", "further listeners, for clients outside",
-              into<read_listeners, BALLAST_MEMBER(kafka.listeners)>},
-    SchemaKey{"kafka.plugins", "list", "[]", "jars, or folders of jars, behind Kafka's own",
-              into<read_strings, BALLAST_MEMBER(kafka.plugins)>},
-    SchemaKey{"kafka.config", "map", "{}", "server.properties keys",
+    SchemaKey{
+        "kafka.jvm.home", "path", kJavaHome, kAbsolutePath,
+        "The Java installation that runs each broker: the directory that contains `bin/java`.",
+        kDowntime, into<read_string, BALLAST_MEMBER(kafka.jvm.home)>},
+    SchemaKey{"kafka.memory", "size", "The cgroup limit", kMemorySizes,
+              "The memory available to each broker, from which the default heap size is derived.",
+              kBrokers, into<read_size, BALLAST_MEMBER(kafka.memory)>},
+    SchemaKey{"kafka.listeners", "list", "`[]`", "At most 20 [listeners](#listeners).",
+              "Additional client listeners, and the TLS and authentication settings of the "
+              "built-in listener `clients`.",
+              kBrokers, into<read_listeners, BALLAST_MEMBER(kafka.listeners)>},
+    SchemaKey{"kafka.plugins", "list", "`[]`", "Absolute paths without `:` or a trailing `*`.",
+              "JAR files, or directories of JAR files, for authorizers, tiered storage and metric "
+              "reporters. They follow Kafka's own JAR files on the class path.",
+              kKafkaNodes, into<read_strings, BALLAST_MEMBER(kafka.plugins)>},
+    SchemaKey{"kafka.config", "map", "`{}`", "[Broker settings](#kafka-and-zookeeper-settings).",
+              "Settings for `server.properties`.",
+              "No restart if Kafka can apply the whole change as dynamic configuration. Otherwise "
+              "a rolling restart of the brokers and controllers.",
               into<read_map, BALLAST_MEMBER(kafka.config)>},
-    SchemaKey{"kafka.storage.dirs", "list", "[data]",
-              "log directories: absolute, or relative to the node's volume",
+    SchemaKey{"kafka.storage.dirs", "list", "`[data]`",
+              "1 to 100 paths, absolute or relative to the node's volume. They cannot be nested, "
+              "contain `..` or `,`, or lie in `state`.",
+              "The log directories of each broker. List several for JBOD.",
+              "Rolling restart of the brokers. Directories can only be added.",
               into<read_strings, BALLAST_MEMBER(kafka.storage_dirs)>},
-    SchemaKey{"controllers.replicas", "odd integer", "0: brokers are controllers, too",
-              "controllers on nodes of their own, without ZooKeeper",
-              into<read_integer, BALLAST_MEMBER(controllers.replicas)>},
-    SchemaKey{"controllers.migration", "phase", "none",
-              "of a migration from ZooKeeper; Ballast writes it",
+    SchemaKey{
+        "controllers.replicas", "integer", "`0`", "0, 1, 3, 5, 7, 9",
+        "The number of dedicated KRaft controllers. With 0, a KRaft cluster runs in combined mode.",
+        kScale, into<read_integer, BALLAST_MEMBER(controllers.replicas)>},
+    SchemaKey{"controllers.migration", "string", "None",
+              "`prepared`, `copying`, `moved`, `finalized`, `reverted`",
+              "The current phase of a migration from ZooKeeper to KRaft.", kManaged,
               into<read_string, BALLAST_MEMBER(controllers.migration)>},
-    SchemaKey{"controllers.jvm.heap", "size", "from memory, else 256Mi",
-              "-Xms and -Xmx of a controller",
-              into<read_size, BALLAST_MEMBER(controllers.jvm.heap)>},
-    SchemaKey{"controllers.jvm.options", "list", "[]",
-              "more options of the JVM; they win over ours",
-              into<read_strings, BALLAST_MEMBER(controllers.jvm.options)>},
-    SchemaKey{"controllers.jvm.home", "path", "JAVA_HOME, else Java 17", "the Java to run",
-              into<read_string, BALLAST_MEMBER(controllers.jvm.home)>},
-    SchemaKey{"controllers.memory", "size", "the cgroup's limit",
-              "a controller's memory, which heap follows",
-              into<read_size, BALLAST_MEMBER(controllers.memory)>},
-    SchemaKey{"zookeeper.version", "version", "what Kafka brings", "another ZooKeeper 3.8 or 3.9",
+    SchemaKey{"controllers.jvm.heap", "size", "From `memory`, or else `256Mi`", kHeapSizes,
+              "The heap size (`-Xms` and `-Xmx`) of each dedicated controller. With a memory "
+              "limit, the default is half of the limit, kept between `128Mi` and `4Gi` and at most "
+              "three quarters of the limit.",
+              kControllers, into<read_heap_size, BALLAST_MEMBER(controllers.jvm.heap)>},
+    SchemaKey{
+        "controllers.jvm.options", "list", "`[]`", kJvmOptions,
+        "Additional JVM options for each dedicated controller. They override Ballast's defaults.",
+        kControllers, into<read_strings, BALLAST_MEMBER(controllers.jvm.options)>},
+    SchemaKey{"controllers.jvm.home", "path", kJavaHome, kAbsolutePath,
+              "The Java installation that runs each dedicated controller: the directory that "
+              "contains `bin/java`.",
+              kDowntime, into<read_string, BALLAST_MEMBER(controllers.jvm.home)>},
+    SchemaKey{"controllers.memory", "size", "The cgroup limit", kMemorySizes,
+              "The memory available to each dedicated controller, from which the default heap size "
+              "is derived.",
+              kControllers, into<read_size, BALLAST_MEMBER(controllers.memory)>},
+    SchemaKey{"zookeeper.version", "string", "The version bundled with Kafka",
+              "A full version of ZooKeeper 3.8 or 3.9, like `3.8.6`.",
+              "The ZooKeeper version to run. It must be installed on each host.", kServers,
               into<read_string, BALLAST_MEMBER(zookeeper.version)>},
-    SchemaKey{"zookeeper.replicas", "odd integer", "3", "ZooKeeper servers",
-              into<read_integer, BALLAST_MEMBER(zookeeper.replicas)>},
-    SchemaKey{"zookeeper.jvm.heap", "size", "from memory, else 256Mi", "-Xms and -Xmx of a server",
-              into<read_size, BALLAST_MEMBER(zookeeper.jvm.heap)>},
-    SchemaKey{"zookeeper.jvm.options", "list", "[]", "more options of the JVM; they win over ours",
-              into<read_strings, BALLAST_MEMBER(zookeeper.jvm.options)>},
-    SchemaKey{"zookeeper.jvm.home", "path", "JAVA_HOME, else Java 17", "the Java to run",
-              into<read_string, BALLAST_MEMBER(zookeeper.jvm.home)>},
-    SchemaKey{"zookeeper.memory", "size", "the cgroup's limit",
-              "a server's memory, which heap follows",
-              into<read_size, BALLAST_MEMBER(zookeeper.memory)>},
-    SchemaKey{"zookeeper.config", "map", "{}", "zoo.cfg keys",
-              into<read_map, BALLAST_MEMBER(zookeeper.config)>},
-    SchemaKey{"logging.level", "level", "INFO", "TRACE, DEBUG, INFO, WARN, ERROR, FATAL or OFF",
+    SchemaKey{
+        "zookeeper.replicas", "integer", "`3` with Kafka 3, `0` with Kafka 4", "0, 1, 3, 5, 7, 9",
+        "The number of ZooKeeper servers. 0 selects KRaft mode, which requires Kafka 3.9 or later.",
+        "`ballast scale`, or `ballast apply` with no other change. Only `ballast migrate` reduces "
+        "it to 0.",
+        into<read_integer, BALLAST_MEMBER(zookeeper.replicas)>},
+    SchemaKey{"zookeeper.jvm.heap", "size", "From `memory`, or else `256Mi`", kHeapSizes,
+              "The heap size (`-Xms` and `-Xmx`) of each ZooKeeper server. With a memory limit, "
+              "the default is half of the limit, kept between `128Mi` and `4Gi` and at most three "
+              "quarters of the limit.",
+              kServers, into<read_heap_size, BALLAST_MEMBER(zookeeper.jvm.heap)>},
+    SchemaKey{"zookeeper.jvm.options", "list", "`[]`", kJvmOptions,
+              "Additional JVM options for each ZooKeeper server. They override Ballast's defaults.",
+              kServers, into<read_strings, BALLAST_MEMBER(zookeeper.jvm.options)>},
+    SchemaKey{"zookeeper.jvm.home", "path", kJavaHome, kAbsolutePath,
+              "The Java installation that runs each ZooKeeper server: the directory that contains "
+              "`bin/java`.",
+              kDowntime, into<read_string, BALLAST_MEMBER(zookeeper.jvm.home)>},
+    SchemaKey{"zookeeper.memory", "size", "The cgroup limit", kMemorySizes,
+              "The memory available to each ZooKeeper server, from which the default heap size is "
+              "derived.",
+              kServers, into<read_size, BALLAST_MEMBER(zookeeper.memory)>},
+    SchemaKey{"zookeeper.config", "map", "`{}`",
+              "[ZooKeeper settings](#kafka-and-zookeeper-settings).", "Settings for `zoo.cfg`.",
+              kServers, into<read_map, BALLAST_MEMBER(zookeeper.config)>},
+    SchemaKey{"logging.level", "string", "`INFO`",
+              "`TRACE`, `DEBUG`, `INFO`, `WARN`, `ERROR`, `FATAL`, `OFF`",
+              "The log level of Kafka and ZooKeeper.", kAllNodes,
               into<read_level, BALLAST_MEMBER(logging.level)>},
-    SchemaKey{"logging.format", "text or json", "text", "form of the log files",
+    SchemaKey{"logging.format", "string", "`text`", "`text`, `json`",
+              "The format of the log files.", kDowntime,
               into<read_format, BALLAST_MEMBER(logging.format)>},
-    SchemaKey{"metrics.rules.kafka", "path", "our own", "jmx_exporter rules for brokers",
+    SchemaKey{"metrics.rules.kafka", "path", "Built-in rules", kAbsolutePath,
+              "A jmx_exporter configuration file for the metrics of the brokers.", kDowntime,
               into<read_string, BALLAST_MEMBER(metrics.kafka_rules)>},
-    SchemaKey{"metrics.rules.zookeeper", "path", "our own", "the same for ZooKeeper servers",
-              into<read_string, BALLAST_MEMBER(metrics.server_rules)>},
-    SchemaKey{"metrics.web", "path", "open, in clear", "web.yml of the port with metrics",
-              into<read_string, BALLAST_MEMBER(metrics.web)>},
-    SchemaKey{"authorization.superUsers", "list", "[]", "who may do all; turns ACLs on",
+    SchemaKey{"metrics.rules.zookeeper", "path", "Built-in rules", kAbsolutePath,
+              "A jmx_exporter configuration file for the metrics of the ZooKeeper servers.",
+              kDowntime, into<read_string, BALLAST_MEMBER(metrics.server_rules)>},
+    SchemaKey{"metrics.web", "path", "Plaintext, no authentication", kAbsolutePath,
+              "A `web.yml` file of the Prometheus exporter toolkit, which adds TLS and "
+              "authentication to the metrics port.",
+              kDowntime, into<read_string, BALLAST_MEMBER(metrics.web)>},
+    SchemaKey{"authorization.superUsers", "list", "`[]`", "Principals, like `User:admin`.",
+              "The principals that may do everything. Setting this key enables ACLs.", kKafkaNodes,
               into_authorization<read_strings, BALLAST_MEMBER(authorization.super_users)>},
-    SchemaKey{"authorization.allowEveryoneIfNoAclFound", "true or false", "false",
-              "what has no ACL is for everybody; turns ACLs on",
-              into_authorization<read_boolean, BALLAST_MEMBER(authorization.allow_everyone)>},
-    SchemaKey{"secrets.vault.address", "URL", "none", "HashiCorp Vault or OpenBao",
+    SchemaKey{
+        "authorization.allowEveryoneIfNoAclFound", "boolean", "`false`", kBooleans,
+        "Whether everyone may access a resource that has no ACL. Setting this key enables ACLs.",
+        kKafkaNodes,
+        into_authorization<read_boolean, BALLAST_MEMBER(authorization.allow_everyone)>},
+    SchemaKey{"secrets.vault.address", "URL", "None",
+              "An `https://` URL, or `http://` with a loopback address.",
+              "The address of HashiCorp Vault or OpenBao.", kBrokers,
               into<read_string, BALLAST_MEMBER(security.vault.address)>},
-    SchemaKey{"secrets.vault.ca", "path", "of the machine", "whose certificate it shows, in PEM",
+    SchemaKey{"secrets.vault.ca", "path", "The host's trusted CAs", kAbsolutePath,
+              "The PEM file of the CA that signed Vault's certificate.", kBrokers,
               into<read_string, BALLAST_MEMBER(security.vault.ca)>},
-    SchemaKey{"secrets.vault.namespace", "name", "none", "in which all of it is",
+    SchemaKey{"secrets.vault.namespace", "string", "None", "A namespace, like `teams/kafka`.",
+              "The Vault namespace of the auth method and of all secrets.", kBrokers,
               into<read_string, BALLAST_MEMBER(security.vault.name_space)>},
-    SchemaKey{"secrets.vault.login", "token, approle or kubernetes", "none", "how agents log in",
-              into<read_string, BALLAST_MEMBER(security.vault.login)>},
-    SchemaKey{"secrets.vault.mount", "name", "as the login", "where that is mounted below auth/",
+    SchemaKey{
+        "secrets.vault.login", "string", "None", "`token`, `approle`, `kubernetes`",
+        "The auth method with which the agents log in to Vault. It is required if Vault is used.",
+        kBrokers, into<read_string, BALLAST_MEMBER(security.vault.login)>},
+    SchemaKey{"secrets.vault.mount", "string", "The value of `login`", "A path below `auth/`.",
+              "The mount path of the auth method.", kBrokers,
               into<read_string, BALLAST_MEMBER(security.vault.mount)>},
-    SchemaKey{"secrets.vault.role", "name", "none", "of `login: kubernetes`",
+    SchemaKey{"secrets.vault.role", "string", "None", "A role name.",
+              "The Vault role. It is required with `login: kubernetes`.", kBrokers,
               into<read_string, BALLAST_MEMBER(security.vault.role)>},
-    SchemaKey{"secrets.vault.credentials", "path", "the pod's",
-              "file with the token; of approle a folder with role-id and secret-id",
-              into<read_string, BALLAST_MEMBER(security.vault.credentials)>},
-    SchemaKey{"tls.certificates", "path", "our own",
-              "folder with tls.crt, tls.key and ca.crt of the clients' listeners, or vault:PLACE",
-              into<read_string, BALLAST_MEMBER(security.certificates)>},
-    SchemaKey{"tls.replication", "true or false", "false", "brokers meet over TLS",
-              into<read_boolean, BALLAST_MEMBER(security.replication_tls)>},
-    SchemaKey{"tls.replicationPort", "9091 or 9089", "9091", "where they meet; Ballast writes it",
-              into<read_integer, BALLAST_MEMBER(security.replication_port)>},
-    SchemaKey{"tls.replicationMoves", "true or false", "false",
-              "the other port is open, too; Ballast writes it",
-              into<read_boolean, BALLAST_MEMBER(security.replication_moves)>},
-    SchemaKey{"tls.zookeeper", "true or false", "false",
-              "ZooKeeper's servers and their clients meet over TLS, with a login",
+    SchemaKey{"secrets.vault.credentials", "path", "The pod's service account token", kAbsolutePath,
+              "A file with the token or, for `approle`, a directory with the files `role-id` and "
+              "`secret-id`. It is required unless `login` is `kubernetes`. `{node}` stands for the "
+              "node's name.",
+              kBrokers, into<read_string, BALLAST_MEMBER(security.vault.credentials)>},
+    SchemaKey{"tls.certificates", "path", "Issued by the cluster's CA",
+              "An absolute path or a [Vault reference](#vault-references).",
+              "A directory with `tls.crt`, `tls.key` and `ca.crt`, which the client listeners use "
+              "as keystore and truststore. `{node}` stands for the node's name.",
+              kBrokers, into<read_string, BALLAST_MEMBER(security.certificates)>},
+    SchemaKey{
+        "tls.replication", "boolean", "`false`", kBooleans,
+        "Whether inter-broker traffic is encrypted with TLS.",
+        "With ZooKeeper, rolling restarts of the brokers. In KRaft mode, a full cluster restart.",
+        into<read_boolean, BALLAST_MEMBER(security.replication_tls)>},
+    SchemaKey{
+        "tls.replicationPort", "integer", "`9091`", "9091, 9089",
+        "The inter-broker port. It changes when a running cluster switches `tls.replication`.",
+        kManaged, into<read_integer, BALLAST_MEMBER(security.replication_port)>},
+    SchemaKey{"tls.replicationMoves", "boolean", "`false`", kBooleans,
+              "Whether both inter-broker ports are open because a switch of `tls.replication` is "
+              "in progress.",
+              kManaged, into<read_boolean, BALLAST_MEMBER(security.replication_moves)>},
+    SchemaKey{"tls.zookeeper", "boolean", "`false`", kBooleans,
+              "Whether ZooKeeper servers, brokers and agents connect to ZooKeeper with TLS and "
+              "authentication. It requires `zookeeper.version` 3.8.5 or later.",
+              "Rolling restarts of all nodes.",
               into<read_boolean, BALLAST_MEMBER(security.zookeeper_tls)>},
-    SchemaKey{"tls.zookeeperMoves", "true or false", "false",
-              "its servers still take who comes in clear; Ballast writes it",
-              into<read_boolean, BALLAST_MEMBER(security.zookeeper_moves)>},
-    SchemaKey{"kerberos.realm", "name", "none", "of listeners with `authentication: kerberos`",
-              into<read_string, BALLAST_MEMBER(security.realm)>},
-    SchemaKey{"kerberos.kdc", "list", "of /etc/krb5.conf", "its servers: host, or host:port",
+    SchemaKey{"tls.zookeeperMoves", "boolean", "`false`", kBooleans,
+              "Whether ZooKeeper also accepts plaintext connections because a switch of "
+              "`tls.zookeeper` is in progress.",
+              kManaged, into<read_boolean, BALLAST_MEMBER(security.zookeeper_moves)>},
+    SchemaKey{"kerberos.realm", "string", "None", "A realm, like `EXAMPLE.ORG`.",
+              "The Kerberos realm. It is required if a listener has `authentication: kerberos`.",
+              kBrokers, into<read_string, BALLAST_MEMBER(security.realm)>},
+    SchemaKey{"kerberos.kdc", "list", "From `/etc/krb5.conf`", "`host` or `host:port`",
+              "The KDCs of the realm.", kBrokers,
               into<read_strings, BALLAST_MEMBER(security.kdcs)>},
-    SchemaKey{"kerberos.keytab", "path", "none",
-              "of each broker, with {node} for its name; or vault:PLACE",
-              into<read_string, BALLAST_MEMBER(security.keytab)>},
-    SchemaKey{"oauth.issuer", "URL", "any", "who makes the tokens of `authentication: oauthbearer`",
-              into<read_string, BALLAST_MEMBER(security.oauth_issuer)>},
-    SchemaKey{"oauth.keys", "URL", "none", "its public keys (JWKS)",
-              into<read_string, BALLAST_MEMBER(security.oauth_keys)>},
-    SchemaKey{"oauth.audience", "name", "any", "for whom its tokens are",
-              into<read_string, BALLAST_MEMBER(security.oauth_audience)>},
+    SchemaKey{"kerberos.keytab", "path", "None",
+              "An absolute path or a [Vault reference](#vault-references).",
+              "The keytab of each broker, raw or Base64-encoded. It is required if a listener has "
+              "`authentication: kerberos`. `{node}` stands for the node's name.",
+              kBrokers, into<read_string, BALLAST_MEMBER(security.keytab)>},
+    SchemaKey{"oauth.issuer", "URL", "Any issuer", "The `iss` claim of the tokens.",
+              "The issuer of the tokens that listeners with `authentication: oauthbearer` accept. "
+              "These listeners require it from Kafka 4.4 on.",
+              kBrokers, into<read_string, BALLAST_MEMBER(security.oauth_issuer)>},
+    SchemaKey{"oauth.keys", "URL", "None", "An `https://`, `http://` or `file:///` URL.",
+              "The issuer's public keys (JWKS). It is required if a listener has `authentication: "
+              "oauthbearer`.",
+              kBrokers, into<read_string, BALLAST_MEMBER(security.oauth_keys)>},
+    SchemaKey{"oauth.audience", "string", "Any audience", "The `aud` claim of the tokens.",
+              "The audience that tokens must have. Listeners with `authentication: oauthbearer` "
+              "require it from Kafka 4.4 on.",
+              kBrokers, into<read_string, BALLAST_MEMBER(security.oauth_audience)>},
 };
 
 #undef BALLAST_MEMBER

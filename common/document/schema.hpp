@@ -1,5 +1,5 @@
-// The keys of the document as a table: it drives reading, unknown keys and the reference in the
-// README. What a value may be is in check.cpp, which also judges values that flags set.
+// The keys of the document as a table: it drives reading, unknown keys and the reference in
+// docs/. What a value may be is in check.cpp, which also judges values that flags set.
 #pragma once
 
 #include <functional>
@@ -31,7 +31,9 @@ struct SchemaKey {
     std::string_view path;           // "kafka.jvm.heap"
     std::string_view type;           // for people: "size"
     std::string_view default_value;  // for people
+    std::string_view allowed;        // Markdown, like `default_value`, `doc` and `change`
     std::string_view doc;
+    std::string_view change;  // what a change on a running cluster takes
     // Puts the value into the document, or reports why it has the wrong type.
     void (*read)(Document&, const std::string& path, const yaml::Node&, Reporter&);
 };

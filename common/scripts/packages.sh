@@ -89,7 +89,7 @@ install_packages() {
     die 1 "apt-get was not found: Ballast is built on Debian 12; install the packages yourself"
   [ "$(id -u)" -eq 0 ] || command -v sudo >/dev/null ||
     die 1 "sudo was not found; run as root: apt-get install --no-install-recommends ${missing[*]}"
-  may_install "$yes" || die 1 "the packages were not installed; Ballast cannot be built without them"
+  may_install "$yes" || die 1 "Ballast cannot be built without these packages"
   as_root true || die 1 "sudo denied root access"
   make_temporary log
   if ! run_apt "$log/apt" "${missing[@]}"; then
