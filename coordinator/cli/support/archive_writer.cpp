@@ -17,7 +17,8 @@ namespace {
 constexpr mode_t kPrivate = 0600;
 
 std::unexpected<Error> exists_already(const std::filesystem::path& file) {
-    return fail(ErrorKind::refused, file.string() + " exists already: name another file");
+    return fail(ErrorKind::refused,
+                file.string() + " already exists; choose another file with --output");
 }
 
 struct CloseArchive {

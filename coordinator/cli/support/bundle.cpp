@@ -54,8 +54,8 @@ void Bundle::write(const std::string& name, std::string_view content) {
 void Bundle::add(const std::string& name, TextKind kind, std::string_view text,
                  const std::string& note) {
     const std::string masked = mask_.mask(text, kind);
-    write(name, masked);
-    there_ += fmt::format("  {:<32} {:>10} bytes{}\n", name, masked.size(),
+    write(directory_ + name, masked);
+    there_ += fmt::format("  {:<32} {:>10} bytes{}\n", directory_ + name, masked.size(),
                           note.empty() ? "" : "  " + note);
 }
 
@@ -64,14 +64,14 @@ void Bundle::add_file(const std::string& name, TextKind kind, const std::filesys
     if (!tail) {
         missing(name, tail.error().message);
     } else if (tail->text.contains('\0')) {
-        missing(name, file.string() + " is no text");
+        missing(name, file.string() + " is not a text file");
     } else {
-        add(name, kind, tail->text, tail->cut ? "only its end" : "");
+        add(name, kind, tail->text, tail->cut ? "truncated to its last 50 MiB" : "");
     }
 }
 
 void Bundle::missing(const std::string& name, const std::string& why) {
-    missing_ += fmt::format("  {:<32} {}\n", name, mask_.mask(why, TextKind::log));
+    missing_ += fmt::format("  {:<32} {}\n", directory_ + name, mask_.mask(why, TextKind::log));
     while (missing_.ends_with("\n\n")) {
         missing_.pop_back();
     }
@@ -79,7 +79,7 @@ void Bundle::missing(const std::string& name, const std::string& why) {
 
 Result<void> Bundle::finish(const std::string& title) {
     std::string text =
-        fmt::format("{}\n\nSecrets are masked as {}; private keys are left out.\n\nHere:\n{}",
+        fmt::format("{}\n\nSecrets are masked as {}; private keys are left out.\n\nIncluded:\n{}",
                     title, SecretMask::kMasked, there_);
     text += missing_.empty() ? "\nNothing is missing.\n" : "\nMissing, and why:\n" + missing_;
     write("MANIFEST.txt", text);

@@ -26,6 +26,8 @@ class Bundle {
     // text is missing.
     void add_file(const std::string& name, TextKind kind, const std::filesystem::path& file);
     void missing(const std::string& name, const std::string& why);
+    // Everything that is added or reported missing from now on goes into this directory.
+    void set_directory(const std::string& name) { directory_ = name + "/"; }
 
     // Adds MANIFEST.txt, which begins with `title`. Errors: io, refused; also of all before.
     Result<void> finish(const std::string& title);
@@ -34,6 +36,7 @@ class Bundle {
     ArchiveWriter writer_;
     SecretMask mask_;
     const Clock& clock_;
+    std::string directory_;
     std::string there_;
     std::string missing_;
     Result<void> written_;

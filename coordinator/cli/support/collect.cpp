@@ -48,17 +48,39 @@ void add_state(const SupportSources& in, Bundle& bundle, bool& answers) {
     if (report) {
         bundle.add("node.json", TextKind::json, *report);
     } else {
-        bundle.missing("node.json", "its agent does not answer: " + report.error().message);
+        bundle.missing("node.json", "the agent is unreachable: " + report.error().message);
     }
 }
 
-void add_logs(const SupportSources& in, Bundle& bundle) {
+// For a node whose files are on another host. The entries are JSON lines.
+void add_log_from_agent(LogSource& source, const NodeIdentity& node, const std::string& name,
+                        Bundle& bundle) {
+    constexpr int kEntries = 20'000;
+    std::string text;
+    const auto read = source.read(node, {.since = {}, .grep = {}, .level = {}, .tail = kEntries},
+                                  [&](std::string_view line) {
+                                      text.append(line).push_back('\n');
+                                      return text.size() < Bundle::kTail;
+                                  },
+                                  {});
+    if (read) {
+        bundle.add(name, TextKind::log, text,
+                   fmt::format("read through the agent, at most {} entries", kEntries));
+    } else {
+        bundle.missing(name, read.error().message);
+    }
+}
+
+void add_logs(const SupportSources& in, bool agent_answers, Bundle& bundle) {
     const auto folder = in.folder.log();
     const std::string role(to_string(in.node.role));
     for (const std::string& name : {std::string("events.log"), role + ".log"}) {
         const auto files = rotated_files(folder, name);
-        if (files.empty()) {
-            bundle.missing("log/" + name, "there is none in " + folder.string());
+        auto* const source = name == "events.log" ? in.events : &in.log;
+        if (files.empty() && agent_answers && source != nullptr) {
+            add_log_from_agent(*source, in.node, "log/" + name, bundle);
+        } else if (files.empty()) {
+            bundle.missing("log/" + name, "there is no such file in " + folder.string());
         }
         for (const auto& file : files) {
             bundle.add_file("log/" + file.filename().string(), TextKind::log, file);
@@ -67,7 +89,7 @@ void add_logs(const SupportSources& in, Bundle& bundle) {
     for (const char* prefix : {"gc.log", "hs_err"}) {
         const auto files = files_in(folder, prefix);
         if (files.empty()) {
-            bundle.missing(fmt::format("log/{}*", prefix), "there is none");
+            bundle.missing(fmt::format("log/{}*", prefix), "there is no such file");
         }
         for (const auto& file : files) {
             bundle.add_file("log/" + file.filename().string(), TextKind::log, file);
@@ -81,7 +103,7 @@ void add_logs(const SupportSources& in, Bundle& bundle) {
 void add_configuration(const SupportSources& in, Bundle& bundle) {
     const auto rendered = files_in(in.folder.config(), "");
     if (rendered.empty()) {
-        bundle.missing("config/", "the node was never started");
+        bundle.missing("config/", "the node was never started on this host");
     }
     for (const auto& file : rendered) {
         bundle.add_file("config/" + file.filename().string(), kind_of(file), file);
@@ -111,7 +133,7 @@ void add_versions(const SupportSources& in, Bundle& bundle) {
         text += fmt::format("\n{}:\n{}", file.string(),
                             content ? *content : content.error().message + '\n');
     }
-    bundle.add("versions.txt", TextKind::log, text);
+    bundle.add("versions.txt", TextKind::log, text, "of the host that collected this bundle");
 }
 
 void add_process(const std::string& name, pid_t pid, Bundle& bundle) {
@@ -125,7 +147,7 @@ void add_process(const std::string& name, pid_t pid, Bundle& bundle) {
 void add_processes(const SupportSources& in, Bundle& bundle) {
     const InitFact init = in.processes.find_init(in.folder);
     if (init.state != InitFact::State::alive) {
-        bundle.missing("process/ballast-init", "it does not run");
+        bundle.missing("process/ballast-init", "the process is not running on this host");
         if (const auto jvm = in.processes.find_jvm(in.folder)) {
             add_process("java", jvm->process.pid, bundle);
         }
@@ -150,7 +172,7 @@ void add_processes(const SupportSources& in, Bundle& bundle) {
 
 }  // namespace
 
-void collect_support(const SupportSources& sources, Bundle& bundle) {
+bool collect_support(const SupportSources& sources, Bundle& bundle) {
     bool answers = false;
     add_state(sources, bundle, answers);
     if (answers) {
@@ -162,12 +184,13 @@ void collect_support(const SupportSources& sources, Bundle& bundle) {
             bundle.missing("threads.txt", dump.error().message);
         }
     } else {
-        bundle.missing("threads.txt", "only its agent can ask the JVM for a thread dump");
+        bundle.missing("threads.txt", "a thread dump needs the agent, which is unreachable");
     }
     add_processes(sources, bundle);
     add_versions(sources, bundle);
     add_configuration(sources, bundle);
-    add_logs(sources, bundle);
+    add_logs(sources, answers, bundle);
+    return answers;
 }
 
 std::vector<std::string> read_secrets(const std::filesystem::path& folder) {

@@ -26,10 +26,12 @@ struct SupportSources {
     Processes& processes;
     const Clock& clock;
     std::function<bool(std::chrono::milliseconds)> pause;  // true when the user broke it off
+    LogSource* events = nullptr;  // the agent's events, for a node whose files are on another host
 };
 
 // Blocks for some seconds. What cannot be had is in the bundle as missing, never an error.
-void collect_support(const SupportSources& sources, Bundle& bundle);
+// Returns false if the agent is unreachable.
+bool collect_support(const SupportSources& sources, Bundle& bundle);
 
 // The secrets in the files of a folder: each "key=value" line's value, else the line. A folder that
 // is not there holds none.

@@ -55,7 +55,7 @@ Result<std::string> take_thread_dump(const ThreadDumpPorts& ports, const NodeIde
     std::string before;
     while (ports.clock.steady() < end) {
         if (ports.pause(kBetweenLooks)) {
-            return fail(ErrorKind::io, "broken off");
+            return fail(ErrorKind::io, "the thread dump was interrupted");
         }
         TRY(std::string dump, look(ports.log, node, since));
         // The heap comes after the last mark: the dump is whole when nothing more came.
@@ -65,9 +65,9 @@ Result<std::string> take_thread_dump(const ThreadDumpPorts& ports, const NodeIde
         before = std::move(dump);
     }
     if (before.empty()) {
-        return fail(ErrorKind::timed_out, "the JVM wrote none within 10 s");
+        return fail(ErrorKind::timed_out, "the JVM did not write a thread dump within 10 s");
     }
-    return before + "[the end did not come within 10 s]\n";
+    return before + "[truncated: the thread dump did not complete within 10 s]\n";
 }
 
 }  // namespace ballast::cli

@@ -14,6 +14,7 @@
 #include "coordinator/cli/support/archive_writer.hpp"
 #include "coordinator/cli/support/bundle.hpp"
 #include "coordinator/cli/support/collect.hpp"
+#include "coordinator/cli/support/collect_cluster.hpp"
 #include "coordinator/cli/support/thread_dump.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 
@@ -178,10 +179,13 @@ TEST_F(Support, OfADeadNodeSaysWhatIsMissing) {
     const std::string manifest = content("MANIFEST.txt");
     EXPECT_THAT(manifest, HasSubstr("log/events.log"));
     EXPECT_THAT(manifest, HasSubstr("Missing, and why:\n  node.json "));
-    EXPECT_THAT(manifest, HasSubstr("its agent does not answer: connection refused\n"));
-    EXPECT_THAT(manifest, HasSubstr("threads.txt                      only its agent can ask"));
-    EXPECT_THAT(manifest, HasSubstr("process/ballast-init             it does not run\n"));
-    EXPECT_THAT(manifest, HasSubstr("log/hs_err*                      there is none\n"));
+    EXPECT_THAT(manifest, HasSubstr("the agent is unreachable: connection refused\n"));
+    EXPECT_THAT(manifest,
+                HasSubstr("threads.txt                      a thread dump needs the agent"));
+    EXPECT_THAT(
+        manifest,
+        HasSubstr("process/ballast-init             the process is not running on this host\n"));
+    EXPECT_THAT(manifest, HasSubstr("log/hs_err*                      there is no such file\n"));
     EXPECT_THAT(content("versions.txt"), HasSubstr("ballast "));
 }
 
@@ -198,8 +202,8 @@ TEST_F(Support, KeepsOnlyTheEndOfALargeFile) {
     const std::string log = content("log/kafka.log");
     EXPECT_LE(log.size(), Bundle::kTail);
     EXPECT_TRUE(log.starts_with("xxx") && log.ends_with("\nlast\n"));
-    EXPECT_THAT(content("MANIFEST.txt"), HasSubstr("only its end"));
-    EXPECT_THAT(content("MANIFEST.txt"), HasSubstr("gc.log.0 is no text"));
+    EXPECT_THAT(content("MANIFEST.txt"), HasSubstr("truncated to its last 50 MiB"));
+    EXPECT_THAT(content("MANIFEST.txt"), HasSubstr("gc.log.0 is not a text file"));
 }
 
 TEST_F(Support, HoldsNoSecret) {
@@ -253,6 +257,74 @@ TEST_F(Support, TellsOfTheProcesses) {
     EXPECT_THAT(content("process/ballast-init/limits"), HasSubstr("Max open files"));
 }
 
+struct ClusterSupport : Support {
+    ClusterFolder cluster() const { return {folder_ / "cluster"}; }
+
+    // Collects kafka-0 and kafka-1, and returns the parts that were unreachable.
+    std::vector<std::string> collect_all(const AskCoordinator& ask) {
+        std::vector nodes{test::broker(0), test::broker(1)};
+        const agent_api::Agents agents = std::ref(agents_);
+        std::vector<SupportSources> sources;
+        for (auto& node : nodes) {
+            node.secrets_dir = folder_ / "secrets" / node.name;
+            sources.push_back({.folder = cluster().node(node.name),
+                               .node = node,
+                               .agents = agents,
+                               .log = log_,
+                               .processes = processes_,
+                               .clock = clock_,
+                               .pause = [](std::chrono::milliseconds) { return false; },
+                               .events = &log_});
+        }
+        Bundle bundle(ArchiveWriter::create(archive(), "s").value(),
+                      SecretMask(read_cluster_secrets(cluster(), nodes)), clock_);
+        auto unreachable = collect_cluster_support(cluster(), ask, sources, bundle);
+        EXPECT_TRUE(bundle.finish("demo"));
+        return unreachable;
+    }
+};
+
+TEST_F(ClusterSupport, HasTheCoordinatorAndEveryNodeWithoutSecrets) {
+    plant(folder_ / "secrets/kafka-1/agent.properties", "word=hiddenOfNode\n");
+    plant(cluster().coordinator_token(), "operator:hiddenOfApi\n");
+    plant(cluster().coordinator().log() / "events.log", "rolled hiddenOfNode\n");
+    plant(cluster().coordinator().agent_log(), "saw hiddenOfApi\n");
+    plant(cluster().node("kafka-1").log() / "kafka.log", "last words\n");
+    agents_.nodes["kafka-0"] = {.reports = {test::report(0, "SERVING")}, .sends = {}, .states = {}};
+    log_.looks = {{ndjson("kafka.Log", "remote hiddenOfNode")}};
+    const auto unreachable = collect_all([](const std::string& path) -> Result<Json::Value> {
+        Json::Value answer;
+        answer["text"] = path == "/v1/document" ? "kafka:\n  jaas: |\n    hiddenInYaml\n" : path;
+        return answer;
+    });
+    EXPECT_THAT(unreachable, testing::ElementsAre("kafka-1"));
+    for (const std::string name : {"health", "cluster", "operations", "revisions"}) {
+        EXPECT_THAT(content("coordinator/" + name + ".json"), HasSubstr("/v1/" + name));
+    }
+    EXPECT_THAT(content("coordinator/cluster.yaml"), HasSubstr("kafka:\n"));
+    EXPECT_EQ(content("coordinator/log/events.log"), "rolled [masked]\n");
+    EXPECT_EQ(content("coordinator/run/agent.log"), "saw [masked]\n");
+    EXPECT_THAT(content("kafka-0/node.json"), HasSubstr("SERVING"));
+    EXPECT_THAT(content("kafka-0/log/kafka.log"), HasSubstr("remote [masked]"));
+    EXPECT_THAT(content("kafka-0/log/events.log"), HasSubstr("remote [masked]"));
+    EXPECT_EQ(content("kafka-1/log/kafka.log"), "last words\n");
+    EXPECT_THAT(content("MANIFEST.txt"),
+                testing::ContainsRegex("kafka-1/node.json +the agent is unreachable"));
+    EXPECT_FALSE(all().contains("hidden"));
+}
+
+TEST_F(ClusterSupport, AsksAnUnreachableCoordinatorOnlyOnce) {
+    int requests = 0;
+    const auto unreachable = collect_all([&](const std::string& /*path*/) -> Result<Json::Value> {
+        ++requests;
+        return fail(ErrorKind::unreachable, "connection refused");
+    });
+    EXPECT_EQ(requests, 1);
+    EXPECT_THAT(unreachable, testing::ElementsAre("coordinator", "kafka-0", "kafka-1"));
+    EXPECT_THAT(content("MANIFEST.txt"),
+                testing::ContainsRegex("coordinator/revisions.json +connection refused"));
+}
+
 struct ThreadDump : Support {
     Result<std::string> take() {
         return take_thread_dump({.agents = std::ref(agents_),
@@ -290,7 +362,8 @@ TEST_F(ThreadDump, IsNotWaitedForLonger) {
     ASSERT_FALSE(dump);
     EXPECT_EQ(dump.error().kind, ErrorKind::timed_out);
     log_.looks = {{ndjson("stdout", "Full thread dump")}};
-    EXPECT_TRUE(take().value().ends_with("[the end did not come within 10 s]\n"));
+    EXPECT_TRUE(
+        take().value().ends_with("[truncated: the thread dump did not complete within 10 s]\n"));
 }
 
 TEST_F(ThreadDump, NeedsAJvm) {
