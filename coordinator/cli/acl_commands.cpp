@@ -12,6 +12,7 @@
 #include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
+#include "coordinator/cli/display_width.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/table.hpp"
 #include "coordinator/cli/user_directory.hpp"
@@ -30,12 +31,11 @@ Result<std::vector<Acl>> read_acls(const ClusterChoice& choice) {
             return exchange.ask(ApiKey::describe_acls, kafka::encode_describe_acls(),
                                 kafka::decode_describe_acls, limit);
         }));
-    return acls
-               ? Result<std::vector<Acl>>(*std::move(acls))
-               : fail(ErrorKind::refused,
-                      "the brokers ask for no ACLs, so everybody may do everything: `ballast apply "
-                      "--set authorization.allowEveryoneIfNoAclFound=true` turns them on and shuts "
-                      "nobody out yet");
+    return acls ? Result<std::vector<Acl>>(*std::move(acls))
+                : fail(ErrorKind::refused,
+                       "authorization is not enabled, so the brokers allow every request; run "
+                       "`ballast apply --set authorization.allowEveryoneIfNoAclFound=true` to "
+                       "enable ACLs without denying any client yet");
 }
 
 Answer to_answer(const std::vector<Acl>& acls) {
@@ -56,15 +56,15 @@ Answer to_answer(const std::vector<Acl>& acls) {
 // One row for all that somebody may do with a thing.
 std::string page_of(std::vector<Acl> acls, const Terminal& terminal) {
     if (acls.empty()) {
-        return "there are no ACLs; `ballast acl allow USER consume --topic T --group G` makes "
-               "some\n";
+        return "there are no ACLs; create some with `ballast acl allow USER consume --topic T "
+               "--group G`\n";
     }
     const auto whose = [](const Acl& acl) {
         return std::tie(acl.principal, acl.permission, acl.resource, acl.name, acl.pattern,
                         acl.host);
     };
     std::ranges::sort(acls, {}, whose);
-    Table table({{"WHO"}, {"MAY"}, {"WITH"}, {"FROM"}});
+    Table table({{"PRINCIPAL"}, {"PERMISSION"}, {"OPERATIONS"}, {"RESOURCE"}, {"HOST"}});
     for (auto first = acls.begin(); first != acls.end();) {
         const auto end = std::find_if(first, acls.end(),
                                       [&](const Acl& acl) { return whose(acl) != whose(*first); });
@@ -72,11 +72,12 @@ std::string page_of(std::vector<Acl> acls, const Terminal& terminal) {
         for (const auto& acl : std::span(first, end)) {
             operations.push_back(to_lower(acl_word(AclPart::operation, acl.operation)));
         }
-        const bool is_allowed = acl_word(AclPart::permission, first->permission) == "ALLOW";
+
         table.add({{first->principal},
-                   {fmt::format("{}{}", is_allowed ? "" : "not ", join(operations, ", "))},
+                   {to_lower(acl_word(AclPart::permission, first->permission))},
+                   {join(operations, ", ")},
                    {resource_of(*first)},
-                   {first->host == "*" ? "anywhere" : first->host}});
+                   {first->host}});
         first = end;
     }
     return table.render(terminal);
@@ -103,7 +104,7 @@ int show_missing(const AclOptions& options, const ClusterChoice& choice, Termina
         return report_error(terminal, missing.error());
     }
     if (missing->empty() && options.output == OutputFormat::table) {
-        terminal.write("nobody used anything without an ACL meanwhile\n");
+        terminal.write("no client used a resource that has no ACL during this period\n");
         return kExitDone;
     }
     print_acls(*missing, options, terminal);
@@ -113,7 +114,7 @@ int show_missing(const AclOptions& options, const ClusterChoice& choice, Termina
     if (const auto made = create_acls(choice, *missing); !made) {
         return report_error(terminal, made.error());
     }
-    terminal.write_error("all of them may from now on\n");
+    terminal.write_error("created the ACLs listed above\n");
     return kExitDone;
 }
 
@@ -130,7 +131,7 @@ std::optional<std::set<std::string>> known_user_names(const ClusterChoice& choic
     return names;
 }
 
-Result<void> add_acls(std::vector<Acl> acls, const ClusterChoice& choice, Terminal& terminal) {
+Result<void> add_acls(std::vector<Acl>& acls, const ClusterChoice& choice, Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     const auto document = latest_known_document(choice, folder);
     for (auto& acl : acls) {
@@ -151,12 +152,22 @@ Result<void> add_acls(std::vector<Acl> acls, const ClusterChoice& choice, Termin
     return {};
 }
 
+// Records the changed ACLs as the result's member `verb`, and returns a line for each.
+std::string report_acls(const char* verb, const std::vector<Acl>& acls, Terminal& terminal) {
+    terminal.result()[verb] = acls_json(acls);
+    std::string lines;
+    for (const auto& acl : acls) {
+        lines += fmt::format("{} ACL: {}\n", verb, printable(describe_acl(acl)));
+    }
+    return lines;
+}
+
 Result<std::string> change(const AclOptions& options, const ClusterChoice& choice,
                            Terminal& terminal) {
     TRY(auto acls, acls_of(options));
     if (options.verb == AclOptions::Verb::create) {
-        TRY_VOID(add_acls(std::move(acls), choice, terminal));
-        return std::string("done\n");
+        TRY_VOID(add_acls(acls, choice, terminal));
+        return report_acls("created", acls, terminal);
     }
     TRY(const auto present, read_acls(choice));
     // Whatever Kafka has can be removed as it is listed, also an ACL with a host name.
@@ -169,8 +180,8 @@ Result<std::string> change(const AclOptions& options, const ClusterChoice& choic
         acls, [&](const Acl& acl) { return std::ranges::find(present, acl) == present.end(); });
     if (missing != acls.end()) {
         return fail(ErrorKind::not_found,
-                    fmt::format("{} has no such ACL for {}, {}: nothing is changed; see "
-                                "`ballast acl list`",
+                    fmt::format("{} has no matching ACL on {} for the operation {}, so no ACL was "
+                                "removed; run `ballast acl list` to see the existing ACLs",
                                 missing->principal, resource_of(*missing),
                                 to_lower(acl_word(AclPart::operation, missing->operation))));
     }
@@ -178,7 +189,7 @@ Result<std::string> change(const AclOptions& options, const ClusterChoice& choic
         return exchange.ask(ApiKey::delete_acls, kafka::encode_delete_acls(acls),
                             kafka::decode_delete_acls, limit);
     }));
-    return std::string("done\n");
+    return report_acls("removed", acls, terminal);
 }
 
 }  // namespace
@@ -199,7 +210,12 @@ int run_acl(const AclOptions& options, const ClusterChoice& choice, Terminal& te
     if (!acls) {
         return report_error(terminal, acls.error());
     }
-    print_acls(*acls, options, terminal);
+    const auto matching = filter_acls(*acls, options);
+    if (matching.empty() && !acls->empty() && options.output == OutputFormat::table) {
+        terminal.write("no ACL matches the filter\n");
+        return kExitDone;
+    }
+    print_acls(matching, options, terminal);
     return kExitDone;
 }
 

@@ -25,7 +25,8 @@ Result<void> set_level(const std::vector<NodeIdentity>& brokers, const agent_api
     for (const auto& broker : brokers) {
         boost::asio::io_context io;  // outlives the connections that the agent's client keeps
         const auto agent = agents(broker);
-        Result<void> done = fail(ErrorKind::internal, "it did not end");
+        Result<void> done =
+            fail(ErrorKind::internal, "the request to change the log level did not complete");
         boost::asio::co_spawn(
             io, set_loggers(*agent, broker.id, loggers, level),
             [&done](const std::exception_ptr&, Result<void> result) { done = std::move(result); });
@@ -47,8 +48,9 @@ Result<std::vector<kafka::Acl>> missing_acls(std::chrono::milliseconds time,
     TRY(const auto agents, agents_of(chosen.folder));
     TRY(const auto source, make_agent_log_source(chosen.folder, "/v1/logs"));
     const auto since = to_rfc3339(SystemClock().wall());
-    terminal.write_error(fmt::format("brokers log each request for {}; Ctrl-C ends that early\n",
-                                     format_duration(time)));
+    terminal.write_error(
+        fmt::format("the brokers log every request for {}; press Ctrl-C to stop early\n",
+                    format_duration(time)));
     const auto begun = set_level(brokers, agents, "DEBUG");
     if (begun) {
         InterruptWait interrupts;

@@ -6,6 +6,8 @@
 #include <array>
 
 #include "common/text.hpp"
+#include "coordinator/cli/access/acl_checks.hpp"
+#include "coordinator/inventory/inventory_json.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -54,8 +56,8 @@ Result<std::vector<std::string>> operations_of(const std::string& word, std::str
         const auto* const deed = std::ranges::find_if(
             kDeeds, [&](const Deed& one) { return one.word == word && one.resource == resource; });
         if (deed == kDeeds.end()) {
-            return fail(ErrorKind::invalid,
-                        fmt::format("nobody can {} a {}", word, to_lower(resource)));
+            return fail(ErrorKind::invalid, fmt::format("the operation {} does not apply to a {}",
+                                                        word, to_lower(resource)));
         }
         std::vector<std::string> operations(deed->operations.begin(), deed->operations.end());
         std::erase(operations, "");
@@ -66,9 +68,13 @@ Result<std::vector<std::string>> operations_of(const std::string& word, std::str
     return acl_code(AclPart::operation, operation)
                ? Result<std::vector<std::string>>({operation})
                : fail(ErrorKind::invalid,
-                      fmt::format("'{}' is nothing that may be allowed: write produce, consume, or "
-                                  "one of Kafka's, like read, write, describe, alter-configs, all",
+                      fmt::format("'{}' is not an ACL operation; use produce, consume, or a Kafka "
+                                  "operation such as read, write, describe, alter-configs or all",
                                   word));
+}
+
+std::string principal_of(const std::string& user) {
+    return user.contains(':') ? user : "User:" + user;
 }
 
 std::int8_t code(AclPart part, std::string_view word) {
@@ -80,8 +86,9 @@ std::int8_t code(AclPart part, std::string_view word) {
 Result<std::vector<Acl>> acls_of(const AclOptions& options) {
     const auto resources = resources_of(options);
     if (resources.empty()) {
-        return fail(ErrorKind::invalid,
-                    "name what it is about: --topic, --group, --transactional-id or --cluster");
+        return fail(
+            ErrorKind::invalid,
+            "an ACL needs a resource; specify --topic, --group, --transactional-id or --cluster");
     }
     const bool consumes =
         std::ranges::find(options.operations, "consume") != options.operations.end();
@@ -100,8 +107,7 @@ Result<std::vector<Acl>> acls_of(const AclOptions& options) {
                      .name = resource.name,
                      .pattern = code(AclPart::pattern,
                                      options.prefix && !is_cluster ? "PREFIXED" : "LITERAL"),
-                     .principal =
-                         options.user.contains(':') ? options.user : "User:" + options.user,
+                     .principal = principal_of(options.user),
                      .host = options.host.empty() ? std::string(kAnyHost) : options.host,
                      .operation = code(AclPart::operation, operation),
                      .permission = code(AclPart::permission, options.denies ? "DENY" : "ALLOW")});
@@ -117,6 +123,34 @@ std::string resource_of(const Acl& acl) {
     return kind == "cluster" ? kind
                              : fmt::format("{}{} {}{}", kind, is_prefix ? "s" : "", acl.name,
                                            is_prefix ? "*" : "");
+}
+
+std::vector<Acl> filter_acls(std::vector<Acl> acls, const AclOptions& filter) {
+    const auto resources = resources_of(filter);
+    std::erase_if(acls, [&](const Acl& acl) {
+        const auto applies_to = [&](const Resource& resource) {
+            const Acl named{.resource = code(AclPart::resource, resource.kind),
+                            .name = resource.name,
+                            .pattern = code(AclPart::pattern, "LITERAL")};
+            return resource.name == "*" ? acl.resource == named.resource : covers(acl, named);
+        };
+        const bool matches_user = filter.user.empty() || acl.principal == "User:*" ||
+                                  acl.principal == principal_of(filter.user);
+        return !matches_user || (!resources.empty() && std::ranges::none_of(resources, applies_to));
+    });
+    return acls;
+}
+
+std::string describe_acl(const Acl& acl) {
+    return fmt::format("{} {} to {} on {} from {}",
+                       to_lower(acl_word(AclPart::permission, acl.permission)), acl.principal,
+                       to_lower(acl_word(AclPart::operation, acl.operation)), resource_of(acl),
+                       acl.host == kAnyHost ? "any host" : acl.host);
+}
+
+Json::Value acls_json(const std::vector<Acl>& acls) {
+    const coordinator::Inventory inventory{.acls = std::set<Acl>(acls.begin(), acls.end())};
+    return coordinator::to_json_value(inventory)["acls"];
 }
 
 }  // namespace ballast::cli

@@ -1,6 +1,8 @@
 // What a person says of ACLs, as Kafka takes it. Pure.
 #pragma once
 
+#include <json/value.h>
+
 #include <string>
 #include <vector>
 
@@ -15,5 +17,15 @@ Result<std::vector<kafka::Acl>> acls_of(const AclOptions& options);
 
 // "topic orders", "topics pay*"
 std::string resource_of(const kafka::Acl& acl);
+
+// The ACLs that apply to the filter's user and to any of its resources, also by prefix or wildcard.
+// A filter without a user or without resources does not restrict them.
+std::vector<kafka::Acl> filter_acls(std::vector<kafka::Acl> acls, const AclOptions& filter);
+
+// "allow User:alice to read on topic orders from any host"
+std::string describe_acl(const kafka::Acl& acl);
+
+// An array in the format of `ballast export`.
+Json::Value acls_json(const std::vector<kafka::Acl>& acls);
 
 }  // namespace ballast::cli

@@ -21,7 +21,7 @@ Result<void> check_new_authority_is_trusted(const ClusterFolder& folder,
     TRY(const auto trial, credentials_of_next_authority(folder));
     const TemporaryFolder files;
     if (files.path().empty()) {
-        return std::unexpected(system_error("cannot make a temporary folder", errno));
+        return std::unexpected(system_error("cannot create a temporary directory", errno));
     }
     const auto certificate = files.path() / "operator.crt";
     const auto key = files.path() / "operator.key";
@@ -36,8 +36,7 @@ Result<void> check_new_authority_is_trusted(const ClusterFolder& folder,
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         if (now[i] && !then[i]) {
             return fail(ErrorKind::refused,
-                        fmt::format("{} does not trust the new authority yet: try again in a few "
-                                    "seconds",
+                        fmt::format("{} does not trust the new CA yet; try again in a few seconds",
                                     nodes[i].name));
         }
     }
@@ -61,8 +60,9 @@ Result<void> check_restarted_since(const ClusterFolder& folder,
         if (runs_kafka(node.role) && !error && started < trusted) {
             return fail(ErrorKind::refused,
                         node.name +
-                            " would lose the controllers, since it trusts a new authority there "
-                            "only from its next start on: first `ballast roll --wait`");
+                            " would lose its connection to the KRaft controllers, because it "
+                            "trusts the new CA on that connection only after a restart; run "
+                            "`ballast roll --wait` first");
         }
     }
     return {};
@@ -80,12 +80,12 @@ Result<void> check_users_have_new_certificates(const ClusterFolder& folder) {
     }
     return old.empty()
                ? Result<void>()
-               : fail(
-                     ErrorKind::refused,
-                     fmt::format("these users would be shut out, since their certificates are of "
-                                 "the old authority: {}. `ballast user rotate NAME` makes new ones "
-                                 "for their clients, `ballast user delete NAME` forgets one",
-                                 join(old, ", ")));
+               : fail(ErrorKind::refused,
+                      fmt::format("cannot remove the old CA: these users still have certificates "
+                                  "that it signed and would be locked out: {}. Run `ballast user "
+                                  "rotate NAME` to issue a new certificate, or `ballast user "
+                                  "delete NAME` to delete the user",
+                                  join(old, ", ")));
 }
 
 }  // namespace
@@ -105,14 +105,15 @@ std::string in_words(AuthorityStep step, const ClusterFolder& folder) {
     switch (step) {
         case AuthorityStep::trust:
             return fmt::format(
-                "1 of 3: all nodes trust a new authority beside the old one. Clients "
-                "with TLS have to, too: give them {}. Then run this again.\n",
+                "Step 1 of 3: all nodes trust both the new CA and the old CA. Add {} to the "
+                "truststore of every TLS client, then run this command again.\n",
                 folder.ca_certificate().string());
         case AuthorityStep::sign:
-            return "2 of 3: all nodes have certificates of the new authority. `ballast user rotate "
-                   "NAME` gives users theirs. Then run this again.\n";
+            return "Step 2 of 3: all nodes have certificates signed by the new CA. Reissue each "
+                   "client certificate with `ballast user rotate NAME`, then run this command "
+                   "again.\n";
         case AuthorityStep::forget:
-            return "3 of 3: the old authority counts no more.\n";
+            return "Step 3 of 3: the old CA is no longer trusted.\n";
     }
     std::unreachable();
 }

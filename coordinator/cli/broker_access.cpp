@@ -20,10 +20,11 @@ Result<BrokerAccess> broker_access(const ClusterFolder& folder,
     }
     const auto password = read_file(folder.pki() / kReplicationPassword);
     if (!password) {
-        return fail(ErrorKind::refused,
-                    "clients have to log in, and this machine has no key to the cluster's brokers: "
-                    "run this where the cluster was made, or give Kafka's tools a configuration of "
-                    "`ballast client-config`");
+        return fail(
+            ErrorKind::refused,
+            "the client listener requires TLS or authentication, and this host does not have the "
+            "cluster's inter-broker credentials; run the command on the host where the cluster was "
+            "created, or pass the output of `ballast client-config` to the Kafka tool");
     }
     const auto meeting = document::brokers_listeners(document.security).front();
     std::vector<std::string> brokers;

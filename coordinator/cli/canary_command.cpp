@@ -73,20 +73,20 @@ Result<judge::Report> measure(const CanaryRunOptions& options, const BrokerAcces
                              .records_per_second = options.rate,
                              .client = access.settings},
                             [&](std::chrono::milliseconds time) { return interrupts.wait(time); }));
-    progress.say(fmt::format("{} records a second to {} partitions of {}", options.rate,
+    progress.say(fmt::format("producing {} records a second to {} partitions of {}", options.rate,
                              judge->watched_partitions().size(), options.topic));
     bool ended = false;
     if (options.before.count() > 0) {
         ended = watch(*judge, options.before, interrupts, progress);
         if (!ended) {
             judge->disturb();
-            progress.say("what is done from now on counts as DURING");
+            progress.say("the baseline is complete; everything from now on counts as DURING");
         }
     }
     if (!ended) {
         watch(*judge, options.time, interrupts, progress);
     }
-    progress.say("reading back what was acknowledged");
+    progress.say("reading back the acknowledged records");
     InterruptWait impatience;
     return judge->finish([&](std::chrono::milliseconds time) { return impatience.wait(time); });
 }

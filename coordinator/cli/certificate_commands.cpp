@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <optional>
+#include <utility>
 
 #include "common/files.hpp"
 #include "common/text.hpp"
@@ -51,18 +53,19 @@ std::string served_in_words(const Json::Value& served) {
     for (const auto& port : served.getMemberNames()) {
         const auto state = served[port].asString();
         words.push_back(state == "yes"       ? port
-                        : state == "another" ? port + ": another one"
-                                             : port + ": no answer");
+                        : state == "another" ? port + ": different certificate"
+                                             : port + ": no response");
     }
     return words.empty() ? "-" : join(words, ", ");
 }
 
 std::string certificates_page(const Json::Value& answer, const Terminal& terminal) {
-    Table table({{"WHOSE"}, {"UNTIL"}, {"FROM"}, {"SHOWN BY"}, {"FILE"}});
+    Table table({{"NAME"}, {"EXPIRES"}, {"ISSUER"}, {"PRESENTED BY"}, {"FILE"}});
     for (const auto& one : answer["certificates"]) {
         const auto ends = one["ends"].asString();
-        table.add({{one["name"].asString()},
-                   {ends.empty() ? "not to be read" : ends},
+        const auto name = one["name"].asString();
+        table.add({{name == "authority" ? "CA" : name},
+                   {ends.empty() ? "unreadable" : ends},
                    {one["from"].asString()},
                    {served_in_words(one["served"])},
                    {one["file"].asString()}});
@@ -83,8 +86,9 @@ Result<int> make_anew(const ClusterFolder& folder, const std::vector<NodeIdentit
                       const CertificatesOptions& options) {
     if (runs_elsewhere(folder)) {
         return fail(ErrorKind::refused,
-                    "others keep this cluster's certificates: in Kubernetes the coordinator renews "
-                    "them by itself, on machines `ballast nodes prepare` makes new ones");
+                    "cannot rotate the certificates of a cluster that does not run on this host: "
+                    "in Kubernetes the coordinator renews them automatically, and on hosts you "
+                    "issue new ones with `ballast nodes prepare`");
     }
     TRY(const auto lock, FileLock::take(folder.lock()));
     TRY(const auto record, read_record(folder));
@@ -105,7 +109,8 @@ Result<int> make_anew(const ClusterFolder& folder, const std::vector<NodeIdentit
 
 // True once every port that answered before shows what is kept; nodes that are down are asked in
 // vain.
-bool wait_until_shown(const ClusterFolder& folder, std::vector<KeptCertificate>& certificates) {
+bool wait_until_shown(const ClusterFolder& folder, std::vector<KeptCertificate>& certificates,
+                      std::optional<std::chrono::milliseconds> timeout) {
     constexpr std::chrono::seconds kLimit{60};
     constexpr std::chrono::milliseconds kPause{300};
     for (auto& certificate : certificates) {
@@ -118,7 +123,7 @@ bool wait_until_shown(const ClusterFolder& folder, std::vector<KeptCertificate>&
     };
     InterruptWait interrupts;
     const SystemClock clock;
-    const auto end = clock.steady() + kLimit;
+    const auto end = clock.steady() + timeout.value_or(kLimit);
     do {
         ask_ports(folder, certificates);
         if (std::ranges::all_of(certificates, is_shown)) {
@@ -150,15 +155,32 @@ int run_certificates(const CertificatesOptions& options, const ClusterChoice& ch
     if (!made) {
         return report_error(terminal, made.error());
     }
-    terminal.write(options.authority
-                       ? in_words(step, *folder)
-                       : fmt::format("{} new certificates; agents and brokers use them within "
-                                     "seconds, without a restart (`ballast certificates` shows "
-                                     "it)\n",
-                                     *made));
-    if (options.wait && !wait_until_shown(*folder, *certificates)) {
-        print(to_json_value(*certificates), OutputFormat::table, certificates_page, terminal);
-        return kExitTimedOut;
+    terminal.write(
+        options.authority
+            ? in_words(step, *folder)
+            : fmt::format("issued {} new certificates; agents and brokers load them within "
+                          "seconds, without a restart (check with `ballast certificates`)\n",
+                          *made));
+    auto& result = terminal.result();
+    result["issued"] = *made;
+    result["ca_step"] =
+        options.authority ? Json::Value(std::to_underlying(step) + 1) : Json::Value();
+    result["ca_file"] = folder->ca_certificate().string();
+    if (!options.wait) {
+        return kExitDone;
+    }
+    const bool in_use = wait_until_shown(*folder, *certificates, options.timeout);
+    const auto state = to_json_value(*certificates);
+    result["in_use"] = in_use;
+    result["certificates"] = state["certificates"];
+    if (!in_use) {
+        print(state, OutputFormat::table, certificates_page, terminal);
+        return report_error(
+            terminal,
+            {ErrorKind::timed_out,
+             "the certificates were rotated, but not every port presents its new certificate yet",
+             {}},
+            "run `ballast certificates` to check again");
     }
     return kExitDone;
 }

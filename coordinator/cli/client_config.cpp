@@ -11,6 +11,7 @@
 
 #include "common/document/listeners.hpp"
 #include "common/json.hpp"
+#include "common/properties.hpp"
 #include "common/text.hpp"
 
 namespace ballast::cli {
@@ -112,7 +113,7 @@ std::string note_as_comment(const ClientLogin& login, std::string_view format) {
 }
 
 std::string kcat_config(const ClientLogin& login) {
-    return "# of FILE in `kcat -F FILE -L`\n" + note_as_comment(login, "kcat") +
+    return "# Save this as FILE and run `kcat -F FILE -L`\n" + note_as_comment(login, "kcat") +
            librdkafka_config(login);
 }
 
@@ -145,6 +146,25 @@ std::string client_config(const ClientLogin& login, std::string_view format) {
     const auto* const row =
         std::ranges::find(kFormats, format, [](auto& one) { return one.first; });
     return (row == kFormats.end() ? kFormats.front() : *row).second(login);
+}
+
+Json::Value client_config_json(const ClientLogin& login, std::string_view format) {
+    Json::Value json;
+    json["user"] = login.user.empty() ? Json::Value() : Json::Value(login.user);
+    json["listener"] = login.listener.name;
+    json["format"] = std::string(format);
+    json["text"] = client_config(login, format);
+    const auto add = [&](const auto& settings) {
+        for (const auto& [name, value] : settings) {
+            json["settings"][name] = value;
+        }
+    };
+    if (format == "java") {
+        add(parse_properties(java_config(login)));
+    } else {
+        add(librdkafka_settings(login));
+    }
+    return json;
 }
 
 }  // namespace ballast::cli

@@ -1,6 +1,8 @@
 // What a client needs to reach a listener, as its own configuration has it. Pure.
 #pragma once
 
+#include <json/value.h>
+
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -31,5 +33,8 @@ std::string client_note(const ClientLogin& login, std::string_view format);
 
 // `format`: java, librdkafka, kcat or python.
 std::string client_config(const ClientLogin& login, std::string_view format);
+
+// The same as "text", and as an object "settings" with the keys that this kind of client uses.
+Json::Value client_config_json(const ClientLogin& login, std::string_view format);
 
 }  // namespace ballast::cli

@@ -94,13 +94,13 @@ int run_config_validate(const ConfigValidateOptions& options, Terminal& terminal
         if (const auto looked = check_metrics_files(*checked); !looked) {
             checked->warnings.push_back({.file = checked->file,
                                          .key = "metrics",
-                                         .message = "its files were not checked",
+                                         .message = "the metrics rule files were not checked",
                                          .hint = looked.error().message});
         }
         if (const auto jars = plugin_jars(checked->document->kafka.plugins); !jars) {
             checked->warnings.push_back({.file = checked->file,
                                          .key = "kafka.plugins",
-                                         .message = "brokers could not start on this machine",
+                                         .message = "brokers would fail to start on this host",
                                          .hint = jars.error().message});
         }
     }

@@ -26,15 +26,24 @@ Result<ImportedProperties> read_properties_file(const std::filesystem::path& fil
     TRY(const auto content, read_input(file));
     const auto text = without_mark(content);
     if (!is_valid_utf8(text)) {
-        return fail(ErrorKind::invalid, shown_name(file) + ": not UTF-8; save the file as UTF-8");
+        return fail(ErrorKind::invalid,
+                    shown_name(file) + ": the file is not UTF-8; save it as UTF-8");
     }
     auto properties = parse_properties(text);
     if (properties.empty() || properties.contains("apiVersion")) {
-        return fail(ErrorKind::invalid,
-                    shown_name(file) + (properties.empty() ? ": has no settings"
-                                                           : ": is no properties file but YAML"));
+        return fail(
+            ErrorKind::invalid,
+            shown_name(file) + (properties.empty() ? ": the file has no settings"
+                                                   : ": the file is YAML, not a properties file"));
     }
     return properties;
+}
+
+void record_list(Terminal& terminal, const char* member, const std::vector<std::string>& lines) {
+    auto& list = terminal.result()[member] = Json::arrayValue;
+    for (const auto& line : lines) {
+        list.append(line);
+    }
 }
 
 void print_list(Terminal& terminal, std::string_view title, const std::vector<std::string>& lines) {
@@ -59,26 +68,40 @@ int run_config_import(const ConfigImportOptions& options, Terminal& terminal) {
     }
     const auto imported = import_cluster(files);
     const auto text = to_short_yaml(imported.document);
-    terminal.write(text);
-    print_list(terminal, "left out, since Ballast sets them itself:", imported.left_out);
+    if (!terminal.collects_result()) {
+        terminal.write(text);
+    }
+    print_list(terminal,
+               "These settings were omitted because Ballast manages them:", imported.left_out);
     std::vector<std::string> to_look_at;
     for (const auto key : kForOneBroker) {
         const auto& config = imported.document.kafka.config;
         if (const auto at = config.find(std::string(key));
             at != config.end() && at->second == "1") {
-            to_look_at.push_back(fmt::format(
-                "{}: 1 is for a single broker; without this line Ballast takes what 3 need", key));
+            to_look_at.push_back(
+                fmt::format("{}: 1 is meant for a single broker; remove this line to get Ballast's "
+                            "default for 3 brokers",
+                            key));
         }
     }
     const auto reading = document::read(text, "");
     for (const auto& problem : reading ? reading->warnings : reading.error()) {
         to_look_at.push_back(fmt::format("{}: {}; {}", problem.key, problem.message, problem.hint));
     }
-    print_list(terminal, "look at:", to_look_at);
+    print_list(terminal, "Review these settings:", to_look_at);
     for (const auto& warning : imported.warnings) {
         print_warning(terminal, warning);
     }
-    return reading ? 0 : 1;
+    terminal.result()["configuration"] = text;
+    terminal.result()["valid"] = reading.has_value();
+    record_list(terminal, "omitted", imported.left_out);
+    record_list(terminal, "review", to_look_at);
+    record_list(terminal, "warnings", imported.warnings);
+    return reading ? kExitDone
+                   : report_error(terminal, {ErrorKind::invalid,
+                                             "the imported cluster configuration is not valid yet; "
+                                             "correct the settings listed for review",
+                                             kInvalidDocument});
 }
 
 }  // namespace ballast::cli

@@ -35,7 +35,7 @@ Result<Group> idle_group(GroupReader& reader, const std::string& name, std::stri
 int report_unconfirmed(Terminal& terminal, std::string_view deed) {
     return report_error(
         terminal, {ErrorKind::refused, fmt::format("not confirmed: nothing was {}", deed), {}},
-        "type the group's name when asked, or give --yes; --dry-run only shows it");
+        "type the group's name at the prompt, or pass --yes; use --dry-run to preview the change");
 }
 
 }  // namespace
@@ -100,8 +100,9 @@ int run_group_reset(const GroupResetOptions& options, const ClusterChoice& choic
     }
     const auto costs = consequences(*moves);
     if (!options.dry_run) {
-        const auto question = fmt::format("This moves the group {}{}.", printable(group->name),
-                                          costs.empty() ? "" : ": " + costs);
+        const auto question =
+            fmt::format("This resets the offsets of the group {}{}.", printable(group->name),
+                        costs.empty() ? "" : ": " + costs);
         if (!options.yes && !terminal.confirm(question, group->name)) {
             return report_unconfirmed(terminal, "reset");
         }
@@ -129,8 +130,9 @@ int run_group_delete(const GroupDeleteOptions& options, const ClusterChoice& cho
         return report_error(terminal, group.error());
     }
     if (!options.dry_run) {
-        const auto question = fmt::format("This forgets where the group {} is in {} partitions.",
-                                          printable(group->name), group->partitions.size());
+        const auto question =
+            fmt::format("This deletes the group {} and its committed offsets in {} partitions.",
+                        printable(group->name), group->partitions.size());
         if (!options.yes && !terminal.confirm(question, group->name)) {
             return report_unconfirmed(terminal, "deleted");
         }

@@ -6,17 +6,17 @@
 #include <utility>
 #include <vector>
 
-#include "common/document/secrets.hpp"
 #include "common/json.hpp"
 #include "coordinator/cli/access/acl_checks.hpp"
 #include "coordinator/cli/acl_words.hpp"
+#include "coordinator/cli/answer.hpp"
 #include "coordinator/cli/any_broker.hpp"
 #include "coordinator/cli/cluster/cluster_index.hpp"
 #include "coordinator/cli/cluster/document_file.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
-#include "coordinator/cli/display_width.hpp"
 #include "coordinator/cli/errors.hpp"
+#include "coordinator/cli/import_plan.hpp"
 #include "coordinator/cli/topic_access.hpp"
 #include "coordinator/inventory/inventory_changes.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
@@ -51,12 +51,6 @@ Result<Inventory> read_inventory_file(const std::string& file) {
                      : std::unexpected(in_context(inventory.error(), shown_name(file)));
 }
 
-// Each topic that differs, as `ballast topic alter` would change it.
-struct TopicPlan {
-    std::string name;
-    TopicChange change;
-};
-
 Result<std::vector<TopicPlan>> plan_topics(TopicClient& client, const InventoryChanges& changes) {
     std::vector<TopicPlan> plans;
     for (const auto& [name, wanted] : changes.topics) {
@@ -68,34 +62,6 @@ Result<std::vector<TopicPlan>> plan_topics(TopicClient& client, const InventoryC
         plans.push_back({name, std::move(change)});
     }
     return plans;
-}
-
-std::string in_words(const InventoryChanges& changes, const std::vector<TopicPlan>& plans) {
-    std::string page;
-    for (const auto& [name, topic] : changes.new_topics) {
-        page +=
-            fmt::format("topic {} is made anew, without its records: {} partitions, {} replicas\n",
-                        printable(name), topic.partitions, topic.replicas);
-    }
-    for (const auto& plan : plans) {
-        page += fmt::format("topic {}\n{}", printable(plan.name),
-                            render_change(plan.name, plan.change, false, OutputFormat::text));
-    }
-    for (const auto& change : changes.brokers) {
-        page += change.operation == kafka::ConfigOperation::remove
-                    ? fmt::format("all brokers: {} goes\n", printable(change.name))
-                    : fmt::format("all brokers: {} = {}\n", printable(change.name),
-                                  printable(document::shown_value(change.name, change.value)));
-    }
-    for (const auto& [count, what] : {std::pair{changes.quotas.size(), "quotas changed"},
-                                      std::pair{changes.new_acls.size(), "new ACLs"},
-                                      std::pair{changes.old_acls.size(), "ACLs deleted"}}) {
-        page += count == 0 ? "" : fmt::format("{}: {}\n", what, count);
-    }
-    for (const auto& words : changes.left) {
-        page += fmt::format("left: {}\n", printable(words));
-    }
-    return page.empty() ? "nothing differs\n" : page;
 }
 
 net::awaitable<Result<void>> restore_settings(kafka::Exchange& exchange, kafka::CallLimit limit,
@@ -189,7 +155,10 @@ int run_export(const ExportOptions& options, const ClusterChoice& choice, Termin
     if (!inventory) {
         return report_error(terminal, inventory.error());
     }
-    terminal.write(to_json(*inventory, true) + "\n");
+    // The export is the result itself, without "ok", so that `ballast import` can read it.
+    terminal.write_result(terminal.format() == OutputFormat::yaml
+                              ? to_answer(*inventory).yaml()
+                              : to_json(*inventory, true) + "\n");
     return kExitDone;
 }
 
@@ -205,7 +174,10 @@ int run_import(const ImportOptions& options, const ClusterChoice& choice, Termin
     if (!plans) {
         return report_error(terminal, plans.error());
     }
-    terminal.write(in_words(changes, *plans));
+    terminal.write(describe_import(changes, *plans));
+    terminal.result()["changes"] = import_json(changes, *plans);
+    terminal.result()["dry_run"] = options.dry_run;
+    terminal.result()["applied"] = false;
     warn_of_ineffective_acls(changes.new_acls, choice, terminal);
     if (options.dry_run || changes.is_empty()) {
         return kExitDone;
@@ -213,12 +185,14 @@ int run_import(const ImportOptions& options, const ClusterChoice& choice, Termin
     if (!options.yes && !may_lose_records(*plans, terminal)) {
         return report_error(terminal,
                             {ErrorKind::refused, "not confirmed: nothing was changed", {}},
-                            "type yes when asked, or give --yes");
+                            "type yes at the prompt, or pass --yes");
     }
     if (const auto done = restore(choice, *client, changes, *plans); !done) {
-        return report_error(terminal, done.error(),
-                            "what was done stays: the same command goes on");
+        return report_error(
+            terminal, done.error(),
+            "the changes made so far remain; run the same command again to continue");
     }
+    terminal.result()["applied"] = true;
     terminal.write("done\n");
     return kExitDone;
 }

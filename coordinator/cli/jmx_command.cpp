@@ -89,12 +89,13 @@ Json::Value ask_all(const agent_api::Agents& agents, const BeanOrder& order,
 Error nothing_found(const BeanOrder& order, const std::vector<NodeBeans>& nodes) {
     const bool some_match =
         std::ranges::any_of(nodes, [](const NodeBeans& node) { return node.matching > 0; });
-    const auto where = nodes.size() == 1 ? "of " + nodes.front().node.name : "of any node";
+    const auto where = nodes.size() == 1 ? "on " + nodes.front().node.name : "on any node";
     return {ErrorKind::not_found,
-            some_match ? fmt::format("no MBean {} that matches '{}' has such an attribute; without "
-                                     "one all names are shown, and of a single MBean all it has",
-                                     where, order.pattern)
-                       : fmt::format("no MBean {} matches '{}'", where, order.pattern),
+            some_match
+                ? fmt::format("no MBean {} that matches '{}' has that attribute; omit ATTR to list "
+                              "the matching MBeans, or name one MBean to see all its attributes",
+                              where, order.pattern)
+                : fmt::format("no MBean {} matches '{}'", where, order.pattern),
             {}};
 }
 

@@ -13,95 +13,106 @@ ArgumentSpec maybe_node(std::string_view help) {
 }
 
 CommandSpec log_level() {
-    return {.path = "log-level",
-            .summary = "show or change the log levels of running brokers",
-            .text =
-                "Without LEVEL: the logger and those below it. With LEVEL (TRACE, DEBUG, INFO, "
-                "WARN, ERROR, FATAL, or DEFAULT for what the loggers above it say) it is changed "
-                "at once, without a restart, and lasts until the broker restarts; where the broker "
-                "has no logger of that name, all below it are changed. Without NODE: all brokers.",
-            .arguments = {maybe_node("kafka-0, ...; all brokers where it is left out"),
-                          optional_text("LOGGER", "kafka.controller, root, ..."),
-                          optional_text("LEVEL", "the new level")},
-            .options = {output({"table", "json", "yaml"})},
-            .examples = {{"ballast log-level kafka-0", "all that it has"},
-                         {"ballast log-level kafka.controller DEBUG", "on all brokers"},
-                         {"ballast log-level kafka-0 kafka.request.logger DEFAULT", "back"}},
-            .exit_codes = {{0, "printed, or changed"},
-                           {1, "there is no such node or logger"},
-                           {3, "an agent or its broker did not answer"},
-                           {4, "refused"}}};
+    return {
+        .path = "log-level",
+        .summary = "Show or change the log levels of running brokers",
+        .text =
+            "Without LEVEL, the command shows the logger and the loggers below it. With LEVEL, it "
+            "changes the level immediately, and the change lasts until the broker restarts. LEVEL "
+            "is TRACE, DEBUG, INFO, WARN, ERROR, FATAL, or DEFAULT to inherit the level of the "
+            "parent logger. If the broker has no logger with exactly that name, all loggers below "
+            "that name are changed.",
+        .arguments = {maybe_node("Broker, such as kafka-0 (default: all brokers)"),
+                      optional_text("LOGGER", "Logger name, such as kafka.controller or root"),
+                      optional_text("LEVEL", "New log level")},
+        .options = {output({"table", "json", "yaml"})},
+        .examples = {{"ballast log-level kafka-0", "List all loggers of one broker"},
+                     {"ballast log-level kafka.controller DEBUG", "Change a level on all brokers"},
+                     {"ballast log-level kafka-0 kafka.request.logger DEFAULT",
+                      "Restore the inherited level"}},
+        .exit_codes = {{0, "the levels were printed or changed"},
+                       {1, "the node or logger does not exist"},
+                       {3, "an agent or its broker did not respond"},
+                       {4, "the node is not a broker, or the broker rejected the change"}}};
 }
 
 CommandSpec metrics() {
-    return {.path = "metrics",
-            .summary = "print what nodes export for Prometheus",
-            .text =
-                "The samples of the nodes' /metrics, sorted, with what each metric means: Kafka's "
-                "or ZooKeeper's, the JVM's and the agent's own. Without names: all nodes, and each "
-                "sample has its node in front.",
-            .arguments = {any_nodes()},
-            .options = {{.name = "grep",
-                         .value = value(ValueKind::text, "RE"),
-                         .help = "only samples whose whole line has this Perl expression"},
-                        output({"text", "json", "yaml"})},
-            .examples = {{"ballast metrics kafka-0", ""},
-                         {"ballast metrics --grep 'underminisr|offline'", "compare the brokers"},
-                         {"ballast metrics kafka-0 --grep 'topic=\"orders\"'", "one topic"}},
-            .exit_codes = {{0, "printed"},
-                           {1, "there is no such node, or no such sample"},
-                           {3, "an agent did not answer, or no JVM that may have the sample"}}};
+    return {
+        .path = "metrics",
+        .summary = "Print the Prometheus metrics of nodes",
+        .text =
+            "The command prints the samples from each node's /metrics endpoint, sorted by name and "
+            "with their help text. They cover Kafka or ZooKeeper, the JVM and the agent. Without "
+            "NODE, it queries all nodes and prefixes each sample with its node.",
+        .arguments = {any_nodes()},
+        .options = {{.name = "grep",
+                     .value = value(ValueKind::text, "RE"),
+                     .help = "Show only samples whose line matches this Perl regular expression"},
+                    output({"text", "json", "yaml"})},
+        .examples = {{"ballast metrics kafka-0", "Print all metrics of one broker"},
+                     {"ballast metrics --grep 'underminisr|offline'",
+                      "Compare metrics across brokers"},
+                     {"ballast metrics kafka-0 --grep 'topic=\"orders\"'",
+                      "Print the metrics of one topic"}},
+        .exit_codes = {{0, "the result was printed"},
+                       {1, "the node does not exist, or no sample matches"},
+                       {3,
+                        "an agent did not respond, or no sample matches and some JVM metrics are "
+                        "unavailable"}}};
 }
 
 CommandSpec metrics_check() {
-    return {
-        .path = "metrics check",
-        .summary = "try a jmx_exporter rule file on a node's JVM",
-        .text =
-            "Says what the file would export there, which of its rules never match and how long "
-            "each takes, or what is wrong in it, with line and key. Nothing is changed. What "
-            "`metrics:` in the cluster's document names is in force on the nodes.",
-        .arguments = {{.value = value(ValueKind::file, "FILE"),
-                       .help = "a configuration file of jmx_exporter"}},
-        .options = {{.name = "node",
-                     .value = value(ValueKind::node, "NODE"),
-                     .help = "the node on whose JVM it is tried",
-                     .required = true},
-                    output({"text", "json", "yaml"})},
-        .examples = {{"ballast metrics check rules.yml --node kafka-0", ""},
-                     {"ballast metrics check rules.yml --node zookeeper-1 -o json",
-                      "all figures of each rule"}},
-        .exit_codes = {{0, "it works"},
-                       {1, "the file, or what its rules make of the beans, is wrong"},
-                       {3, "the agent did not answer, or no JVM runs"},
-                       {5, "the JVM did not answer in time"}}};
+    return {.path = "metrics check",
+            .summary = "Test a jmx_exporter rule file against a node",
+            .text =
+                "The command reports which metrics the file would export on the node, which rules "
+                "never match, and how long each rule takes. Errors in the file are reported with "
+                "their line and key. Nothing is changed: the nodes keep using the rules that "
+                "`metrics:` in the cluster configuration names.",
+            .arguments = {{.value = value(ValueKind::file, "FILE"),
+                           .help = "Configuration file in the jmx_exporter format"}},
+            .options = {{.name = "node",
+                         .value = value(ValueKind::node, "NODE"),
+                         .help = "Node whose JVM the rules are tested against",
+                         .required = true},
+                        output({"text", "json", "yaml"})},
+            .examples = {{"ballast metrics check rules.yml --node kafka-0",
+                          "Test the rules against a broker"},
+                         {"ballast metrics check rules.yml --node zookeeper-1 -o json",
+                          "Print all statistics for each rule"}},
+            .exit_codes = {{0, "the rule file is valid"},
+                           {1, "the file is invalid, or its rules produce invalid metrics"},
+                           {3, "the agent did not respond, or the JVM is not running"},
+                           {5, "the JVM did not respond in time"}}};
 }
 
 CommandSpec jmx() {
     return {.path = "jmx",
-            .summary = "look at any MBean of the JVMs",
+            .summary = "Read JMX MBeans from the nodes' JVMs",
             .text =
-                "Lists the MBeans that match PATTERN. Where only one of a node does, shows its "
-                "attributes with types and values. With ATTR: their values, of all that match. "
-                "Nothing is loaded into the JVM, and no port is opened.",
-            .arguments = {maybe_node("kafka-0, zookeeper-1, ...; all nodes where it is left out"),
+                "The command lists the MBeans that match PATTERN. If only one MBean on a node "
+                "matches, it shows that MBean's attributes with their types and values. With ATTR, "
+                "it shows those attributes for every matching MBean. Nothing is loaded into the "
+                "JVM, and no JMX port is opened.",
+            .arguments = {maybe_node("Node, such as kafka-0 or zookeeper-1 (default: all nodes)"),
                           optional_text("PATTERN",
-                                        "domain:key=value,..., with * and ? as "
-                                        "wildcards; all where it is left out"),
+                                        "Object name like domain:key=value, with * and ? as "
+                                        "wildcards (default: all MBeans)"),
                           {.value = value(ValueKind::text, "ATTR"),
-                           .help = "names of attributes",
+                           .help = "Attributes to read",
                            .required = false,
                            .many = true}},
             .options = {output({"table", "json", "yaml"})},
-            .examples = {{"ballast jmx kafka-0 'kafka.server:*'", "which there are"},
-                         {"ballast jmx kafka-0 java.lang:type=Memory", "all about one"},
+            .examples = {{"ballast jmx kafka-0 'kafka.server:*'", "List the MBeans of a domain"},
+                         {"ballast jmx kafka-0 java.lang:type=Memory",
+                          "Show all attributes of one MBean"},
                          {"ballast jmx 'kafka.server:type=ReplicaManager,name=*' Value",
-                          "of all brokers"}},
-            .exit_codes = {{0, "printed"},
-                           {1, "there is no such node, MBean or attribute"},
-                           {3, "an agent did not answer, or no JVM runs"},
-                           {4, "refused: too many ask at once"},
-                           {5, "a JVM did not answer in time"}}};
+                          "Read an attribute on all brokers"}},
+            .exit_codes = {{0, "the result was printed"},
+                           {1, "the node, MBean or attribute does not exist"},
+                           {3, "an agent did not respond, or a JVM is not running"},
+                           {4, "an agent has too many concurrent JMX requests"},
+                           {5, "a JVM did not respond in time"}}};
 }
 
 }  // namespace

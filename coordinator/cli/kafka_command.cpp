@@ -46,7 +46,7 @@ void add_options(std::vector<std::string>& argv, const char* variable,
 Result<std::string> in_memory(const char* name, std::string_view text) {
     const int fd = ::memfd_create(name, 0);
     if (fd < 0 || ::write(fd, text.data(), text.size()) != std::ssize(text)) {
-        return std::unexpected(system_error("no memory for a file", errno));
+        return std::unexpected(system_error("cannot create an in-memory file", errno));
     }
     return fmt::format("/proc/self/fd/{}", fd);
 }
@@ -100,8 +100,8 @@ Result<std::string> class_path(const fs::path& kafka_home) {
     }
     if (!has_tools) {
         return fail(ErrorKind::not_found,
-                    fmt::format("{} has no kafka-tools jar: `./quickstart --kafka {} --no-up` "
-                                "fetches Kafka's tools",
+                    fmt::format("{} has no kafka-tools jar; run `./quickstart --kafka {} --no-up` "
+                                "to download the Kafka tools",
                                 kafka_home.string(), kafka_version_in(kafka_home)));
     }
     return path;
@@ -181,7 +181,7 @@ Result<std::vector<std::string>> command_line(const KafkaToolOptions& options,
     TRY(const auto cluster, find_nodes(choice, {}));
     if (std::ranges::find(cluster.nodes, Role::kafka, &NodeIdentity::role) == cluster.nodes.end()) {
         return fail(ErrorKind::not_found,
-                    "the cluster has no brokers yet; `ballast up` makes them");
+                    "the cluster has no brokers yet; run `ballast up` to create them");
     }
     const auto& node = cluster.nodes.front();
     TRY(const auto java, find_java({.flag = {}, .document = {}, .recorded = node.java_home}));

@@ -84,20 +84,25 @@ struct Refused {
     std::string_view instead;
 };
 constexpr std::array kRefused{
-    Refused{"server-start", "`ballast up` starts a cluster, `ballast node start NODE` one broker"},
-    Refused{"server-stop", "`ballast down` stops a cluster, `ballast node stop NODE` one broker"},
-    Refused{"storage", "`ballast up` prepares the brokers' folders"},
+    Refused{
+        "server-start",
+        "use `ballast up` to start a cluster, or `ballast node start NODE` to start one broker"},
+    Refused{"server-stop",
+            "use `ballast down` to stop a cluster, or `ballast node stop NODE` to stop one broker"},
+    Refused{"storage", "`ballast up` formats the brokers' log directories"},
     Refused{"metadata-shell",
-            "`ballast topic`, `ballast config` and `ballast top` show what it has"},
-    Refused{"jmx", "`ballast jmx` reads the JVMs' MBeans"},
-    Refused{"zookeeper-server-start",
-            "`ballast up` starts a cluster, `ballast node start NODE` one server"},
+            "use `ballast topic`, `ballast config` and `ballast top` to inspect the metadata"},
+    Refused{"jmx", "use `ballast jmx` to read MBeans"},
+    Refused{
+        "zookeeper-server-start",
+        "use `ballast up` to start a cluster, or `ballast node start NODE` to start one server"},
     Refused{"zookeeper-server-stop",
-            "`ballast down` stops a cluster, `ballast node stop NODE` one server"},
-    Refused{"zookeeper-", "`ballast top` and `ballast node show NODE` tell how ZooKeeper is"},
-    Refused{"connect-", "it is a service of its own: run it from Kafka's distribution"},
-    Refused{"mirror-maker", "it is a service of its own: run it from Kafka's distribution"},
-    Refused{"run-class", "name the tool: `ballast kafka --help` lists them"}};
+            "use `ballast down` to stop a cluster, or `ballast node stop NODE` to stop one server"},
+    Refused{"zookeeper-",
+            "use `ballast top` or `ballast node show NODE` to see the state of ZooKeeper"},
+    Refused{"connect-", "it is a separate service; run it from the Kafka distribution"},
+    Refused{"mirror-maker", "it is a separate service; run it from the Kafka distribution"},
+    Refused{"run-class", "specify the tool by name; `ballast kafka --help` lists the tools"}};
 
 // Each says where the cluster is.
 constexpr std::array<std::string_view, 5> kAddressOptions{
@@ -185,7 +190,7 @@ Result<const KafkaTool*> find_tool(std::string_view word) {
     for (const auto& row : kRefused) {
         if (name == row.name || (row.name.ends_with('-') && name.starts_with(row.name))) {
             return fail(ErrorKind::refused,
-                        fmt::format("{} does not run beside Ballast: {}", word, row.instead));
+                        fmt::format("cannot run {} through Ballast: {}", word, row.instead));
         }
     }
     std::vector<std::string> names;
@@ -193,9 +198,9 @@ Result<const KafkaTool*> find_tool(std::string_view word) {
                            [](const KafkaTool& tool) { return std::string(tool.name); });
     const auto near = nearest(name, names);
     return fail(ErrorKind::invalid,
-                near
-                    ? fmt::format("there is no tool '{}'; did you mean {}?", word, *near)
-                    : fmt::format("there is no tool '{}'; there are: {}", word, join(names, ", ")));
+                near ? fmt::format("there is no tool '{}'; did you mean {}?", word, *near)
+                     : fmt::format("there is no tool '{}'; the available tools are: {}", word,
+                                   join(names, ", ")));
 }
 
 OwnConnection take_own_connection(const KafkaTool& tool, std::vector<std::string>& arguments) {

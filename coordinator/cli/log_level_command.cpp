@@ -38,8 +38,8 @@ net::awaitable<Result<void>> ask_one(const NodeIdentity& node, const LogLevelOrd
     const auto meant = loggers_meant(before, order.logger);
     if (meant.empty()) {
         co_return fail(ErrorKind::not_found,
-                       fmt::format("{} has no logger '{}', and none below it; ballast log-level {} "
-                                   "shows those it has",
+                       fmt::format("{} has no logger '{}' and no logger below that name; run "
+                                   "`ballast log-level {}` to list its loggers",
                                    node.name, order.logger, node.name));
     }
     const auto level = *order.level == "DEFAULT" ? std::nullopt : order.level;
@@ -60,9 +60,9 @@ Result<std::vector<NodeIdentity>> brokers_of(const ChosenNodes& chosen,
     std::erase_if(nodes, [](const NodeIdentity& node) { return node.role != Role::kafka; });
     if (nodes.empty()) {
         return fail(ErrorKind::refused,
-                    fmt::format("{} is a ZooKeeper server: its log library (reload4j) cannot "
-                                "change a level while it runs; logging: in the document does, from "
-                                "the next `ballast up --file` of the stopped cluster on",
+                    fmt::format("{} is not a broker, and only brokers can change log levels at run "
+                                "time; set `logging:` in the cluster configuration instead, then "
+                                "stop the cluster and start it with `ballast up --file`",
                                 order.node),
                     "WRONG_ROLE");
     }
@@ -80,7 +80,7 @@ Result<void> carry_out(const ClusterChoice& choice, const LogLevelOrder& order,
     for (const auto& node : brokers) {
         net::io_context io;  // outlives the connections that the agent's client keeps
         const auto agent = agents(node);
-        Result<void> done = fail(ErrorKind::internal, "it did not end");
+        Result<void> done = fail(ErrorKind::internal, "the log level request did not complete");
         net::co_spawn(
             io, ask_one(node, order, *agent, rows),
             [&done](const std::exception_ptr&, Result<void> result) { done = std::move(result); });
@@ -109,7 +109,9 @@ int run_log_level(const LogLevelOptions& options, const ClusterChoice& choice, T
             {ErrorKind::not_found, fmt::format("no broker has a logger '{}'", order->logger), {}});
     }
     if (order->level && options.output == OutputFormat::table) {
-        terminal.write_error("until the broker restarts; `logging:` in the document lasts\n");
+        terminal.write_error(
+            "the change lasts until the broker restarts; to make it permanent, set `logging:` in "
+            "the cluster configuration\n");
     }
     return kExitDone;
 }

@@ -48,10 +48,10 @@ void print_problems(Terminal& terminal, const Json::Value& list, const std::stri
 // What one has to know before one trusts a node's samples; empty: nothing.
 std::string_view gap_of(std::string_view text) {
     if (!text.contains("\njmx_scrape_error ")) {
-        return "no JVM runs: these are the agent's own figures";
+        return "the JVM is not running, so only the agent's own metrics are shown";
     }
     return text.contains("\njmx_scrape_error 1")
-               ? "jmx_scrape_error is 1: what its JVM says is missing, old or not complete"
+               ? "jmx_scrape_error is 1, so the JVM's metrics are missing, stale or incomplete"
                : "";
 }
 
@@ -89,7 +89,7 @@ int run_metrics(const MetricsOptions& options, const ClusterChoice& choice, Term
     terminal.write(render_samples(families, answers.size() > 1, options.output, terminal));
     if (code == kExitDone && families.empty()) {
         return report_error(terminal, {has_gaps ? ErrorKind::unreachable : ErrorKind::not_found,
-                                       "no sample has '" + options.grep + "'",
+                                       "no sample matches '" + options.grep + "'",
                                        {}});
     }
     return code;

@@ -8,6 +8,7 @@
 #include "coordinator/cli/any_broker.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/display_width.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/quota_words.hpp"
 #include "coordinator/cli/table.hpp"
@@ -49,7 +50,7 @@ Answer to_answer(const std::vector<kafka::ClientQuota>& quotas) {
 
 std::string quota_page(const std::vector<kafka::ClientQuota>& quotas, const Terminal& terminal) {
     if (quotas.empty()) {
-        return "there are no quotas: clients take what they can\n";
+        return "there are no quotas, so clients are not throttled\n";
     }
     Table table({{"USER"}, {"CLIENT"}, {"IP"}, {"QUOTA"}, {"VALUE", true}});
     for (const auto& quota : quotas) {
@@ -97,7 +98,12 @@ int run_quota_set(const QuotaSetOptions& options, const ClusterChoice& choice, T
     if (!done) {
         return report_error(terminal, done.error());
     }
-    terminal.write(options.dry_run ? "Kafka would take it; nothing is changed\n" : "done\n");
+    terminal.result() = quota_change_json(*request);
+    terminal.result()["dry_run"] = options.dry_run;
+    terminal.write(fmt::format("quota for {}\n", printable(describe_quota_change(*request))));
+    terminal.write(options.dry_run
+                       ? "Kafka would accept this change; nothing was changed (dry run)\n"
+                       : "done\n");
     return kExitDone;
 }
 

@@ -4,6 +4,7 @@
 
 #include <charconv>
 
+#include "common/text.hpp"
 #include "common/units.hpp"
 
 namespace ballast::cli {
@@ -40,27 +41,58 @@ Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options) {
     }
     if (request.entity.empty()) {
         return fail(ErrorKind::invalid,
-                    "whose quota? Name a --user, a --client, both, or an --ip; '<default>' means "
-                    "all that have none of their own");
+                    "specify whose quota to set with --user, --client, both, or --ip; '<default>' "
+                    "applies to every client that has no quota of its own");
     }
     for (const auto& word : options.quotas) {
         const auto equals = word.find('=');
         if (equals == std::string::npos || equals == 0) {
             return fail(
                 ErrorKind::invalid,
-                fmt::format("{}: QUOTA=VALUE is wanted, like producer_byte_rate=10M", word));
+                fmt::format("{}: expected QUOTA=VALUE, for example producer_byte_rate=10M", word));
         }
         const auto value = word.substr(equals + 1);
         const auto number = quantity(value);
         if (!value.empty() && !number) {
             return fail(ErrorKind::invalid,
-                        fmt::format("{}: a number is wanted, or a size like 10M, or nothing to "
-                                    "take the quota away",
+                        fmt::format("{}: expected a number, a size such as 10M, or an empty value "
+                                    "to remove the quota",
                                     word));
         }
         request.changes.push_back({.name = word.substr(0, equals), .value = number});
     }
     return request;
+}
+
+std::string describe_quota_change(const kafka::AlterClientQuotas& change) {
+    const auto json = quota_change_json(change);
+    std::vector<std::string> entity;
+    for (const auto& type : kQuotaTypes) {
+        if (const auto& name = json[std::string(type.option)]; !name.isNull()) {
+            entity.push_back(fmt::format("{} {}", type.option, name.asString()));
+        }
+    }
+    std::vector<std::string> quotas;
+    for (const auto& [name, value] : change.changes) {
+        quotas.push_back(value ? fmt::format("set {}={}", name, *value) : "remove " + name);
+    }
+    return join(entity, ", ") + ": " + join(quotas, ", ");
+}
+
+Json::Value quota_change_json(const kafka::AlterClientQuotas& change) {
+    Json::Value json;
+    for (const auto& type : kQuotaTypes) {
+        const auto part = change.entity.find(std::string(type.kafka));
+        json[std::string(type.option)] =
+            part == change.entity.end()
+                ? Json::Value()
+                : Json::Value(part->second.value_or(std::string(kEveryOther)));
+    }
+    json["quotas"] = Json::objectValue;
+    for (const auto& [name, value] : change.changes) {
+        json["quotas"][name] = value ? Json::Value(*value) : Json::Value();
+    }
+    return json;
 }
 
 }  // namespace ballast::cli

@@ -1,6 +1,10 @@
 // What a person says of quotas, as Kafka takes it. Pure.
 #pragma once
 
+#include <json/value.h>
+
+#include <string>
+
 #include "common/kafka/client_quotas.hpp"
 #include "common/result.hpp"
 #include "coordinator/cli/args.hpp"
@@ -10,5 +14,11 @@ namespace ballast::cli {
 
 // Errors: invalid.
 Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options);
+
+// "user alice, client report: set producer_byte_rate=1024, remove request_percentage"
+std::string describe_quota_change(const kafka::AlterClientQuotas& change);
+
+// Like an entry of `ballast quota list -o json`; a removed quota is null.
+Json::Value quota_change_json(const kafka::AlterClientQuotas& change);
 
 }  // namespace ballast::cli

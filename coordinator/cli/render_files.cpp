@@ -181,7 +181,7 @@ Result<std::vector<RenderedNode>> render_files(const document::Document& documen
         choose_nodes(target.nodes, node.empty() ? std::vector<std::string>{} : std::vector{node}));
     const TemporaryFolder temporary;
     if (temporary.path().empty()) {
-        return std::unexpected(system_error("cannot make a temporary folder", errno));
+        return std::unexpected(system_error("cannot create a temporary directory", errno));
     }
     const ClusterFolder cluster{temporary.path()};
     TRY_VOID(make_folders(cluster.nodes()));

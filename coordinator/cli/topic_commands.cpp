@@ -19,8 +19,8 @@ namespace {
 void tell_way(Terminal& terminal, const TopicClient& client) {
     if (client.is_without_agents()) {
         terminal.write_error(
-            "warning: no agent answers, so the brokers were asked as anybody: with ACLs they may "
-            "not show everything (see `ballast status`)\n");
+            "warning: no agent is reachable, so the brokers were queried anonymously, and ACLs may "
+            "hide some topics; run `ballast status` to check the agents\n");
     }
 }
 
@@ -30,17 +30,18 @@ void wait_until_known(Terminal& terminal, TopicClient& client, const std::string
                       bool wanted) {
     constexpr std::chrono::seconds kPatience{10};
     if (!client.wait_until_known(topic, wanted, kPatience)) {
-        terminal.write_error("warning: not every broker knows of it yet\n");
+        terminal.write_error("warning: the change has not reached every broker yet\n");
     }
 }
 
 // A change that was made, as a sentence or as an object.
 void report_change(Terminal& terminal, OutputFormat format, std::string_view topic,
-                   std::string_view verb) {
-    const Answer answer = Answer::Members{{"topic", topic}, {verb.data(), true}};
-    terminal.write(format == OutputFormat::json   ? answer.json()
-                   : format == OutputFormat::yaml ? answer.yaml()
-                                                  : fmt::format("topic {} {}\n", topic, verb));
+                   std::string_view verb, std::string_view why_not = {}) {
+    const Answer answer = Answer::Members{{"topic", topic}, {verb.data(), why_not.empty()}};
+    terminal.write(format == OutputFormat::json ? answer.json()
+                   : format == OutputFormat::yaml
+                       ? answer.yaml()
+                       : fmt::format("topic {} {}\n", topic, why_not.empty() ? verb : why_not));
 }
 
 // All pages of the coordinator's answer in one.
@@ -81,14 +82,24 @@ int run_topic_create(const TopicCreateOptions& options, const ClusterChoice& cho
     }
     const auto factor = options.replication_factor ? options.replication_factor
                                                    : pending_replication_factor(choice);
-    const auto done =
-        client->create({.name = options.topic,
-                        .partitions = options.partitions.value_or(-1),
-                        .replication_factor = static_cast<std::int16_t>(factor.value_or(-1)),
-                        .assignments = {},
-                        .configs = options.config});
-    if (!done) {
-        return report_error(terminal, done.error());
+    const kafka::CreatableTopic topic{
+        .name = options.topic,
+        .partitions = options.partitions.value_or(-1),
+        .replication_factor = static_cast<std::int16_t>(factor.value_or(-1)),
+        .assignments = {},
+        .configs = options.config};
+    Result<bool> created = true;
+    if (options.if_not_exists) {
+        created = client->create_if_missing(topic);
+    } else if (const auto done = client->create(topic); !done) {
+        created = std::unexpected(done.error());
+    }
+    if (!created) {
+        return report_error(terminal, created.error());
+    }
+    if (!*created) {
+        report_change(terminal, options.output, options.topic, "created", "already exists");
+        return kExitDone;
     }
     wait_until_known(terminal, *client, options.topic, true);
     report_change(terminal, options.output, options.topic, "created");
@@ -165,7 +176,7 @@ int run_topic_alter(const TopicAlterOptions& options, const ClusterChoice& choic
         !terminal.confirm("Records may be lost.", options.topic)) {
         return report_error(terminal,
                             {ErrorKind::refused, "not confirmed: nothing was altered", {}},
-                            "type the topic's name when asked, or give --yes");
+                            "type the topic's name at the prompt, or pass --yes");
     }
     if (does) {
         if (const auto done = alter_topic(*client, options.topic, *change, false); !done) {
@@ -176,7 +187,7 @@ int run_topic_alter(const TopicAlterOptions& options, const ClusterChoice& choic
         terminal.write(render_change(options.topic, *change, does, options.output));
     } else {
         terminal.write(fmt::format("topic {} {}\n", options.topic,
-                                   change->is_empty() ? "is so already"
+                                   change->is_empty() ? "is unchanged"
                                    : does             ? "altered"
                                                       : "would be altered"));
     }
@@ -199,7 +210,7 @@ int run_topic_delete(const TopicDeleteOptions& options, const ClusterChoice& cho
             options.topic)) {
         return report_error(terminal,
                             {ErrorKind::refused, "not confirmed: nothing was deleted", {}},
-                            "type the topic's name when asked, or give --yes");
+                            "type the topic's name at the prompt, or pass --yes");
     }
     if (const auto done = client->remove(options.topic); !done) {
         return report_error(terminal, done.error());

@@ -78,15 +78,26 @@ UserAccounts accounts_of(const Place& place, CredentialIssuer& issuer) {
 }
 
 Result<std::string> change_user(const UserOptions& options, const ClusterChoice& choice,
-                                const Place& place) {
+                                const Place& place, Json::Value& result) {
     TRY_VOID(make_folders(users_folder(place.folder), kPrivateFolder));
     // Two commands at once could leave one password in Kafka and another in the file.
     TRY(const auto lock, FileLock::wait(users_folder(place.folder) / ".lock"));
     ClusterIssuer issuer(choice, place.folder);
     auto accounts = accounts_of(place, issuer);
-    return options.verb == UserOptions::Verb::create   ? accounts.create(options.name)
-           : options.verb == UserOptions::Verb::rotate ? accounts.rotate(options.name)
-                                                       : accounts.remove(options.name);
+    TRY(auto text, options.verb == UserOptions::Verb::create   ? accounts.create(options.name)
+                   : options.verb == UserOptions::Verb::rotate ? accounts.rotate(options.name)
+                                                               : accounts.remove(options.name));
+    result["user"] = options.name;
+    if (options.verb == UserOptions::Verb::remove) {
+        result["deleted"] = true;
+        return text;
+    }
+    const auto files = accounts.files(options.name);
+    result[options.verb == UserOptions::Verb::create ? "created" : "rotated"] = true;
+    result["directory"] = place.user(options.name).string();
+    result["has_password"] = files.password;
+    result["has_certificate"] = files.certificate;
+    return text;
 }
 
 std::string unfinished_change(const std::string& name, const UserFiles& files) {
@@ -122,7 +133,7 @@ Result<void> check_credentials(const ClientConfigOptions& options, const Listene
     const auto* const missing = needs_password ? "password" : "certificate";
     if (!in_kafka) {
         return fail(ErrorKind::not_found,
-                    fmt::format("this machine has no {} for user {}, and Kafka could not be asked "
+                    fmt::format("this host has no {} for user {}, and Kafka could not be asked "
                                 "whether the user exists: {}",
                                 missing, name, in_kafka.error().message));
     }
@@ -138,18 +149,18 @@ Result<void> check_credentials(const ClientConfigOptions& options, const Listene
     }
     return fail(
         ErrorKind::not_found,
-        fmt::format("user {0} exists in Kafka, but this machine does not have its {1}. {2}"
-                    "`ballast user rotate {0}` issues new credentials, which locks out "
-                    "clients that use the current password",
+        fmt::format("user {0} exists in Kafka, but this host does not have its {1}. {2}`ballast "
+                    "user rotate {0}` issues new credentials, which locks out clients that use the "
+                    "current password",
                     name, missing,
                     needs_password ? "Leave out --with-password and fill it in yourself. " : ""));
 }
 
 std::string users_page(const Json::Value& answer, const Terminal& terminal) {
     if (answer["users"].empty()) {
-        return "there are no users; `ballast user create NAME` makes one\n";
+        return "there are no users; create one with `ballast user create NAME`\n";
     }
-    Table table({{"USER"}, {"CERTIFICATE UNTIL"}, {"PASSWORD"}});
+    Table table({{"USER"}, {"CERTIFICATE EXPIRES"}, {"PASSWORD"}});
     for (const auto& user : answer["users"]) {
         const auto ends = user["certificate_ends"].asString();
         table.add({{user["name"].asString()},
@@ -184,9 +195,10 @@ Result<Listener> choose_listener(const document::Document& document, const std::
     if (found != all.end()) {
         return *found;
     }
-    return fail(ErrorKind::not_found,
-                name.empty() ? "no listener of the document has TLS or a login (kafka.listeners)"
-                             : "the document has no listener " + name);
+    return fail(ErrorKind::not_found, name.empty()
+                                          ? "no listener in the cluster configuration uses TLS or "
+                                            "authentication (kafka.listeners)"
+                                          : "the cluster configuration has no listener " + name);
 }
 
 std::filesystem::path authority_of(const Place& place, const NodeIdentity& broker) {
@@ -210,8 +222,9 @@ Result<std::string> client_config(const Place& place, const ClientConfigOptions&
     TRY(const auto listener, choose_listener(place.document, options.listener));
     const auto& security = place.document.security;
     if (!listener.authentication.empty() && options.user.empty()) {
-        return fail(ErrorKind::not_found,
-                    fmt::format("{} asks who clients are: name a USER", listener.name));
+        return fail(
+            ErrorKind::not_found,
+            fmt::format("listener {} requires authentication; specify a USER", listener.name));
     }
     if (has_own_login(listener, security)) {
         ClusterIssuer issuer(choice, place.folder);
@@ -244,6 +257,11 @@ Result<std::string> client_config(const Place& place, const ClientConfigOptions&
     if (const auto note = client_note(login, options.format);
         !note.empty() && (!terminal.is_tty() || options.format == "librdkafka")) {
         terminal.write_error(fmt::format("note: {}\n", note));
+    }
+    if (terminal.collects_result()) {
+        // Returning the text would copy the password to standard error.
+        terminal.result() = client_config_json(login, options.format);
+        return std::string();
     }
     return cli::client_config(login, options.format);
 }
@@ -279,7 +297,7 @@ int run_user(const UserOptions& options, const ClusterChoice& choice, Terminal& 
         }
         return kExitDone;
     }
-    return report(terminal, change_user(options, choice, *place));
+    return report(terminal, change_user(options, choice, *place, terminal.result()));
 }
 
 int run_client_config(const ClientConfigOptions& options, const ClusterChoice& choice,

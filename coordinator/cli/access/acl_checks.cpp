@@ -66,15 +66,6 @@ std::string why_host_never_matches(const std::string& host, std::string_view kaf
                      host);
 }
 
-// Whether `present` applies to every resource that `added` applies to.
-bool covers(const Acl& present, const Acl& added) {
-    if (present.resource != added.resource || is_wildcard(present)) {
-        return present.resource == added.resource;
-    }
-    return is_prefixed(present) ? !is_wildcard(added) && added.name.starts_with(present.name)
-                                : !is_prefixed(added) && added.name == present.name;
-}
-
 bool allows_everyone_without_acl(const document::Document& document) {
     const auto own = document.kafka.config.find("allow.everyone.if.no.acl.found");
     return document.authorization.allow_everyone ||
@@ -128,6 +119,14 @@ std::string unknown_user_warning(const std::string& principal, const document::D
 }
 
 }  // namespace
+
+bool covers(const Acl& present, const Acl& added) {
+    if (present.resource != added.resource || is_wildcard(present)) {
+        return present.resource == added.resource;
+    }
+    return is_prefixed(present) ? !is_wildcard(added) && added.name.starts_with(present.name)
+                                : !is_prefixed(added) && added.name == present.name;
+}
 
 std::string acl_host(const std::string& host) {
     std::array<unsigned char, 16> bytes{};

@@ -16,6 +16,9 @@ namespace ballast::cli {
 // other host is returned unchanged.
 std::string acl_host(const std::string& host);
 
+// Whether `present` applies to every resource that `added` applies to.
+bool covers(const kafka::Acl& present, const kafka::Acl& added);
+
 // Why the ACL can never match a request; empty where it can.
 std::string why_acl_never_matches(const kafka::Acl& acl, std::string_view kafka_version);
 

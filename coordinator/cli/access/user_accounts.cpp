@@ -106,7 +106,7 @@ Result<std::string> UserAccounts::create(const std::string& name) {
     if (!in_kafka.empty() && !here.password && !was_interrupted) {
         return fail(ErrorKind::refused,
                     fmt::format("user {0} already exists in Kafka, and its password was not "
-                                "changed. This machine does not have that password. `ballast user "
+                                "changed. This host does not have that password. `ballast user "
                                 "rotate {0}` replaces it, which locks out clients that use it",
                                 name));
     }
@@ -152,7 +152,7 @@ Result<std::string> UserAccounts::remove(const std::string& name) {
             return std::unexpected(left_unfinished(std::move(done).error(), "delete", name));
         }
     }
-    auto text = fmt::format("{} is deleted", name);
+    auto text = fmt::format("user {} is deleted", name);
     if (has_folder) {
         const auto folder = users_ / name;
         if (const auto ends = tls::certificate_expiry(folder / kUserCertificate)) {

@@ -84,8 +84,8 @@ class AskedBrokers {
     template <class T, class Ask>
     std::vector<Result<T>> ask_each(const List& brokers, Ask ask) {
         const kafka::CallLimit limit{.time = limit_, .response_bytes = kafka::kMaxMetadataFrame};
-        std::vector<Result<T>> answers(brokers.size(),
-                                       fail(ErrorKind::internal, "asking it failed"));
+        std::vector<Result<T>> answers(
+            brokers.size(), fail(ErrorKind::internal, "the request to the broker failed"));
         io_.restart();
         for (std::size_t i = 0; i < brokers.size(); ++i) {
             if (brokers[i]->silence) {
@@ -107,7 +107,7 @@ class AskedBrokers {
             }
             if (answers[i].error().kind == ErrorKind::timed_out) {  // by whom is not known here
                 answers[i].error().message =
-                    fmt::format("no answer by way of its agent within {} s",
+                    fmt::format("the broker did not respond through its agent within {} s",
                                 std::chrono::duration<double>(limit_).count());
             }
             brokers[i]->silence = answers[i].error();

@@ -14,7 +14,8 @@ net::awaitable<Result<std::string>> BrokerChannel::raw(std::string frame, kafka:
     auto answer = co_await agent_api::relay(agent_, std::move(frame), !changes_, limit.time);
     if (!answer && answer.error().code == "API_NOT_ALLOWED") {
         answer.error().message +=
-            ": the agent is older than this program (`ballast agent upgrade --binary PATH`)";
+            ": the agent is older than this CLI; upgrade it with `ballast agent upgrade --binary "
+            "PATH`";
     }
     co_return answer;
 }
@@ -22,7 +23,7 @@ net::awaitable<Result<std::string>> BrokerChannel::raw(std::string frame, kafka:
 net::awaitable<Result<void>> BrokerChannel::leave_agent(ClientPort port,
                                                         std::chrono::milliseconds limit) {
     if (port.address.empty()) {
-        co_return fail(ErrorKind::unreachable, "its address is not known");
+        co_return fail(ErrorKind::unreachable, "the broker's address is unknown");
     }
     kafka::Connection connection(co_await net::this_coro::executor, "ballast");
     CO_TRY_VOID(co_await connection.connect(port.address, port.port, limit));

@@ -132,7 +132,7 @@ Answer to_answer(const judge::Report& report) {
 
 std::string latency_table(const judge::Report& report, const Terminal& terminal) {
     const bool compared = report.before.length.count() > 0;
-    std::vector<Column> columns{{.title = "ACKNOWLEDGED AFTER"}};
+    std::vector<Column> columns{{.title = "PRODUCE LATENCY"}};
     std::vector<const judge::PeriodReport*> periods;
     if (compared) {
         columns.push_back({.title = "BEFORE", .right = true});
@@ -157,7 +157,7 @@ std::string latency_table(const judge::Report& report, const Terminal& terminal)
     add("p99", latency(&judge::Latencies::p99));
     add("p99.9", latency(&judge::Latencies::p999));
     add("longest", latency(&judge::Latencies::longest));
-    add("longest time without", [](const judge::PeriodReport& period) {
+    add("longest stall", [](const judge::PeriodReport& period) {
         return period.longest.empty() ? "-" : short_time(period.longest.front().length);
     });
     return table.render(terminal);
@@ -171,39 +171,42 @@ std::string stall_table(std::vector<judge::Stall> stalls, const Terminal& termin
     const auto all = stalls.size();
     stalls.resize(std::min(all, kStallsShown));
     std::ranges::sort(stalls, {}, &judge::Stall::from);
-    Table table({{.title = "NOTHING ACKNOWLEDGED FROM"},
+    Table table({{.title = "PRODUCE STALL BEGAN"},
                  {.title = "PARTITION", .right = true},
-                 {.title = "FOR", .right = true}});
+                 {.title = "DURATION", .right = true}});
     for (const auto& stall : stalls) {
         table.add({{to_rfc3339(stall.from, true)},
                    {std::to_string(stall.partition)},
                    {short_time(stall.length)}});
     }
-    const auto more = all > kStallsShown ? fmt::format("and {} shorter ones\n", all - kStallsShown)
-                                         : std::string();
+    const auto more = all > kStallsShown
+                          ? fmt::format("and {} shorter stalls\n", all - kStallsShown)
+                          : std::string();
     return "\n" + table.render(terminal) + more;
 }
 
 std::string verdict_lines(const judge::Report& report, const Terminal& terminal) {
     std::string out = fmt::format(
         "{}: {} records acknowledged, {}\n", printable(report.topic), report.acknowledged,
-        terminal.paint(report.clean() ? Colour::green : Colour::red,
-                       fmt::format("{} failed, {} lost, {} twice, {} out of order", report.failed,
-                                   report.lost, report.duplicated, report.reordered)));
+        terminal.paint(
+            report.clean() ? Colour::green : Colour::red,
+            fmt::format("{} failed, {} lost, {} duplicated, {} out of order", report.failed,
+                        report.lost, report.duplicated, report.reordered)));
     if (report.strict_failed > 0) {
-        out += fmt::format("of a client with a limit of 5 s: {} failed\n", report.strict_failed);
+        out +=
+            fmt::format("producer with a 5 s delivery timeout: {} failed\n", report.strict_failed);
     }
     for (const auto& [name, count] : report.errors) {
         out += fmt::format("  {} {}\n", count, name);
     }
     for (const auto& time : report.not_judged) {
         out += fmt::format(
-            "partition {} is not judged from {} on for {}: the canary's own client had lost its "
-            "way\n",
+            "partition {} was not evaluated from {} for {}, because the canary's own client had "
+            "stalled\n",
             time.partition, to_rfc3339(time.from, true), short_time(time.length));
     }
     if (!report.unread.empty()) {
-        out += fmt::format("could not be read back to the end: partitions {}\n",
+        out += fmt::format("these partitions could not be read back to the end: {}\n",
                            fmt::join(report.unread, ", "));
     }
     return out;
@@ -220,18 +223,18 @@ std::string render_report(const judge::Report& report, OutputFormat format,
     std::string out =
         verdict_lines(report, terminal) + "\n" + latency_table(report, terminal) + "\n";
     for (const auto& consumer : report.consumers) {
-        out += fmt::format("{} consumer: {} received, {} missed, {} rebalances, longest {}\n",
+        out += fmt::format("{} consumer: {} received, {} missed, {} rebalances, longest delay {}\n",
                            consumer.name, consumer.received, consumer.missed, consumer.rebalances,
                            short_time(consumer.during.longest));
     }
     out += fmt::format(
         "{} partitions: {:.1f} partition-seconds offline, {:.1f} under min.insync.replicas, {:.1f} "
-        "under-replicated; {} leader moves; {} for followers to catch up\n",
+        "under-replicated; {} leader changes; {} for followers to catch up\n",
         report.partitions, seconds(report.times.offline), seconds(report.times.under_min_isr),
         seconds(report.times.under_replicated), report.times.leader_moves,
         size_text(report.times.catch_up_bytes));
     if (report.times.unseen.count() > 0) {
-        out += fmt::format("for {:.1f} s no broker told the state of the partitions\n",
+        out += fmt::format("for {:.1f} s, no broker reported the state of the partitions\n",
                            seconds(report.times.unseen));
     }
     return out + stall_table(report.stalls, terminal);

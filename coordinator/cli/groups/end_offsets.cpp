@@ -61,7 +61,7 @@ std::map<std::int32_t, std::vector<kafka::TopicPartitions>> partitions_by_leader
     for (const auto& where : partitions_of(groups)) {
         const auto leader = leaders.find(where);
         if (leader == leaders.end()) {
-            ends.emplace(where, fail(ErrorKind::not_found, "there is no such partition"));
+            ends.emplace(where, fail(ErrorKind::not_found, "the partition does not exist"));
             continue;
         }
         if (leader->second < 0) {
@@ -89,7 +89,7 @@ void add_ends(const Offsets& ends, std::vector<Group>& groups) {
         for (auto& partition : group.partitions) {
             const auto end = ends.find({partition.topic, partition.partition});
             if (end == ends.end()) {
-                partition.problem = "its leader did not answer";
+                partition.problem = "its leader did not respond";
             } else if (end->second) {
                 partition.end = *end->second;
             } else {
@@ -104,7 +104,7 @@ Offsets find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups, st
     Offsets found;
     const auto metadata = read_topics(brokers, topics_of(groups));
     if (!metadata) {
-        gaps.push_back("no partition's end is known: " + metadata.error().message);
+        gaps.push_back("cannot read any log end offsets: " + metadata.error().message);
         return found;
     }
     const auto by_leader = partitions_by_leader(groups, *metadata, found);
@@ -117,8 +117,9 @@ Offsets find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups, st
         });
     for (std::size_t i = 0; i < leaders.size(); ++i) {
         if (!answers[i]) {
-            gaps.push_back(fmt::format("the ends of the partitions that {} leads are not known: {}",
-                                       leaders[i]->agent.name, answers[i].error().message));
+            gaps.push_back(
+                fmt::format("cannot read the log end offsets of the partitions that {} leads: {}",
+                            leaders[i]->agent.name, answers[i].error().message));
             continue;
         }
         for (const auto& listed : *answers[i]) {
@@ -141,8 +142,9 @@ void find_ends(AskedBrokers& brokers, std::vector<Group>& groups, std::vector<st
         return !end.second && end.second.error().kind != ErrorKind::not_found;
     });
     if (lacking != ends.end()) {
-        gaps.push_back(fmt::format("the end of {}-{} is not known: {}", lacking->first.first,
-                                   lacking->first.second, lacking->second.error().message));
+        gaps.push_back(fmt::format("cannot read the log end offset of {}-{}: {}",
+                                   lacking->first.first, lacking->first.second,
+                                   lacking->second.error().message));
     }
     add_ends(ends, groups);
 }

@@ -27,10 +27,10 @@ Error to_error(std::int16_t code, const std::string& what) {
     switch (code) {
         case kUnknownMember:
         case kNotEmpty:
-            return {ErrorKind::refused, what + ": it has members again: stop its consumers first",
-                    name};
+            return {ErrorKind::refused,
+                    what + ": the group has active members again; stop its consumers first", name};
         case kNotFound:
-            return {ErrorKind::not_found, what + ": it is gone", name};
+            return {ErrorKind::not_found, what + ": the group no longer exists", name};
         default:
             return {ErrorKind::refused, fmt::format("{}: {}", what, name), name};
     }
@@ -72,10 +72,10 @@ Result<std::vector<GroupPartition>> chosen(AskedBrokers& brokers, const Group& g
     for (const auto& wanted : topics) {
         const auto topic = std::ranges::find(metadata.topics, wanted.topic, &kafka::Topic::name);
         if (topic == metadata.topics.end() || topic->partitions.empty()) {
-            return fail(ErrorKind::not_found,
-                        fmt::format("there is no topic '{}' (`ballast topic list` shows those "
-                                    "there are)",
-                                    wanted.topic));
+            return fail(
+                ErrorKind::not_found,
+                fmt::format("there is no topic '{}'; run `ballast topic list` to see all topics",
+                            wanted.topic));
         }
         auto numbers = wanted.partitions;
         if (numbers.empty()) {
@@ -87,8 +87,8 @@ Result<std::vector<GroupPartition>> chosen(AskedBrokers& brokers, const Group& g
             if (std::ranges::find(topic->partitions, number, &kafka::Partition::index) ==
                 topic->partitions.end()) {
                 return fail(ErrorKind::not_found,
-                            fmt::format("{} has no partition {}, only 0 to {}", wanted.topic,
-                                        number, topic->partitions.size() - 1));
+                            fmt::format("{} has no partition {}; its partitions are 0 to {}",
+                                        wanted.topic, number, topic->partitions.size() - 1));
             }
             const auto known = std::ranges::find_if(group.partitions, [&](const auto& partition) {
                 return partition.topic == wanted.topic && partition.partition == number;
@@ -140,10 +140,11 @@ Result<void> check_without_members(const Group& group, std::string_view deed) {
     constexpr std::size_t kMost = 5;
     const auto more = hosts.size() > kMost ? ", ..." : "";
     hosts.resize(std::min(hosts.size(), kMost));
-    return fail(ErrorKind::refused,
-                fmt::format("the group '{}' has {} members ({}{}): stop them before it is {}",
-                            group.name, group.members.size(), join(hosts, ", "), more, deed),
-                "NON_EMPTY_GROUP");
+    return fail(
+        ErrorKind::refused,
+        fmt::format("the group '{}' has {} active members ({}{}); stop them before the group is {}",
+                    group.name, group.members.size(), join(hosts, ", "), more, deed),
+        "NON_EMPTY_GROUP");
 }
 
 Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& group,
@@ -151,9 +152,10 @@ Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& g
                                            const ResetTarget& target) {
     TRY(auto partitions, chosen(brokers, group, topics));
     if (partitions.empty()) {
-        return fail(ErrorKind::not_found,
-                    fmt::format("the group '{}' has committed nothing: name topics with --topic",
-                                group.name));
+        return fail(
+            ErrorKind::not_found,
+            fmt::format("the group '{}' has no committed offsets; specify the topics with --topic",
+                        group.name));
     }
     const std::vector<Group> asked{Group{.name = group.name, .partitions = partitions}};
     std::vector<std::string> gaps;
@@ -167,12 +169,13 @@ Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& g
         for (const auto* known : {&begins, &ends, by_time ? &times : &ends}) {
             const auto offset = known->find(where);
             if (offset == known->end() || !offset->second) {
-                return fail(ErrorKind::unreachable,
-                            fmt::format("nothing was changed, since the offsets of {}-{} are not "
-                                        "known: {}",
-                                        where.first, where.second,
-                                        offset == known->end() ? "its leader did not answer"
-                                                               : offset->second.error().message));
+                return fail(
+                    ErrorKind::unreachable,
+                    fmt::format(
+                        "nothing was changed, because the offsets of {}-{} could not be read: {}",
+                        where.first, where.second,
+                        offset == known->end() ? "its leader did not respond"
+                                               : offset->second.error().message));
             }
         }
         LogRange range{.begin = *begins.at(where), .end = *ends.at(where)};
@@ -187,7 +190,7 @@ Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& g
 
 Result<void> commit_offsets(AskedBrokers& brokers, const Group& group,
                             const std::vector<OffsetMove>& moves) {
-    const auto what = fmt::format("resetting the group '{}'", group.name);
+    const auto what = fmt::format("cannot reset the group '{}'", group.name);
     TRY(const auto results, write_offsets(brokers, group, what, to_request(moves)));
     for (const auto& result : results) {
         if (result.error != 0) {
@@ -199,7 +202,7 @@ Result<void> commit_offsets(AskedBrokers& brokers, const Group& group,
 }
 
 Result<void> delete_group(AskedBrokers& brokers, const Group& group) {
-    const auto what = fmt::format("deleting the group '{}'", group.name);
+    const auto what = fmt::format("cannot delete the group '{}'", group.name);
     TRY(const auto results, change<std::vector<kafka::DeletedGroup>>(
                                 brokers, group, what, [&](auto& broker, auto limit) {
                                     return broker.exchange.ask(

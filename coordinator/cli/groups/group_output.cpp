@@ -101,7 +101,7 @@ std::string head_line(const Group& group, const Terminal& terminal) {
 
 std::string note_of(const GroupPartition& partition) {
     return partition.problem.empty() && lag_of(partition).records.value_or(0) < 0
-               ? "committed beyond the log's end"
+               ? "committed offset is past the log end"
                : partition.problem;
 }
 

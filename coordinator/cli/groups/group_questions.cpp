@@ -46,7 +46,7 @@ net::awaitable<Result<std::vector<kafka::ListedGroup>>> ask_listed(kafka::Exchan
                                  kafka::decode_list_groups, limit));
     if (listed.error != 0) {
         const auto code = kafka::error_name(listed.error);
-        co_return fail(ErrorKind::refused, "it does not tell them yet: " + code, code);
+        co_return fail(ErrorKind::refused, "the broker cannot list its groups yet: " + code, code);
     }
     co_return std::move(listed.groups);
 }
@@ -173,7 +173,8 @@ net::awaitable<Result<ToldGroups>> ask_groups(kafka::Exchange& exchange, Names n
             return group.name == committed.group;
         };
         if (groups.size() != asked.size() || !std::ranges::equal(groups, offsets, same)) {
-            co_return fail(ErrorKind::invalid, "it answered about other groups than it was asked",
+            co_return fail(ErrorKind::invalid,
+                           "the broker's response does not match the requested groups",
                            "BAD_FRAME");
         }
         CO_TRY_VOID(co_await describe_new_types(exchange, groups, limit));

@@ -24,14 +24,14 @@ std::string problem_of(const kafka::DescribedGroup& group) {
 Result<Group> not_found(const std::string& name) {
     return fail(
         ErrorKind::not_found,
-        fmt::format("there is no group '{}' (`ballast group list` shows those there are)", name));
+        fmt::format("there is no group '{}'; run `ballast group list` to see all groups", name));
 }
 
 }  // namespace
 
 void GroupReader::add_gap(const char* what, const AskedBroker& broker, const Error& error) {
-    gaps_.push_back(
-        fmt::format("{} of {} are not known: {}", what, broker.agent.name, error.message));
+    gaps_.push_back(fmt::format("cannot read {} that {} coordinates: {}", what, broker.agent.name,
+                                error.message));
 }
 
 // Who leads a partition of that topic coordinates the groups in it. Metadata tells who that is;
@@ -52,7 +52,7 @@ Result<AskedBrokers::List> GroupReader::find_coordinators() {
     if (told == answers.end()) {
         return fail(ErrorKind::unreachable,
                     answers.empty() ? "the cluster has no brokers"
-                                    : "no broker answered: " + answers[0].error().message);
+                                    : "no broker responded: " + answers[0].error().message);
     }
     const auto topic = std::ranges::find((*told)->topics, kOffsetsTopic, &kafka::Topic::name);
     if (topic == (*told)->topics.end() || topic->error == kUnknownTopic) {
@@ -66,10 +66,11 @@ Result<AskedBrokers::List> GroupReader::find_coordinators() {
     std::ranges::transform(topic->partitions, std::inserter(leaders, leaders.end()),
                            &kafka::Partition::leader);
     if (leaders.contains(-1)) {
-        gaps_.push_back(fmt::format(
-            "{} of the {} partitions of {} have no leader: the groups in them are not known",
-            std::ranges::count(topic->partitions, -1, &kafka::Partition::leader),
-            topic->partitions.size(), kOffsetsTopic));
+        gaps_.push_back(
+            fmt::format("{} of the {} partitions of {} have no leader, so the groups stored in "
+                        "them cannot be read",
+                        std::ranges::count(topic->partitions, -1, &kafka::Partition::leader),
+                        topic->partitions.size(), kOffsetsTopic));
     }
     AskedBrokers::List coordinators;
     std::ranges::copy_if(brokers, std::back_inserter(coordinators),
@@ -104,7 +105,7 @@ Result<std::vector<Group>> GroupReader::list(const std::vector<std::string>& sta
             auto& group = answers[i]->groups[k];
             if (group.error != 0) {  // it has got another coordinator meanwhile
                 gaps_.push_back(
-                    fmt::format("the group '{}' is not known: {}", group.name, problem_of(group)));
+                    fmt::format("cannot read the group '{}': {}", group.name, problem_of(group)));
             } else if (group.state != kDead) {
                 groups.push_back(make_group(std::move(group), answers[i]->offsets[k],
                                             coordinators[i]->agent.name));
@@ -130,7 +131,7 @@ Result<Group> GroupReader::describe(const std::string& name) {
         auto& group = answers[i]->groups.front();
         if (group.error != 0) {
             if (group.error != kNotCoordinator) {
-                gaps_.push_back(fmt::format("{} does not tell it yet: {}",
+                gaps_.push_back(fmt::format("{} cannot describe the group yet: {}",
                                             coordinators[i]->agent.name, problem_of(group)));
             }
             continue;
@@ -149,8 +150,8 @@ Result<Group> GroupReader::describe(const std::string& name) {
         return not_found(name);
     }
     return fail(ErrorKind::unreachable,
-                fmt::format("the group '{}' is not known: {}", name,
-                            gaps_.empty() ? "it is getting another coordinator; ask again"
+                fmt::format("cannot read the group '{}': {}", name,
+                            gaps_.empty() ? "it is moving to another group coordinator; try again"
                                           : join(gaps_, "; ")));
 }
 

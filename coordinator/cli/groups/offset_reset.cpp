@@ -21,10 +21,11 @@ Result<ResetTopic> parse_reset_topic(std::string_view text) {
     for (const auto part : split(text.substr(colon + 1), ',')) {
         const auto number = parse_integer(part);
         if (!number || *number < 0 || *number > kMost) {
-            return fail(ErrorKind::invalid,
-                        fmt::format("--topic {}: '{}' is no partition; right is orders or "
-                                    "orders:0,2",
-                                    text, part));
+            return fail(
+                ErrorKind::invalid,
+                fmt::format(
+                    "--topic {}: '{}' is not a partition number; use the form orders or orders:0,2",
+                    text, part));
         }
         topic.partitions.push_back(static_cast<std::int32_t>(*number));
     }
@@ -50,10 +51,12 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
             break;
         case ResetTarget::To::shift:
             if (!move.from) {
-                return fail(ErrorKind::invalid,
-                            fmt::format("the group has committed nothing in {}-{}, so there is "
-                                        "nothing to shift: use --to-earliest or the like there",
-                                        move.topic, move.partition));
+                return fail(
+                    ErrorKind::invalid,
+                    fmt::format(
+                        "the group has no committed offset in {}-{}, so there is nothing to shift; "
+                        "use an absolute target such as --to-earliest for that partition",
+                        move.topic, move.partition));
             }
             move.to = *move.from + target.number;
             break;
@@ -82,7 +85,7 @@ std::string consequences(const std::vector<OffsetMove>& moves) {
         parts.push_back(fmt::format("{} records are read again", again));
     }
     if (skipped > 0) {
-        parts.push_back(fmt::format("{} are never read by it", skipped));
+        parts.push_back(fmt::format("{} records are skipped", skipped));
     }
     return join(parts, ", ");
 }

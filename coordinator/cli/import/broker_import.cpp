@@ -43,8 +43,8 @@ void import_quorum(ImportedProperties& broker, const ImportedProperties& control
     }
     out.document.zookeeper.replicas = 0;
     out.warnings.push_back(
-        fmt::format("the cluster uses KRaft, without ZooKeeper. The file does not name a Kafka "
-                    "version, so it is {}; set kafka.version for another one",
+        fmt::format("the cluster uses KRaft mode. The file does not name a Kafka version, so {} is "
+                    "used; set kafka.version to choose another one",
                     out.document.kafka.version));
     const auto voters = std::max(imported_list(file, "controller.quorum.voters").size(),
                                  imported_list(file, "controller.quorum.bootstrap.servers").size());
@@ -96,7 +96,7 @@ void import_log_dirs(ImportedProperties& broker, ImportedCluster& out) {
     if (std::ranges::any_of(dirs, [](const auto& dir) { return dir.starts_with('/'); })) {
         out.warnings.emplace_back(
             "log.dirs is now kafka.storage.dirs. The directories must be empty, and brokers on one "
-            "machine cannot share them: for a local cluster, remove `storage`");
+            "host cannot share them: for a local cluster, remove `storage`");
     }
 }
 
@@ -111,7 +111,7 @@ void drop_zookeeper_tls(ImportedProperties& broker, ImportedCluster& out) {
         const bool is_tls = entry.first.starts_with("zookeeper.ssl.") ||
                             entry.first == "zookeeper.clientCnxnSocket";
         if (is_tls) {
-            out.left_out.push_back(entry.first + ": it follows from tls.zookeeper");
+            out.left_out.push_back(entry.first + ": Ballast derives it from tls.zookeeper");
         }
         return is_tls;
     });

@@ -311,8 +311,8 @@ class ListenerImport {
     void warn_of_certificates() {
         if (std::ranges::any_of(listeners_, &Listener::tls)) {
             warn(
-                "keystores and truststores are not imported: TLS listeners use certificates of the "
-                "cluster's own CA. To keep your CA, put PEM files into the folder that "
+                "keystores and truststores are not imported: TLS listeners use certificates signed "
+                "by the cluster's own CA. To keep your CA, put PEM files into the directory that "
                 "tls.certificates names");
             return;
         }
@@ -355,7 +355,7 @@ class ListenerImport {
                 }
             }
             if (is_derived(rest)) {
-                out_.left_out.push_back(key + ": it follows from kafka.listeners");
+                out_.left_out.push_back(key + ": Ballast derives it from kafka.listeners");
             } else {
                 kept[renamed] = value;
             }

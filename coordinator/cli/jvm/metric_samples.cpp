@@ -14,8 +14,9 @@ namespace ballast::cli {
 namespace {
 
 std::unexpected<Error> bad(std::string_view line) {
-    return fail(ErrorKind::invalid,
-                fmt::format("'{}' is no line of Prometheus' text format", line.substr(0, 200)));
+    return fail(
+        ErrorKind::invalid,
+        fmt::format("'{}' is not a valid line in the Prometheus text format", line.substr(0, 200)));
 }
 
 // "NAME REST" behind "# HELP " or "# TYPE ".

@@ -77,20 +77,20 @@ std::string rule_check_page(const Json::Value& answer, const std::string& file,
         matching += rule["seconds"].asDouble();
     }
     out +=
-        printable(fmt::format("{} on {}: {} samples of {} metrics, from {} values of {} beans",
+        printable(fmt::format("{} on {}: {} samples of {} metrics, from {} values of {} MBeans",
                               file, node, count(answer, "samples"), count(answer, "metrics_in_all"),
                               count(answer, "values"), count(answer, "checked")));
     out += fmt::format("\n{} values match no rule; {} of {} rules never match\n",
                        count(answer, "unmatched"), never, answer["rules"].size());
-    out += fmt::format("reading the beans took {}, the patterns {} (both less in later scrapes)\n",
-                       milliseconds(answer["read_seconds"]),
-                       fmt::format("{:.1f} ms", matching * 1000));
+    out += fmt::format(
+        "reading the MBeans took {} and matching the patterns took {} (later scrapes are faster)\n",
+        milliseconds(answer["read_seconds"]), fmt::format("{:.1f} ms", matching * 1000));
     if (answer["checked"] != answer["beans"]) {
-        out +=
-            terminal.paint(Colour::yellow,
-                           fmt::format("the time was over before {} more beans were looked at",
-                                       answer["beans"].asUInt64() - answer["checked"].asUInt64())) +
-            '\n';
+        out += terminal.paint(
+                   Colour::yellow,
+                   fmt::format("the check reached its time limit, so {} MBeans were not checked",
+                               answer["beans"].asUInt64() - answer["checked"].asUInt64())) +
+               '\n';
     }
     for (const auto& finding : answer["findings"]) {
         out += terminal.paint(Colour::yellow, printable(finding.asString())) + '\n';

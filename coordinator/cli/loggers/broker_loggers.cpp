@@ -21,7 +21,7 @@ Result<void> check(std::int16_t error, const std::string& message) {
     if (error == 0) {
         return {};
     }
-    return fail(ErrorKind::refused, message.empty() ? "the broker refused" : message,
+    return fail(ErrorKind::refused, message.empty() ? "the broker rejected the request" : message,
                 kafka::error_name(error));
 }
 

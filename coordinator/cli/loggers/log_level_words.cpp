@@ -34,15 +34,18 @@ Result<LogLevelOrder> read_log_level_words(const std::vector<std::string>& words
     if (!left.empty()) {
         order.level = to_upper(left.front());
         if (std::ranges::find(kLevels, *order.level) == kLevels.end()) {
-            return fail(ErrorKind::invalid, fmt::format("'{}' is no level; there are {}",
-                                                        left.front(), fmt::join(kLevels, ", ")));
+            return fail(ErrorKind::invalid,
+                        fmt::format("'{}' is not a log level; the levels are {}", left.front(),
+                                    fmt::join(kLevels, ", ")));
         }
         left = left.subspan(1);
     }
     if (!left.empty()) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("'{}' is too much: a node, a logger and a level are all there is",
-                                left.front()));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format(
+                "unexpected argument '{}': the command takes only a node, a logger and a level",
+                left.front()));
     }
     return order;
 }

@@ -44,12 +44,12 @@ constexpr std::array kLosses{
     Loss{"retention.bytes", is_lower,
          "the oldest records of partitions larger than that are deleted within minutes"},
     Loss{"cleanup.policy", deletes_more,
-         "records that were kept so far are deleted: with `delete` those past the retention, with "
-         "`compact` all but the last of each key"},
+         "records that were retained until now are deleted: `delete` removes those past the "
+         "retention limit, and `compact` removes all but the latest record of each key"},
     Loss{"unclean.leader.election.enable", becomes_true,
          "acknowledged records are lost when a replica that is out of sync becomes the leader"},
     Loss{"min.insync.replicas", is_lower,
-         "records are acknowledged with fewer copies, and lost with them"}};
+         "records are acknowledged by fewer replicas, and are lost if those replicas fail"}};
 
 void add_setting(TopicChange& change, SettingChange setting) {
     for (const auto& loss : kLosses) {
@@ -57,9 +57,8 @@ void add_setting(TopicChange& change, SettingChange setting) {
             continue;
         }
         if (!setting.to) {
-            change.losses.push_back(
-                fmt::format("{}: the brokers' own value is not known; if it is lower, {}",
-                            setting.name, loss.what));
+            change.losses.push_back(fmt::format(
+                "{}: the broker default is unknown; if it is lower, {}", setting.name, loss.what));
         } else if (loss.loses(setting.from, *setting.to)) {
             change.losses.push_back(fmt::format("{}: {}", setting.name, loss.what));
         }
@@ -78,17 +77,16 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
     const auto now = static_cast<std::int32_t>(topic.topic.partitions.size());
     TopicChange change{.partitions_from = now, .partitions_to = options.partitions.value_or(now)};
     if (change.partitions_to < now) {
-        return fail(
-            ErrorKind::invalid,
-            fmt::format("{} has {} partitions, and Kafka can only add some: for fewer, make "
-                        "another topic and write its records there",
-                        topic.topic.name, now));
+        return fail(ErrorKind::invalid,
+                    fmt::format("{} has {} partitions, and Kafka can only add partitions; to get "
+                                "fewer, create another topic and copy the records to it",
+                                topic.topic.name, now));
     }
     if (change.adds_partitions()) {
         change.warnings.push_back(
-            "records with a key go to other partitions from then on: a key's new records may be "
-            "read before its older ones, and a compacted topic keeps the last of both; it cannot "
-            "be undone");
+            "adding partitions cannot be undone and changes which partition a key maps to: a key's "
+            "new records may be read before its older ones, and a compacted topic keeps the key's "
+            "latest record in both partitions");
     }
     for (const auto& [name, value] : options.config) {
         const auto own = topic.config.find(name);
@@ -99,8 +97,10 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
     }
     for (const auto& name : options.unset) {
         if (options.config.contains(name)) {
-            return fail(ErrorKind::invalid,
-                        fmt::format("{} is given to --config and to --unset: leave one out", name));
+            return fail(
+                ErrorKind::invalid,
+                fmt::format("{} is passed to both --config and --unset; use only one of them",
+                            name));
         }
         if (topic.config.contains(name)) {
             add_setting(change, {.name = name, .from = topic.config.at(name), .to = std::nullopt});
@@ -146,7 +146,7 @@ std::string render_change(const std::string& topic, const TopicChange& change, b
     for (const auto& setting : change.settings) {
         out += fmt::format("  {}: {} -> {}\n", printable(setting.name),
                            setting.from.empty() ? "not set" : printable(setting.from),
-                           setting.to ? printable(*setting.to) : "what the brokers say");
+                           setting.to ? printable(*setting.to) : "the broker default");
     }
     return out;
 }

@@ -39,7 +39,8 @@ Result<KafkaVerdict> only_one(const Result<std::vector<T>>& results) {
         return std::unexpected(results.error());
     }
     if (results->size() != 1) {
-        return fail(ErrorKind::invalid, "the broker answered about something else", "BAD_FRAME");
+        return fail(ErrorKind::invalid, "the broker's response does not match the request",
+                    "BAD_FRAME");
     }
     return KafkaVerdict{results->front().error, results->front().message};
 }
@@ -99,7 +100,7 @@ Result<void> TopicClient::reach() {
     const auto all = brokers_.all();
     if (all.empty()) {
         return fail(ErrorKind::not_found,
-                    "the cluster has no brokers yet; `ballast up` makes them");
+                    "the cluster has no brokers yet; run `ballast up` to create them");
     }
     reached_ = greet(all, true);
     if (reached_.empty()) {
@@ -111,8 +112,8 @@ Result<void> TopicClient::reach() {
         without_agents_ = true;
         if (reached_.empty()) {
             return fail(ErrorKind::unreachable,
-                        fmt::format("no broker answered: {} (is the cluster up? See `ballast "
-                                    "status`)",
+                        fmt::format("no broker responded: {}; run `ballast status` to check that "
+                                    "the cluster is running",
                                     why));
         }
     }
@@ -122,7 +123,7 @@ Result<void> TopicClient::reach() {
 
 Result<kafka::Metadata> TopicClient::metadata(const kafka::TopicSelection& topics) {
     TRY_VOID(reach());
-    Result<kafka::Metadata> answer = fail(ErrorKind::internal, "nobody was asked");
+    Result<kafka::Metadata> answer = fail(ErrorKind::internal, "no broker was queried");
     for (auto* broker : reached_) {
         answer = std::move(
             brokers_
@@ -152,7 +153,7 @@ Result<kafka::Topic> TopicClient::read(const std::string& name) {
     const bool told = topic != found.topics.end();
     if (!told || topic->error == kUnknownTopic || topic->partitions.empty()) {
         const auto code = told && topic->error != 0 ? topic->error : kUnknownTopic;
-        return std::unexpected(to_error({code, ""}, Deed::read, about("reading", name)));
+        return std::unexpected(to_error({code, ""}, Deed::read, about("cannot read", name)));
     }
     std::ranges::sort(topic->partitions, {}, &kafka::Partition::index);
     return std::move(*topic);
@@ -178,11 +179,11 @@ void TopicClient::add_config(TopicDescription& description) {
                 })
             .front();
     if (!answer || answer->size() != 1 || answer->front().error != 0) {
-        const auto what = about("the settings of", description.topic.name);
+        const auto what = about("cannot read the settings of", description.topic.name);
         description.config_failure =
             !answer ? what + ": " + answer.error().message
             : answer->empty()
-                ? what + " are not known"
+                ? what + ": the broker returned none"
                 : to_error({answer->front().error, answer->front().message}, Deed::read, what)
                       .message;
         return;
@@ -222,8 +223,8 @@ void TopicClient::add_config(TopicDescription& description) {
     }
     for (const auto leader : leaders) {
         if (!description.min_isr.contains(leader)) {
-            description.config_failure = fmt::format(
-                "kafka-{} does not tell the min.insync.replicas that it applies", leader);
+            description.config_failure =
+                fmt::format("kafka-{} did not report its effective min.insync.replicas", leader);
         }
     }
 }
@@ -233,14 +234,14 @@ Result<AskedBroker*> TopicClient::controller() {
     auto* const broker = brokers_.find(found.controller_id);
     if (broker == nullptr) {
         return std::unexpected(
-            to_error({kNotController, ""}, Deed::read, "finding the controller"));
+            to_error({kNotController, ""}, Deed::read, "cannot find the controller"));
     }
     if (std::ranges::find(reached_, broker) == reached_.end()) {
-        const auto why = broker->silence ? broker->silence->message : "it did not answer";
+        const auto why = broker->silence ? broker->silence->message : "it did not respond";
         broker->silence.reset();
         if (greet({broker}, false).empty()) {
             return fail(ErrorKind::unreachable,
-                        fmt::format("{} is the controller and does not answer: {}",
+                        fmt::format("{} is the controller and is unreachable: {}",
                                     broker->agent.name, why));
         }
         reached_.push_back(broker);
@@ -266,7 +267,8 @@ Result<void> TopicClient::change(Deed deed, const std::string& what, const Reque
         if (!verdict) {
             auto error = in_context(verdict.error(), what);
             if (error.kind != ErrorKind::refused) {
-                error.message += " (it may still be done: look before you ask again)";
+                error.message +=
+                    " (the change may still complete; check the topic before you retry)";
             }
             return std::unexpected(std::move(error));
         }
@@ -281,14 +283,27 @@ Result<void> TopicClient::change(Deed deed, const std::string& what, const Reque
 }
 
 Result<void> TopicClient::create(const kafka::CreatableTopic& topic) {
-    return change(Deed::create, about("creating", topic.name),
+    return change(Deed::create, about("cannot create", topic.name),
                   request(ApiKey::create_topics,
                           kafka::encode_create_topics({.topics = {topic}, .timeout = for_broker()}),
                           kafka::decode_create_topics));
 }
 
+Result<bool> TopicClient::create_if_missing(const kafka::CreatableTopic& topic) {
+    const auto created = create(topic);
+    if (created) {
+        return true;
+    }
+    // In ZooKeeper mode, only Kafka's message tells a pending deletion from an existing topic.
+    const auto& error = created.error();
+    if (error.code == "TOPIC_ALREADY_EXISTS" && !error.message.contains("marked for deletion")) {
+        return false;
+    }
+    return std::unexpected(error);
+}
+
 Result<void> TopicClient::remove(const std::string& name) {
-    return change(Deed::remove, about("deleting", name),
+    return change(Deed::remove, about("cannot delete", name),
                   request(ApiKey::delete_topics,
                           kafka::encode_delete_topics({.names = {name}, .timeout = for_broker()}),
                           kafka::decode_delete_topics));
@@ -301,14 +316,14 @@ Result<void> TopicClient::configure(const std::string& name,
                        .changes = std::move(changes)}},
         .validate_only = only_check};
     return change(
-        Deed::alter, about("altering", name),
+        Deed::alter, about("cannot alter", name),
         request(ApiKey::incremental_alter_configs, kafka::encode_incremental_alter_configs(wanted),
                 kafka::decode_incremental_alter_configs));
 }
 
 Result<void> TopicClient::add_partitions(const std::string& name, std::int32_t count,
                                          bool only_check) {
-    return change(Deed::alter, about("altering", name),
+    return change(Deed::alter, about("cannot alter", name),
                   request(ApiKey::create_partitions,
                           kafka::encode_create_partitions({.topic = name,
                                                            .count = count,

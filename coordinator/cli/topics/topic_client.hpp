@@ -50,6 +50,8 @@ class TopicClient {
     Result<TopicDescription> describe(const std::string& name);
 
     Result<void> create(const kafka::CreatableTopic& topic);
+    // Returns false if the topic already exists. One that is being deleted is still an error.
+    Result<bool> create_if_missing(const kafka::CreatableTopic& topic);
     Result<void> remove(const std::string& name);
     // Both: with `only_check` nothing is changed.
     Result<void> configure(const std::string& name, std::vector<kafka::ConfigChange> changes,

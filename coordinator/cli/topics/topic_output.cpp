@@ -149,7 +149,7 @@ std::string render_topic(const TopicDescription& description, const Trouble& tro
                  {.title = "NOTE"}});
     const auto wanted = wanted_of(description, trouble);
     if (wanted.empty()) {
-        return out + "none of its partitions is like that\n";
+        return out + "no partition matches the filter\n";
     }
     for (const kafka::Partition& partition : wanted) {
         table.add(partition_row(partition, description.min_isr_of(partition)));

@@ -55,7 +55,35 @@ TEST(AclWords, SayWhatIsMissing) {
                 HasSubstr("--group"));
     EXPECT_THAT(why({.user = "a", .operations = {"raed"}, .topics = {"t"}}), HasSubstr("'raed'"));
     EXPECT_THAT(why({.user = "a", .operations = {"produce"}, .groups = {"g"}}),
-                HasSubstr("produce a group"));
+                HasSubstr("produce does not apply to a group"));
+}
+
+TEST(AclWords, FiltersIncludePrefixesAndWildcards) {
+    std::vector<kafka::Acl> acls;
+    for (auto options :
+         std::vector<AclOptions>{{.user = "exact", .topics = {"orders"}},
+                                 {.user = "prefix", .topics = {"ord"}, .prefix = true},
+                                 {.user = "*", .topics = {"*"}},
+                                 {.user = "shorter", .topics = {"ord"}},
+                                 {.user = "group", .groups = {"orders"}},
+                                 {.user = "admin", .cluster = true}}) {
+        options.operations = {"describe"};
+        acls.push_back(acls_of(options).value().front());
+    }
+    const auto users = [&](const AclOptions& filter) {
+        std::string found;
+        for (const auto& acl : filter_acls(acls, filter)) {
+            found += acl.principal.substr(acl.principal.find(':') + 1) + " ";
+        }
+        return found;
+    };
+    EXPECT_EQ(users({}), "exact prefix * shorter group admin ");
+    EXPECT_EQ(users({.topics = {"orders"}}), "exact prefix * ");
+    EXPECT_EQ(users({.topics = {"*"}}), "exact prefix * shorter ");
+    EXPECT_EQ(users({.groups = {"orders"}, .cluster = true}), "group admin ");
+    EXPECT_EQ(users({.user = "group"}), "* group ");
+    EXPECT_EQ(users({.user = "User:prefix", .topics = {"orders"}}), "prefix * ");
+    EXPECT_EQ(users({.transactional_ids = {"orders"}}), "");
 }
 
 }  // namespace

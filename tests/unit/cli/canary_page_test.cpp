@@ -32,12 +32,13 @@ class CanaryPage : public test::PageFixture {
 };
 
 TEST_F(CanaryPage, SaysWhatClientsFeltAndWhatThePartitionsWentThrough) {
-    EXPECT_THAT(text(),
-                AllOf(HasSubstr("orders: 18889 records acknowledged, 0 failed, 0 lost"),
-                      HasSubstr("3.7 s"), Not(HasSubstr("BEFORE")),
-                      EndsWith("12 partitions: 0.0 partition-seconds offline, 0.0 under "
-                               "min.insync.replicas, 697.0 under-replicated; 26 leader moves; "
-                               "5 KiB for followers to catch up\n")));
+    EXPECT_THAT(
+        text(),
+        AllOf(HasSubstr("orders: 18889 records acknowledged, 0 failed, 0 lost"), HasSubstr("3.7 s"),
+              Not(HasSubstr("BEFORE")),
+              EndsWith(
+                  "12 partitions: 0.0 partition-seconds offline, 0.0 under min.insync.replicas, "
+                  "697.0 under-replicated; 26 leader changes; 5 KiB for followers to catch up\n")));
     report_.times.catch_up_bytes = 3 << 20U;
     EXPECT_THAT(text(), HasSubstr("; 3 MiB for followers"));
 }
@@ -47,8 +48,8 @@ TEST_F(CanaryPage, TellsWhenItsOwnClientWasToBlameAndStallsTheWorstTen) {
         report_.stalls.push_back({.partition = i, .from = {}, .length = 600ms + 100ms * i});
     }
     report_.not_judged = {{.partition = 3, .from = {}, .length = 25s}};
-    EXPECT_THAT(text(), AllOf(HasSubstr("partition 3 is not judged from"), HasSubstr("1.7 s"),
-                              Not(HasSubstr("600 ms")), EndsWith("and 2 shorter ones\n")));
+    EXPECT_THAT(text(), AllOf(HasSubstr("partition 3 was not evaluated from"), HasSubstr("1.7 s"),
+                              Not(HasSubstr("600 ms")), EndsWith("and 2 shorter stalls\n")));
 }
 
 TEST_F(CanaryPage, JsonHasTheSameFigures) {

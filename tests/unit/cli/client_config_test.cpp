@@ -49,9 +49,10 @@ TEST(ClientConfig, NamesNoTruststoreForAPublicCa) {
 }
 
 TEST(ClientConfig, IsReadyToPasteForKcatAndPython) {
-    EXPECT_EQ(client_config(login(true, ""), "kcat"),
-              "# of FILE in `kcat -F FILE -L`\nbootstrap.servers=b-0:9101\n"
-              "security.protocol=ssl\nssl.ca.location=/c/ca.crt\n");
+    EXPECT_EQ(
+        client_config(login(true, ""), "kcat"),
+        "# Save this as FILE and run `kcat -F FILE "
+        "-L`\nbootstrap.servers=b-0:9101\nsecurity.protocol=ssl\nssl.ca.location=/c/ca.crt\n");
     auto quoted = login(false, "scram-sha-256");
     quoted.password = "a\"b\\c";
     EXPECT_EQ(client_config(quoted, "python"),
@@ -63,6 +64,17 @@ TEST(ClientConfig, IsReadyToPasteForKcatAndPython) {
               "  \"sasl.username\" : \"alice\",\n"
               "  \"security.protocol\" : \"sasl_plaintext\"\n"
               "}\n");
+}
+
+TEST(ClientConfig, JsonHasTheSettingsAndTheText) {
+    const auto scram = login(true, "scram-sha-512");
+    const auto java = client_config_json(scram, "java");
+    EXPECT_EQ(java["text"].asString(), client_config(scram, "java"));
+    EXPECT_EQ(java["settings"]["ssl.truststore.location"].asString(), "/c/ca.crt");
+    EXPECT_TRUE(java["settings"]["sasl.jaas.config"].asString().ends_with("password=\"secret\";"));
+    const auto python = client_config_json(scram, "python");
+    EXPECT_EQ(python["settings"]["sasl.username"].asString(), "alice");
+    EXPECT_EQ(python["listener"].asString(), "x");
 }
 
 }  // namespace

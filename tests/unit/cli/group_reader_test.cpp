@@ -155,7 +155,8 @@ TEST_F(GroupReaderTest, AsksOnlyCoordinatorsAndEachLeaderOnce) {
 TEST_F(GroupReaderTest, TellsWhoseGroupsAreMissing) {
     agents_[1]->trouble = Trouble::silent;
     EXPECT_THAT(listed(), ElementsAre("audit@kafka-2"));
-    EXPECT_THAT(reader().gaps(), ElementsAre(HasSubstr("the groups of kafka-1 are not known")));
+    EXPECT_THAT(reader().gaps(),
+                ElementsAre(HasSubstr("cannot read the groups that kafka-1 coordinates")));
     EXPECT_EQ(agents_[1]->asked.size(), 1U) << "a silent broker is asked once";
 }
 
@@ -164,7 +165,9 @@ TEST_F(GroupReaderTest, DoesNotTakeAnUnknownEndForZero) {
     const auto groups = reader().list({});
     ASSERT_TRUE(groups) << groups.error().message;
     EXPECT_EQ(lag_of(groups->front()), (Lag{.records = {}, .unknown = true}));
-    EXPECT_THAT(reader().gaps(), ElementsAre(HasSubstr("that kafka-0 leads are not known")));
+    EXPECT_THAT(reader().gaps(),
+                ElementsAre(HasSubstr(
+                    "cannot read the log end offsets of the partitions that kafka-0 leads")));
 }
 
 TEST_F(GroupReaderTest, KnowsThatGroupsMayBeWhereNobodyLeads) {
@@ -224,13 +227,14 @@ TEST_F(GroupReaderTest, ChangesAGroupAtItsCoordinator) {
     EXPECT_TRUE(commit_offsets(reader().brokers(), *group, *moves));
     agents_[1]->bodies[std::to_underlying(ApiKey::delete_groups)] = deleted(68);
     EXPECT_THAT(delete_group(reader().brokers(), *group).error().message,
-                HasSubstr("it has members again"));
+                HasSubstr("the group has active members again"));
     agents_[1]->bodies[std::to_underlying(ApiKey::delete_groups)] = deleted(0);
     EXPECT_TRUE(delete_group(reader().brokers(), *group));
     const auto absent = plan_reset(reader().brokers(), *group, {{"absent", {}}}, {});
     EXPECT_EQ(absent.error().kind, ErrorKind::not_found);
     const auto beyond = plan_reset(reader().brokers(), *group, {{"orders", {7}}}, {});
-    EXPECT_THAT(beyond.error().message, HasSubstr("orders has no partition 7, only 0 to 0"));
+    EXPECT_THAT(beyond.error().message,
+                HasSubstr("orders has no partition 7; its partitions are 0 to 0"));
 }
 
 }  // namespace

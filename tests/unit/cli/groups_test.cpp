@@ -124,7 +124,7 @@ TEST(GroupOutput, ShowsOnlyPartitionsThatLagMore) {
     EXPECT_THAT(shown, HasSubstr("\"lag\": 10"));
     EXPECT_THAT(shown, ::testing::Not(HasSubstr("\"lag\": 5")));
     EXPECT_THAT(render_group(with_ends(ends(30)), {}, OutputFormat::table, fake.make()),
-                HasSubstr("committed beyond the log's end"));
+                HasSubstr("committed offset is past the log end"));
 }
 
 TEST(GroupOutput, ListsOneRowAGroup) {
@@ -170,7 +170,7 @@ TEST(Reset, TakesTopicsAndPartitions) {
     for (const auto* wrong : {"orders:", "orders:a", "orders:-1", "orders:1,", "orders:1;2"}) {
         const auto topic = parse_reset_topic(wrong);
         ASSERT_FALSE(topic) << wrong;
-        EXPECT_THAT(topic.error().message, HasSubstr("right is orders or orders:0,2"));
+        EXPECT_THAT(topic.error().message, HasSubstr("use the form orders or orders:0,2"));
     }
 }
 
@@ -178,7 +178,7 @@ TEST(Reset, SaysWhatIsReadAgainAndWhatIsNot) {
     test::FakeTerminal fake;
     const std::vector<OffsetMove> moves{
         {"orders", 0, 50, 10}, {"orders", 1, 7, 9}, {"x", 0, {}, 3}};
-    EXPECT_EQ(consequences(moves), "40 records are read again, 2 are never read by it");
+    EXPECT_EQ(consequences(moves), "40 records are read again, 2 records are skipped");
     EXPECT_EQ(consequences({{"x", 0, {}, 3}}), "");
     EXPECT_EQ(render_moves("g", moves, true, OutputFormat::table, fake.make()),
               "TOPIC   PARTITION  FROM  TO\n"
@@ -191,7 +191,7 @@ TEST(Reset, IsRefusedWhileSomebodyReads) {
     const auto checked = check_without_members(sample_group(), "reset");
     ASSERT_FALSE(checked);
     EXPECT_EQ(checked.error().kind, ErrorKind::refused);
-    EXPECT_THAT(checked.error().message, HasSubstr("2 members (app on /10.0.0.1, app on"));
+    EXPECT_THAT(checked.error().message, HasSubstr("2 active members (app on /10.0.0.1, app on"));
 }
 
 }  // namespace

@@ -166,20 +166,14 @@ TEST_F(JvmPages, TellWhatEachRuleDoes) {
                  {"line":9,"pattern":"","tried":0,"matched":0,"samples":0,"seconds":0,
                   "failure":""}],
         "findings":["line 3: rules[0]: it is slow"]})");
-    EXPECT_EQ(rule_check_page(answer, "r.yml", "kafka-0", terminal_),
-              "SAMPLES  TYPE   FIRST SAMPLE\n"
-              "      7  gauge  a{x=\"1\"} 1.0\n"
-              "and 2 more metrics\n"
-              "\n"
-              "LINE  MATCHED  SAMPLES    TIME  PATTERN\n"
-              "   3        7        7  1.2 ms  a.*\n"
-              "   9    never        0  0.0 ms  (everything)\n"
-              "\n"
-              "r.yml on kafka-0: 7 samples of 3 metrics, from 30 values of 10 beans\n"
-              "5 values match no rule; 1 of 2 rules never match\n"
-              "reading the beans took 250.0 ms, the patterns 1.2 ms (both less in later scrapes)\n"
-              "the time was over before 2 more beans were looked at\n"
-              "line 3: rules[0]: it is slow\n");
+    EXPECT_EQ(
+        rule_check_page(answer, "r.yml", "kafka-0", terminal_),
+        "SAMPLES  TYPE   FIRST SAMPLE\n      7  gauge  a{x=\"1\"} 1.0\nand 2 more metrics\n\nLINE  "
+        "MATCHED  SAMPLES    TIME  PATTERN\n   3        7        7  1.2 ms  a.*\n   9    never     "
+        "   0  0.0 ms  (everything)\n\nr.yml on kafka-0: 7 samples of 3 metrics, from 30 values of "
+        "10 MBeans\n5 values match no rule; 1 of 2 rules never match\nreading the MBeans took "
+        "250.0 ms and matching the patterns took 1.2 ms (later scrapes are faster)\nthe check "
+        "reached its time limit, so 2 MBeans were not checked\nline 3: rules[0]: it is slow\n");
     const auto problems = file_problems(
         json(R"([{"line":3,"column":5,"key":"rules[0].type","message":"no type","hint":"GAUGE"}])"),
         "r.yml");

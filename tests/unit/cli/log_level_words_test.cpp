@@ -38,10 +38,11 @@ TEST(LogLevelWords, ThatAreNoneAreToldWithThoseThatThereAre) {
     const auto level = read_log_level_words({"root", "LOUD"});
     ASSERT_FALSE(level);
     EXPECT_EQ(level.error().kind, ErrorKind::invalid);
-    EXPECT_THAT(level.error().message, HasSubstr("'LOUD' is no level; there are TRACE, DEBUG"));
+    EXPECT_THAT(level.error().message,
+                HasSubstr("'LOUD' is not a log level; the levels are TRACE, DEBUG"));
     EXPECT_THAT(read_log_level_words({"kafka-0", "kafka-1"})->logger, "kafka-1");
     EXPECT_THAT(read_log_level_words({"root", "INFO", "kafka-1"}).error().message,
-                HasSubstr("'kafka-1' is too much"));
+                HasSubstr("unexpected argument 'kafka-1'"));
 }
 
 TEST(LoggersMeant, AreTheOneOrThoseBelowIt) {

@@ -56,7 +56,7 @@ TEST(TopicOutput, ShowsOnlyWhatIsAskedFor) {
     EXPECT_EQ(rows({.at_min_isr = true}), 2);
     topic.topic.partitions.resize(1);
     EXPECT_TRUE(render_topic(topic, {.unavailable = true}, OutputFormat::table, fake.make())
-                    .ends_with("none of its partitions is like that\n"));
+                    .ends_with("no partition matches the filter\n"));
 }
 
 TEST(TopicOutput, IsYamlAndJson) {
@@ -194,12 +194,12 @@ TEST(Refusals, SayWhatKafkaSaysAndTheWayOut) {
          {Case{{38, "Replication factor: 3 larger than available brokers: 1."},
                Deed::create,
                ErrorKind::refused,
-               "larger than available brokers: 1. (it cannot be above the number of running "
-               "brokers; without --replication-factor the brokers' default.replication.factor"},
+               "larger than available brokers: 1. (it cannot exceed the number of running brokers; "
+               "without --replication-factor, the brokers' default.replication.factor"},
           Case{{37, ""}, Deed::create, ErrorKind::invalid, "num.partitions"},
-          Case{{37, ""}, Deed::alter, ErrorKind::invalid, "can only become more"},
-          Case{{44, "no"}, Deed::create, ErrorKind::refused, "no (their setting create.topic"},
-          Case{{44, "no"}, Deed::alter, ErrorKind::refused, "no (their setting alter.config"},
+          Case{{37, ""}, Deed::alter, ErrorKind::invalid, "can only be increased"},
+          Case{{44, "no"}, Deed::create, ErrorKind::refused, "no (the broker setting create.topic"},
+          Case{{44, "no"}, Deed::alter, ErrorKind::refused, "no (the broker setting alter.config"},
           Case{{17, "Topic 'a.b' collides with existing topics: a_b"},
                Deed::create,
                ErrorKind::invalid,
@@ -259,12 +259,40 @@ TEST(TopicChange, NamesWhatMayLoseRecords) {
 TEST(TopicChange, OnlyAddsPartitions) {
     const auto more = plan_change(with({}), {.partitions = 5}).value();
     EXPECT_TRUE(more.adds_partitions());
-    EXPECT_THAT(more.warnings, ElementsAre(HasSubstr("records with a key")));
+    EXPECT_THAT(more.warnings, ElementsAre(HasSubstr("changes which partition a key maps to")));
     EXPECT_TRUE(more.losses.empty());
     EXPECT_TRUE(plan_change(with({}), {.partitions = 3})->is_empty());
     EXPECT_EQ(plan_change(with({}), {.partitions = 2}).error().kind, ErrorKind::invalid);
     EXPECT_TRUE(
         plan_change(with({{"a", "1"}}), {.config = {{"a", "1"}}, .unset = {"b"}})->is_empty());
+}
+
+std::string creation_verdict(std::int16_t error, std::optional<std::string_view> message) {
+    kafka::Writer out;
+    out.int32(0);
+    out.compact_array(1);
+    out.compact_nullable_string("orders");
+    out.uuid({});
+    out.int16(error);
+    out.compact_nullable_string(message);
+    out.int32(-1);
+    out.int16(-1);
+    out.compact_array(0);
+    out.no_tags();
+    out.no_tags();
+    return out.take();
+}
+
+TEST_F(TopicClientTest, CreateIfMissingToleratesOnlyAnExistingTopic) {
+    const auto create = [&](std::int16_t code, std::optional<std::string_view> message) {
+        agents_[1]->bodies[std::to_underlying(kafka::ApiKey::create_topics)] =
+            creation_verdict(code, message);
+        return client().create_if_missing({.name = "orders"});
+    };
+    EXPECT_TRUE(create(0, {}).value());
+    EXPECT_FALSE(create(36, "Topic 'orders' already exists.").value());
+    EXPECT_FALSE(create(36, "Topic 'orders' is marked for deletion.").has_value());
+    EXPECT_FALSE(create(38, "Too many replicas.").has_value());
 }
 
 }  // namespace
