@@ -298,7 +298,7 @@ int run_diff(const DiffOptions& options, const ClusterChoice& choice, Terminal& 
         print_warning(terminal, question->stale);
     }
     print(question->diff, options.output, diff_page, terminal);
-    return exit_code_of(question->diff);
+    return question->stale.empty() ? exit_code_of(question->diff) : kExitRefused;
 }
 
 int run_drift(const DriftOptions& options, const ClusterChoice& choice, Terminal& terminal) {

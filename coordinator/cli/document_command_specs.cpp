@@ -44,10 +44,11 @@ CommandSpec diff() {
             .examples = {{"ballast diff cluster.yaml", "Preview the changes in a file"},
                          {"ballast diff --set kafka.config.num.io.threads=16",
                           "Preview a change of one key"}},
-            .exit_codes = {{0, "there are no changes"},
-                           {1, "there are changes, or the configuration is invalid"},
-                           {3, kNoCoordinator},
-                           {4, "at least one change cannot be applied to the running cluster"}}};
+            .exit_codes = {
+                {0, "there are no changes"},
+                {1, "there are changes, or the configuration is invalid"},
+                {3, kNoCoordinator},
+                {4, "a change cannot be applied to the running cluster, or the file is outdated"}}};
 }
 
 // For who changed a copy: somebody else may have changed the cluster meanwhile.
@@ -131,7 +132,8 @@ CommandSpec export_inventory() {
                 "secrets. The coordinator also saves an export before each operation.",
             .options = {{.name = "before",
                          .value = value(ValueKind::text, "OPERATION"),
-                         .help = "Print the export that was saved before this operation"}},
+                         .help = "Print the export that was saved before this operation"},
+                        output({"json", "yaml"})},
             .examples = {{"ballast export >before.json", "Save the current state"},
                          {"ballast export --before apply-7 | ballast import -",
                           "Restore the state from before apply-7"}},

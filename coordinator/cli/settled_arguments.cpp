@@ -85,6 +85,10 @@ std::optional<UsageError> settle(Arguments& arguments) {
     if (auto error = settle_positionals(arguments)) {
         return error;
     }
+    if (arguments.options.contains("wait") && arguments.options.contains("no-wait")) {
+        return UsageError{std::string(arguments.command->path),
+                          "--wait and --no-wait contradict each other", "give only one of them"};
+    }
     return check_alternatives(arguments);
 }
 

@@ -192,8 +192,8 @@ CommandSpec client_config() {
                            .required = false}},
             .options = {{.name = "listener",
                          .value = value(ValueKind::text, "NAME"),
-                         .help = "Listener name (default: the first with authentication, or else "
-                                 "the first with TLS)"},
+                         .help = "Listener name (default: the first with authentication, then the "
+                                 "first with TLS, then the plaintext listener on port 9092)"},
                         {.name = "format",
                          .value = choice("FORMAT", {"java", "librdkafka", "kcat", "python"}),
                          .help = "Client type: java (the default), kcat, python for "

@@ -183,7 +183,9 @@ Json::Value to_json_value(const std::map<std::string, ListedUser>& users) {
     return out;
 }
 
-Result<Listener> choose_listener(const document::Document& document, const std::string& name) {
+Result<Listener> choose_listener(const document::Document& document,
+                                 const ClientConfigOptions& options) {
+    const auto& name = options.listener;
     const auto& all = document.kafka.listeners;
     const auto first = [&](auto is_meant) { return std::ranges::find_if(all, is_meant); };
     auto found = first([&](const Listener& one) {
@@ -194,6 +196,10 @@ Result<Listener> choose_listener(const document::Document& document, const std::
     }
     if (found != all.end()) {
         return *found;
+    }
+    if (auto clients = clients_listener(document.kafka);
+        name.empty() ? options.user.empty() : name == clients.name) {
+        return clients;
     }
     return fail(ErrorKind::not_found, name.empty()
                                           ? "no listener in the cluster configuration uses TLS or "
@@ -219,7 +225,7 @@ std::filesystem::path authority_of(const Place& place, const NodeIdentity& broke
 
 Result<std::string> client_config(const Place& place, const ClientConfigOptions& options,
                                   const ClusterChoice& choice, Terminal& terminal) {
-    TRY(const auto listener, choose_listener(place.document, options.listener));
+    TRY(const auto listener, choose_listener(place.document, options));
     const auto& security = place.document.security;
     if (!listener.authentication.empty() && options.user.empty()) {
         return fail(
