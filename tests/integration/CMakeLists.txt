@@ -186,6 +186,11 @@ target_compile_definitions(metrics_test PRIVATE BALLAST_SOURCES="${PROJECT_SOURC
 ballast_integration_run(metrics_test.soak metrics_test TIMEOUT 1500 SLOW
   ENVIRONMENT GTEST_FILTER=*LeaveNothingBehind BALLAST_SCRAPES=3000)
 
+add_test(NAME manual_test COMMAND ${own_network} ${PROJECT_SOURCE_DIR}/tests/manual/run_examples
+  ${PROJECT_SOURCE_DIR}/docs/getting-started.md ${PROJECT_SOURCE_DIR}/docs/security.md)
+set_tests_properties(manual_test PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200
+  ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN};JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1")
+
 # Debian 12 and 13.
 foreach(suite bookworm trixie)
   add_test(NAME packages_test.${suite} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packages_test ${suite})

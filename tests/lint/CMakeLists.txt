@@ -13,6 +13,8 @@ ballast_lint(format ${here}/check_format.sh ${root})
 ballast_lint(shell ${here}/check_shell.sh ${root})
 ballast_lint(monitoring ${here}/check_monitoring.py ${root})
 ballast_lint(monitoring_planted ${here}/check_monitoring.py ${root} --planted)
+ballast_lint(manual ${root}/tests/manual/check_pages.py ${root})
+ballast_lint(manual_planted ${root}/tests/manual/check_pages.py ${root} --planted)
 set(product agent common coordinator)
 ballast_lint(dropped_results
   ${here}/each_source.py dropped_results ${root} ${CMAKE_BINARY_DIR} ${product})
