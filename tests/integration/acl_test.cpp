@@ -48,7 +48,7 @@ void take_a_mistake_back(const TestCluster& cluster) {
     EXPECT_THAT(exported(), ::testing::Not(HasSubstr("User:alice")));
 
     const auto shown = cluster.ballast("import", {before, "--dry-run"});
-    EXPECT_THAT(shown.out, HasSubstr("topic orders is made anew"));
+    EXPECT_THAT(shown.out, HasSubstr("create topic orders (without its records)"));
     EXPECT_EQ(cluster.ballast("import", {before, "--yes"}).exit_code, 0);
     EXPECT_TRUE(eventually([&] { return exported() == good; })) << exported();
     // The roll before it has one, too, of a time without the topic.
@@ -67,7 +67,7 @@ TEST(Acls, LetBrokersAndAgentsDoTheirWork) {
 
     const auto rolled = cluster.ballast("roll", {"--node", "kafka-0", "--wait"});
     EXPECT_EQ(rolled.exit_code, 0) << rolled.out << rolled.err;
-    EXPECT_THAT(rolled.out, HasSubstr("clients waited"));
+    EXPECT_THAT(rolled.out, HasSubstr("longest client stall"));
     take_a_mistake_back(cluster);
 }
 

@@ -138,7 +138,7 @@ TEST_F(Agents, AnUpgradeOfAllEndsAtTheFirstThatGoesBack) {
                                std::filesystem::copy_options::overwrite_existing);
     const auto outcome = cluster().ballast("agent", {"upgrade", "--binary", broken});
     EXPECT_EQ(outcome.exit_code, 1) << outcome.out << outcome.err;
-    EXPECT_THAT(outcome.err, HasSubstr("not touched: "));
+    EXPECT_THAT(outcome.err, HasSubstr("not processed: "));
     EXPECT_EQ(newest_operation()["code"], "NODE_FAILED");
     ASSERT_TRUE(faults().all_ready());
     for (const auto& [name, node] : before_) {

@@ -26,7 +26,7 @@ TEST_F(Apply, RestartsTheBrokersThatItConcernsAndGoesBackAgain) {
     const auto again = jvms();
     const auto nothing = apply("kafka.config.queued.max.requests=600");
     EXPECT_EQ(nothing.exit_code, 0) << nothing.err;
-    EXPECT_THAT(nothing.out, HasSubstr("nothing differs"));
+    EXPECT_THAT(nothing.out, HasSubstr("no changes"));
     EXPECT_EQ(restarted(again), 0);
 
     const auto back = cluster().ballast("operations", {"rollback"});

@@ -48,8 +48,10 @@ TEST_F(BrokerFaults, OthersLeadAtOnceWhatAKilledBrokerLed) {
     const auto name = fmt::format("kafka-{}", id);
     const auto before = cluster().node(name);
     ASSERT_TRUE(send_signal(before["pid"].asInt(), SIGKILL));
-    EXPECT_TRUE(eventually(
-        [&] { return faults().events(name).contains("removed the dead broker from ZooKeeper"); }));
+    EXPECT_TRUE(eventually([&] {
+        return faults().events(name).contains(
+            "removed the dead broker's registration from ZooKeeper");
+    }));
     faults().produce_some();
     EXPECT_TRUE(faults().ready(name));
     EXPECT_EQ(cluster().node(name)["restarts"].asInt(), before["restarts"].asInt() + 1);
@@ -172,7 +174,7 @@ TEST_F(BrokerFaults, WhoseDisksAreLostComesBackUnderItsIdOnceTheLossIsAccepted) 
         words.insert(words.begin(), {"replace", "kafka-1"});
         return cluster().ballast("node", std::move(words), Seconds{120});
     };
-    EXPECT_THAT(replace({}).err, HasSubstr("it has its records"));
+    EXPECT_THAT(replace({}).err, HasSubstr("is running and has its data"));
     ASSERT_TRUE(faults().stop("kafka-1"));
     std::filesystem::remove_all(faults().data("kafka-1"));
     const auto away = replace({"--accept-loss", "--yes"});
@@ -182,8 +184,11 @@ TEST_F(BrokerFaults, WhoseDisksAreLostComesBackUnderItsIdOnceTheLossIsAccepted) 
     ASSERT_TRUE(faults().ready("kafka-2"));
     const auto refused = replace({});
     EXPECT_EQ(refused.exit_code, 4);
-    EXPECT_THAT(refused.err, AllOf(HasSubstr("alone-0: no other broker has it"),
-                                   HasSubstr("behind-0: others lack its last records")));
+    EXPECT_THAT(
+        refused.err,
+        AllOf(
+            HasSubstr("alone-0: no other replica survives"),
+            HasSubstr("behind-0: the other replicas are out of sync and lack its latest records")));
     const auto replaced = replace({"--accept-loss", "--yes"});
     EXPECT_EQ(replaced.exit_code, 0) << replaced.out << replaced.err;
     EXPECT_TRUE(eventually([&] { return faults().all_in_sync(); }));
@@ -240,7 +245,7 @@ TEST_F(BrokerFaults, AFrozenBrokerIsShownAndNotKilled) {
     const auto pid = faults().jvm("kafka-1");
     ASSERT_GT(pid, 0) << "0 would be this test itself";
     ASSERT_TRUE(send_signal(pid, SIGSTOP));
-    EXPECT_THAT(faults().see("kafka-1", "FROZEN"), HasSubstr("stopped"));
+    EXPECT_THAT(faults().see("kafka-1", "FROZEN"), HasSubstr("suspended by a signal"));
     EXPECT_EQ(cluster().node("kafka-1")["state"], "FROZEN");
     EXPECT_FALSE(cluster().node("kafka-1")["ready"].asBool());
     ASSERT_TRUE(send_signal(pid, SIGCONT));

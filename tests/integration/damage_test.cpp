@@ -57,8 +57,9 @@ TEST_F(Damage, OfAPartitionThatAnotherBrokerLeadsIsMendedByItsCopy) {
     ASSERT_TRUE(damage({partition / "leader-epoch-checkpoint"}));
     ASSERT_TRUE(faults().start("kafka-0"));
     expect_held({partition / "leader-epoch-checkpoint"}, restarts);
-    EXPECT_THAT(shown(cluster(), "kafka-0")["next_step"].asString(),
-                HasSubstr("move the folder " + partition.string() + " out of the log dir"));
+    EXPECT_THAT(
+        shown(cluster(), "kafka-0")["next_step"].asString(),
+        HasSubstr("move the directory " + partition.string() + " out of the log directory"));
     ASSERT_TRUE(move_out(partition));
     ASSERT_TRUE(faults().start("kafka-0"));
     EXPECT_TRUE(faults().ready("kafka-0"));

@@ -63,7 +63,7 @@ TEST_F(DataKept, PurgeTakesItsOwnRecordsOutsideAndNobodyElses) {
     ASSERT_TRUE(write_file_durably(disk_ / "orders-0" / "00000000000000000000.log", "records"));
     const auto left = cluster.down({"--purge", "--yes"});
     EXPECT_EQ(left.exit_code, 0) << left.err;
-    EXPECT_THAT(left.err, HasSubstr("left alone: " + disk_.string()));
+    EXPECT_THAT(left.err, HasSubstr("not deleted: " + disk_.string()));
     EXPECT_EQ(read_file(disk_ / "orders-0" / "00000000000000000000.log").value_or(""), "records");
 
     const auto refused = cluster.ballast("up", {"--file", document_});
@@ -98,7 +98,7 @@ TEST_F(DataKept, AClusterWhosePathHasACommaKeepsItsRecords) {
         EXPECT_THAT(lost_for_good(cluster.bootstrap(), "orders", written), IsEmpty());
         const auto purged = cluster.down({"--purge", "--yes"});
         EXPECT_EQ(purged.exit_code, 0) << purged.err;
-        EXPECT_THAT(purged.err, HasSubstr("left alone: " + root_ + "/half"));
+        EXPECT_THAT(purged.err, HasSubstr("not deleted: " + root_ + "/half"));
         EXPECT_TRUE(std::filesystem::exists(root_ + "/half/meta.properties"));
     }
 }

@@ -253,7 +253,9 @@ TEST_F(KafkaAdmin, GroupsWithAFrozenBroker) {
         const auto group = served.get();
         EXPECT_TRUE(group["lag"].isNull());
         EXPECT_NE(group["partitions"][1]["problem"], "") << group;
-        EXPECT_TRUE(unknown.get().isNull());
+        const auto failure = unknown.get();
+        EXPECT_EQ(failure["error"]["exit_code"], 3) << failure;
+        EXPECT_FALSE(failure.isMember("partitions")) << failure;
     }
     EXPECT_TRUE(eventually([] { return cluster_->all_ready(); }));
 }

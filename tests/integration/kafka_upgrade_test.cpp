@@ -46,7 +46,7 @@ class Upgrade : public FaultFixture<Upgrade> {
 TEST_F(Upgrade, HasAWayBackUntilItIsFinalAndClientsGoOn) {
     const auto missing = cluster().ballast("upgrade", {"--to", "3.9.99", "--wait"});
     EXPECT_EQ(missing.exit_code, 1);
-    EXPECT_THAT(missing.out, HasSubstr("Kafka 3.9.99 is not on this machine"));
+    EXPECT_THAT(missing.out, HasSubstr("Kafka 3.9.99 is not installed on this host"));
     expect_version("3.7.2");
     const SystemClock clock;
     const auto load = judge::Judge::start(
@@ -69,7 +69,7 @@ TEST_F(Upgrade, HasAWayBackUntilItIsFinalAndClientsGoOn) {
     expect_version("3.9.2");
     const auto back = cluster().ballast("upgrade", {"--to", "3.8.1"});
     EXPECT_EQ(back.exit_code, 4) << back.out;
-    EXPECT_THAT(back.out, HasSubstr("no way back"));
+    EXPECT_THAT(back.out, HasSubstr("cannot be rolled back"));
 
     expect_unnoticed((*load)->finish(), cluster());
     EXPECT_TRUE(faults().lost().empty());

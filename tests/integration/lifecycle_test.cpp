@@ -174,9 +174,9 @@ TEST_F(Lifecycle, E3_AnyMBeanIsShown) {
     for (const auto& [words, exit_code, message] : std::vector<Wrong>{
              {{"kafka-0", "kafka.server"}, 2, "write domain:key=value"},
              {{"kafka.server"}, 2, "write domain:key=value"},
-             {{"kafka-0", "no.such:type=Bean"}, 1, "no MBean of kafka-0 matches"},
-             {{"kafka-0", "java.lang:type=Memory", "HeapUse"}, 1, "it has: "},
-             {{"kafka-0", "kafka.log:type=LogManager,*", "Walue"}, 1, "has such an attribute"},
+             {{"kafka-0", "no.such:type=Bean"}, 1, "no MBean on kafka-0 matches"},
+             {{"kafka-0", "java.lang:type=Memory", "HeapUse"}, 1, "its attributes are: "},
+             {{"kafka-0", "kafka.log:type=LogManager,*", "Walue"}, 1, "has that attribute"},
              {{"kafka-9", state}, 1, "kafka-2"}}) {
         const auto outcome = cluster_->ballast("jmx", words);
         EXPECT_EQ(outcome.exit_code, exit_code) << outcome.err;
@@ -358,10 +358,10 @@ TEST_F(Lifecycle, L_DownThenUpKeepsTopicsAndRecords) {
     const auto status = cluster_->ballast("status");
     EXPECT_EQ(status.exit_code, 3);
     EXPECT_THAT(status.out,
-                AllOf(HasSubstr("is stopped by `ballast down` at "), Not(HasSubstr("UNKNOWN"))));
+                AllOf(HasSubstr("was stopped by `ballast down` at "), Not(HasSubstr("UNKNOWN"))));
     const auto health = cluster_->ballast("health");
     EXPECT_EQ(health.exit_code, 3);
-    EXPECT_THAT(health.err, HasSubstr("is stopped by `ballast down` at "));
+    EXPECT_THAT(health.err, HasSubstr("was stopped by `ballast down` at "));
     EXPECT_EQ(cluster_->ballast("logs", {"kafka-0", "--tail", "1"}).exit_code, 0);
     const auto plugins = cluster_->folder().parent_path() / "plugins";
     std::filesystem::create_directory(plugins);
@@ -369,7 +369,7 @@ TEST_F(Lifecycle, L_DownThenUpKeepsTopicsAndRecords) {
     ASSERT_TRUE(write_file_durably(document, std::string(kDocument) + plugins.string() + "]\n"));
     const auto checked = run_command({binary_folder() / "ballast", "config", "validate", document});
     EXPECT_EQ(checked.exit_code, 0) << "it may be right on the brokers' machines";
-    EXPECT_THAT(checked.out + checked.err, HasSubstr("kafka.plugins: brokers could not start"));
+    EXPECT_THAT(checked.out + checked.err, HasSubstr("kafka.plugins: brokers would fail to start"));
     const auto refused = cluster_->up({"--file", document});
     EXPECT_EQ(refused.exit_code, 4) << refused.out;
     EXPECT_THAT(refused.err, HasSubstr("kafka.plugins: " + plugins.string()));
@@ -378,7 +378,7 @@ TEST_F(Lifecycle, L_DownThenUpKeepsTopicsAndRecords) {
     const auto up = cluster_->up({"--file", document});
     ::unsetenv("KAFKA_OPTS");
     ASSERT_EQ(up.exit_code, 0);
-    EXPECT_THAT(up.out, HasSubstr("KAFKA_OPTS=-Dballast.test=kept, from now on"));
+    EXPECT_THAT(up.out, HasSubstr("KAFKA_OPTS=-Dballast.test=kept is set from now on"));
     const auto at_once = cluster_->ballast("health");
     EXPECT_EQ(at_once.exit_code, 0) << at_once.out;
     EXPECT_THAT(lost_for_good(cluster_->bootstrap(), "orders", acknowledged), IsEmpty());
@@ -435,7 +435,8 @@ TEST_F(Lifecycle, L2_AnOlderClusterKeepsToPlaintextUntilNoBrokerRuns) {
     EXPECT_TRUE(eventually([] {
         const auto topic =
             parse_json(cluster_->ballast("topic", {"describe", "orders", "-o", "json"}).out);
-        return topic && std::ranges::all_of((*topic)["partitions"], [](const auto& partition) {
+        return topic && !(*topic)["partitions"].empty() &&
+               std::ranges::all_of((*topic)["partitions"], [](const auto& partition) {
                    return partition["isr"].size() == 3;
                });
     }));
@@ -456,7 +457,8 @@ TEST_F(Lifecycle, M_APowerCutWithEmptyTmpfsLosesNothingAcknowledged) {
     const auto up = cluster_->up();
     ASSERT_EQ(up.exit_code, 0);
     // What this machine's last `up` set stays with the brokers.
-    EXPECT_THAT(up.out, HasSubstr("KAFKA_OPTS=-Dballast.test=kept, as before"));
+    EXPECT_THAT(up.out,
+                HasSubstr("KAFKA_OPTS=-Dballast.test=kept is kept from the previous start"));
     const auto pid = std::to_string(cluster_->node("kafka-0")["pid"].asInt());
     EXPECT_THAT(read_file("/proc/" + pid + "/cmdline").value(), HasSubstr("-Dballast.test=kept"));
     EXPECT_THAT(lost_for_good(cluster_->bootstrap(), "orders", acknowledged), IsEmpty());

@@ -50,7 +50,7 @@ class RollFixture : public FaultFixture<Suite> {
     // JVMs that were ordered to end. An agent that takes the place of a killed one may tell the
     // same JVM once more.
     static std::size_t restarts_of(const std::string& node) {
-        constexpr std::string_view kOrder = "TERM to the JVM ";
+        constexpr std::string_view kOrder = "sending SIGTERM to the JVM (process ";
         const auto events = faults().events(node);
         std::set<std::string> pids;
         for (auto at = events.find(kOrder); at != std::string::npos; at = events.find(kOrder, at)) {
