@@ -183,7 +183,7 @@ TEST_F(MachineFaults, ADiskThatFillsUpIsToldThenGetsItsReserveThenHoldsTheNode) 
     const auto held = node("kafka-1");
     EXPECT_EQ(held["state"], "HELD");
     EXPECT_EQ(held["pid"].asInt(), 0);
-    EXPECT_THAT(shown(cluster(), "kafka-1")["next_step"].asString(), HasSubstr("free space"));
+    EXPECT_THAT(shown(cluster(), "kafka-1")["next_step"].asString(), HasSubstr("free up space"));
     const auto before = segments_in(volume("kafka-1"));
     faults().produce_some();
     const auto share = share_of_cpu({held["agent_pid"].asInt()}, Seconds{20});
@@ -206,14 +206,15 @@ TEST_F(MachineFaults, AFullDiskHasOneStartThenHoldsTheNode) {
     EXPECT_TRUE(eventually([&] {
         const auto now = faults().jvm("kafka-1");
         return now > 0 && now != pid &&
-               faults().events("kafka-1").contains("starts once all the same");
+               faults().events("kafka-1").contains("is started once anyway");
     }));
     EXPECT_TRUE(faults().ready("kafka-1"));
     faults().produce_some();
 
     ASSERT_TRUE(fill_up());
     EXPECT_TRUE(eventually([] { return node("kafka-1")["state"] == "HELD"; }));
-    EXPECT_THAT(faults().see("kafka-1", "DISK_FULL"), HasSubstr("has ended for want of room"));
+    EXPECT_THAT(faults().see("kafka-1", "DISK_FULL"),
+                HasSubstr("an attempt to start with less ran out of space"));
     const auto held = node("kafka-1");
     ASSERT_TRUE(send_signal(held["agent_pid"].asInt(), SIGKILL));
     EXPECT_TRUE(eventually([&] {
@@ -221,7 +222,8 @@ TEST_F(MachineFaults, AFullDiskHasOneStartThenHoldsTheNode) {
         return now["agent_pid"].asInt() > 0 && now["agent_pid"] != held["agent_pid"] &&
                now["state"] == "HELD";
     })) << "also under the next agent";
-    EXPECT_THAT(faults().see("kafka-1", "DISK_FULL"), HasSubstr("has ended for want of room"));
+    EXPECT_THAT(faults().see("kafka-1", "DISK_FULL"),
+                HasSubstr("an attempt to start with less ran out of space"));
     EXPECT_EQ(faults().jvm("kafka-1"), 0);
 
     make_room();
@@ -312,7 +314,7 @@ TEST_F(MachineFaults, ACertificateThatEndsSoonIsTold) {
     fs::remove(request);
     fs::rename(short_lived, mine / "node.crt");
     const auto reason = faults().see("kafka-2", "CERTIFICATE_EXPIRING");
-    EXPECT_THAT(reason, HasSubstr("ends in"));
+    EXPECT_THAT(reason, HasSubstr("expires in"));
     EXPECT_EQ(node("kafka-2")["state"], "SERVING");
     EXPECT_TRUE(node("kafka-2")["ready"].asBool());
     EXPECT_EQ(faults().jvm("kafka-2"), pid);

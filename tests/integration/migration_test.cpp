@@ -173,14 +173,15 @@ TEST_F(Migration, GoesBackWithWhatChangedSinceBrokersLeft) {
 TEST_F(Migration, ClientsDoNotNoticeItAndItsEndIsForGood) {
     EXPECT_THAT(attempt({"migrate", "finalize", "--yes"}).err, HasSubstr("BROKERS_WITH_ZOOKEEPER"));
     unnoticed([] {
-        EXPECT_THAT(run({"migrate", "kraft"}),
-                    ContainsRegex("all that ZooKeeper had.* 1 quotas, [1-9] ACLs, 1 SCRAM"));
+        EXPECT_THAT(
+            run({"migrate", "kraft"}),
+            ContainsRegex("all the metadata that ZooKeeper had.* 1 quotas, [1-9] ACLs, 1 SCRAM"));
         EXPECT_EQ(attempt({"migrate", "finalize"}).exit_code, 4) << "nobody has said yes";
         run({"migrate", "finalize", "--yes"});
     });
     expect_all_there();
     EXPECT_FALSE(std::filesystem::exists(cluster().node_folder("zookeeper-1")));
-    EXPECT_THAT(attempt({"migrate", "revert"}).err, HasSubstr("no way back"));
+    EXPECT_THAT(attempt({"migrate", "revert"}).err, HasSubstr("cannot be reverted to ZooKeeper"));
 }
 
 // In a run of its own: it needs a cluster that has ZooKeeper still.
@@ -194,7 +195,8 @@ TEST_F(Migration, OutlivesKillsInEachPhaseAndGoesOnToKafka4) {
         forward.get();
         auto end = std::async(std::launch::async, run, Words{"migrate", "finalize", "--yes"});
         await_starts({"controller-100", "controller-101", "controller-102"}, "controllers");
-        EXPECT_THAT(attempt({"migrate", "revert"}).err, HasSubstr("no way back"));
+        EXPECT_THAT(attempt({"migrate", "revert"}).err,
+                    HasSubstr("cannot be reverted to ZooKeeper"));
         kill_coordinator_and_leader();
     });
     expect_all_there();
@@ -204,7 +206,7 @@ TEST_F(Migration, OutlivesKillsInEachPhaseAndGoesOnToKafka4) {
         run({"upgrade", "--to", "4.4.0", "--wait"});
         run({"upgrade", "revert", "--wait"});
         run({"upgrade", "--to", "4.4.0", "--wait"});
-        EXPECT_THAT(run({"upgrade", "finalize"}), HasSubstr("replicas.version stays off"));
+        EXPECT_THAT(run({"upgrade", "finalize"}), HasSubstr("replicas.version stays disabled"));
         EXPECT_THAT(run({"upgrade", "finalize", "--eligible-leaders"}),
                     HasSubstr("replicas.version: 0 -> 1"));
     });

@@ -60,7 +60,7 @@ class NextStart : public FaultFixture<NextStart> {
         std::string told;
         EXPECT_TRUE(eventually([&] {
             told = cluster().ballast("operations", {"show", "-o", "json"}).out;
-            return told.contains("is not restarted");
+            return told.contains("was not restarted");
         }));
         EXPECT_EQ(cluster().ballast("operations", {"cancel"}).exit_code, 0);
         EXPECT_TRUE(eventually([] {
@@ -162,7 +162,7 @@ TEST_F(NextStart, IsNotMadeAfterAStopThatTheDiskTookLate) {
         GTEST_SKIP() << no_mounts_;
     }
     const auto says_not_kept = [] {
-        return cluster().ballast("status").out.contains("not kept yet");
+        return cluster().ballast("status").out.contains("not saved to disk yet");
     };
     {
         const auto closed = Mounted::read_only(folder() / "volume" / "state");

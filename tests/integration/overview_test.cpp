@@ -120,7 +120,8 @@ TEST_F(Overview, ABrokerThatIsDownForbidsTheOthers) {
     // As after a roll, though no operation started them.
     EXPECT_TRUE(eventually([] {
         const auto events = cluster().ballast("events").out;
-        return events.contains("leaders return to ") && events.contains("the leaders are back on ");
+        return events.contains("electing the preferred leaders of ") &&
+               events.contains("preferred leaders are restored on ");
     })) << cluster().ballast("events", {"--grep", "leaders"}).out;
 }
 

@@ -38,7 +38,7 @@ TEST(CleanStop, ABrokerStopsCleanlyManyTimesInARow) {
     const auto agent_log = read_file(cluster.node_folder("kafka-0") / "run" / "agent.log");
     ASSERT_TRUE(agent_log);
     EXPECT_THAT(*agent_log, HasSubstr("exit 143"));
-    EXPECT_THAT(*agent_log, Not(HasSubstr("exit 1,")));
+    EXPECT_THAT(*agent_log, Not(::testing::ContainsRegex("ended: exit 1[^0-9]")));
     EXPECT_THAT(lost_for_good(cluster.bootstrap(), "kept", acknowledged), IsEmpty());
 }
 

@@ -78,10 +78,10 @@ TEST_F(Scale, OutAndInIsNotNoticedByClients) {
 
     EXPECT_THAT(run("apply", {"--set", "kafka.replicas=4"}).err, HasSubstr("not confirmed"));
     EXPECT_THAT(run("diff", {"--set", "kafka.replicas=2"}).out,
-                HasSubstr("refused: kafka.replicas: no broker that is left"));
+                HasSubstr("refused: kafka.replicas: no remaining broker can take a replica"));
     const auto other = run("scale", {"kafka", "4", "--remove", "kafka-0", "--remove", "kafka-1"});
     EXPECT_EQ(other.exit_code, 4);
-    EXPECT_THAT(other.err, HasSubstr("names more than go"));
+    EXPECT_THAT(other.err, HasSubstr("--remove names too many nodes"));
     const auto fewer = run("scale", {"kafka", "4", "--remove", "kafka-1", "--purge"});
     EXPECT_EQ(fewer.exit_code, 0) << fewer.out << fewer.err;
     EXPECT_EQ(cluster().status()["nodes"].size(), 5U);

@@ -122,7 +122,7 @@ TEST_F(Security, LeavesAllOfBallastsOwnWorkAsItWas) {
     EXPECT_EQ(run("canary", {"run", "--topic", "orders", "--for", "3s"}).exit_code, 0);
     const auto rolled = run("roll", {"--role", "kafka", "--wait"});
     EXPECT_EQ(rolled.exit_code, 0);
-    EXPECT_THAT(rolled.out, HasSubstr("clients waited"));
+    EXPECT_THAT(rolled.out, HasSubstr("longest client stall"));
     expect_unnoticed((*clients)->finish(), cluster());
 }
 
@@ -151,7 +151,7 @@ TEST_F(Security, TakesTicketsAlsoWhenTheBrokersKeyIsAnother) {
     ASSERT_TRUE(clients) << clients.error().message;
     (*clients)->disturb();
     const auto told = [] {
-        return cluster().ballast("events", {"kafka-0"}).out.contains("new keys of Kerberos");
+        return cluster().ballast("events", {"kafka-0"}).out.contains("loaded new Kerberos keys");
     };
     EXPECT_FALSE(told());
     give_brokers_keys();
@@ -229,9 +229,9 @@ TEST_F(Security, ShowsCertificatesOfOthersAndFollowsThem) {
             [&] { return cluster().ballast("events", {"kafka-0"}).out.contains(words); });
     };
     write("tls/kafka-0/tls.key", "half a k");
-    EXPECT_TRUE(told("tls.key has no private key in PEM"));
+    EXPECT_TRUE(told("tls.key contains no PEM private key"));
     give_brokers();
-    EXPECT_TRUE(told("clients get it on replication, clients, given"));
+    EXPECT_TRUE(told("is presented to clients on replication, clients, given"));
     expect_unnoticed((*clients)->finish());
     EXPECT_EQ(cluster().node("kafka-0")["pid"], before);
 }

@@ -132,7 +132,7 @@ TEST_F(Streams, CertificatesThatAreReplacedAreUsedWithoutARestart) {
              node / "pki" / "node", ca});
         ASSERT_EQ(made.exit_code, 0) << made.err;
         EXPECT_TRUE(eventually([&] {
-            return read_file(node / "run" / "agent.log")->contains("node.crt was read again");
+            return read_file(node / "run" / "agent.log")->contains("node.crt was reloaded");
         })) << node;
     }
     const auto shown =
@@ -153,17 +153,19 @@ TEST_F(Streams, AnAgentThatDiesIsToldAndCounted) {
 
     ASSERT_TRUE(signal_agent("kafka-0", SIGKILL));
     EXPECT_TRUE(eventually([] { return conditions("kafka-0") == "AGENT_DIED "; }));
-    EXPECT_THAT(cluster_->ballast("status").out, HasSubstr("its agent ended by itself once"));
+    EXPECT_THAT(cluster_->ballast("status").out, HasSubstr("agent exited unexpectedly once"));
     ASSERT_TRUE(signal_agent("kafka-0", SIGKILL));
     EXPECT_TRUE(eventually([] {
-        return cluster_->node("kafka-0")["reason"].asString().contains("by itself 2 times");
+        return cluster_->node("kafka-0")["reason"].asString().contains(
+            "exited unexpectedly 2 times");
     }));
     const auto events = cluster_->ballast("events", {"kafka-0", "--grep", "AGENT_DIED"});
     EXPECT_EQ(std::ranges::count(events.out, '\n'), 2) << events.out << events.err;
 
     ASSERT_TRUE(signal_agent("kafka-0", SIGTERM));
     EXPECT_TRUE(eventually([] {
-        return cluster_->node("kafka-0")["reason"].asString().contains("by itself 2 times");
+        return cluster_->node("kafka-0")["reason"].asString().contains(
+            "exited unexpectedly 2 times");
     })) << "the count outlives agents that end in order";
     EXPECT_EQ(cluster_->node("kafka-0")["pid"], jvm);
 }

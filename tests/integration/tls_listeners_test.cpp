@@ -108,7 +108,8 @@ TEST_F(TlsListeners, ServeNewCertificatesWithoutARestart) {
                     const auto events = cluster().ballast("events", {broker}).out;
                     int told = 0;
                     for (const auto line : split(events, '\n')) {
-                        told += line.contains("clients get it on secure, certs, words, outside");
+                        told += line.contains(
+                            "is presented to clients on secure, certs, words, outside");
                     }
                     return told == time;
                 },
@@ -180,7 +181,7 @@ TEST_F(TlsListeners, CloseAndOpenTheFirstOneWhileClientsWrite) {
     const auto closed = apply(
         "    - {name: clients, port: 9092, type: internal, tls: true, authentication: mtls}\n", {});
     EXPECT_EQ(closed.exit_code, 0) << closed.out << closed.err;
-    EXPECT_THAT(closed.out, HasSubstr("clients that come by clients as now are cut off"));
+    EXPECT_THAT(closed.out, HasSubstr("clients of listener clients will be disconnected"));
     EXPECT_FALSE(anybody());
     EXPECT_TRUE(load("clients", settings("clients")));
     EXPECT_EQ(apply("", {}).exit_code, 4) << "less secure";

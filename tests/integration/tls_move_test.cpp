@@ -71,8 +71,8 @@ TEST_F(TlsMove, ToTlsIsNotNoticedByClients) {
                                       "--set", "zookeeper.version=3.8.6"};
     const auto told = run("diff", on);
     EXPECT_EQ(told.exit_code, 1) << told.err;
-    EXPECT_THAT(told.out, AllOf(HasSubstr("in 3 steps"), HasSubstr("3. port 9091 closes"),
-                                HasSubstr("ZooKeeper takes TLS alone")));
+    EXPECT_THAT(told.out, AllOf(HasSubstr("takes 3 steps"), HasSubstr("3. brokers close port 9091"),
+                                HasSubstr("ZooKeeper accepts only TLS connections")));
     const auto before = restarts();
     const auto begun = run("apply", on);
     ASSERT_EQ(begun.exit_code, 0) << begun.out << begun.err;
@@ -84,7 +84,7 @@ TEST_F(TlsMove, ToTlsIsNotNoticedByClients) {
     for (const auto& [node, count] : before) {
         EXPECT_EQ(restarts_of(node), count + 3) << node;
     }
-    EXPECT_THAT(run("diff", on).out, HasSubstr("nothing differs"));
+    EXPECT_THAT(run("diff", on).out, HasSubstr("no changes"));
     expect_unnoticed(clients->finish(), cluster());
 }
 
@@ -108,7 +108,7 @@ TEST_F(TlsMove, AndBackAlsoFromHalfWay) {
     // Some meet in clear by now and others over TLS: they come back first.
     const auto on = run("apply", {"--set", "tls.replication=true", "--wait"});
     EXPECT_EQ(on.exit_code, 0) << on.out << on.err;
-    EXPECT_THAT(on.out, HasSubstr("what was begun before is taken back"));
+    EXPECT_THAT(on.out, HasSubstr("roll back the unfinished earlier change"));
     EXPECT_THAT(meetings(), Each("REPLICATION2 of REPLICATION2:SASL_SSL"));
     back.emplace_back("--wait");
     const auto off = run("apply", back);

@@ -135,7 +135,7 @@ TEST_F(VaultTest, HasWhatABrokerNeeds) {
     const auto held = cluster_.node("kafka-0");
     EXPECT_EQ(held["state"], "HELD");
     EXPECT_THAT(held["reason"].asString(),
-                HasSubstr("kerberos.keytab (vault:secret/kafka/kafka-0): nothing is there"));
+                HasSubstr("kerberos.keytab (vault:secret/kafka/kafka-0): the path does not exist"));
     bao_.run({"kv", "put", "secret/kafka/kafka-0", "key=-"}, kKeytab);
     const auto started = up.get();
     if (started.exit_code != 0) {
@@ -160,11 +160,11 @@ TEST_F(VaultTest, HasWhatABrokerNeeds) {
                                                   .client = client});
     ASSERT_TRUE(load) << load.error().message << printed.out << printed.err;
     (*load)->disturb();
-    EXPECT_TRUE(comes("clients get it on secure, verified without a restart"));
+    EXPECT_TRUE(comes("is presented to clients on secure, verified without a restart"));
     bao_.seal();
     EXPECT_TRUE(comes("Vault is sealed"));
     bao_.unseal();
-    EXPECT_TRUE(comes("clients get it on secure, verified without a restart", 2));
+    EXPECT_TRUE(comes("is presented to clients on secure, verified without a restart", 2));
     expect_kept();
     expect_unnoticed((*load)->finish());
     rotate_issuer();

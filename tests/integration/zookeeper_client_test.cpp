@@ -133,7 +133,7 @@ TEST_F(ZooKeeperClient, AStoppedServerIsUnknown) {
     const auto facts = gather(true, 1s);
     EXPECT_FALSE(facts.known);
     EXPECT_FALSE(facts.replicas_known);
-    EXPECT_THAT(facts.unknown_because, HasSubstr("nothing listens"));
+    EXPECT_THAT(facts.unknown_because, HasSubstr("nothing is listening"));
     ASSERT_TRUE(faults_->start("zookeeper-1"));
     EXPECT_TRUE(faults_->all_ready());
     EXPECT_TRUE(gather(true).known);

@@ -242,7 +242,7 @@ TEST_F(PrincipalsOnBrokers, AreDistinctAndNeverBallastsOwn) {
 
 TEST_F(PrincipalsOnBrokers, ChangeOnlyAfterDiffNamedTheAcls) {
     ASSERT_EQ(cluster().ballast("acl", {"allow", "alice", "produce", "--topic", "t"}).exit_code, 0);
-    EXPECT_EQ(cluster().ballast("diff", {file("cluster.yaml")}).out, "nothing differs\n");
+    EXPECT_EQ(cluster().ballast("diff", {file("cluster.yaml")}).out, "no changes\n");
     std::string diff;
     EXPECT_TRUE(eventually([&] {
         diff = cluster()
