@@ -108,9 +108,9 @@ class Canary:
     def end(self):
         self.process.terminate()
         out, said = self.process.communicate()
-        if not out:
+        if not out or "error" in (report := json.loads(out)):
             raise SystemExit(f"the canary has no report: {said}")
-        return json.loads(out)
+        return report
 
 
 def measure(cluster, commands, before, rate):

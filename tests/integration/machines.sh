@@ -92,7 +92,7 @@ shows() { # whatever its exit code is
 
 waits_for_all() { # no ensemble begins before all its servers are there
   local end=$((SECONDS + 30))
-  until shows 'nothing is heard of zookeeper-3'; do
+  until shows 'there is no response from zookeeper-3'; do
     [ "$SECONDS" -lt "$end" ] || { ballast status; return 1; }
     sleep 0.5
   done
@@ -122,7 +122,7 @@ clients_noticed_nothing() {
 clients_lost_nothing() {
   clients_noticed_nothing >"$work/felt" || true # no pipe: only this shell can wait for them
   cat "$work/felt"
-  grep -q ' 0 failed, 0 lost, 0 twice' "$work/felt"
+  grep -q ' 0 failed, 0 lost, 0 duplicated' "$work/felt"
 }
 
 lose_machine() {

@@ -20,11 +20,11 @@ new_document() {
   before=$(node_uids)
   helm_demo upgrade --set 'kafka.config.num\.io\.threads=9' \
     --set "operations.window=$(LC_ALL=C date -u -d '2 days' +%a) 00:00-01:00"
-  check "a change waits for its window" health_tells "waits for"
+  check "a change waits for its window" health_tells "until the maintenance window"
   helm_demo upgrade --set 'kafka.config.num\.io\.threads=9'
   check "brokers take a setting while they run" broker_has num.io.threads 9
   check "a person takes it back" ballast operations rollback
-  check "which is told" health_tells "was taken back"
+  check "which is told" health_tells "was rolled back"
   helm_demo upgrade --set 'kafka.config.num\.io\.threads=9,kafka.config.queued\.max\.requests=600'
   check "and another one by restarts" broker_has queued.max.requests 600
   helm_demo upgrade --set 'kafka.config.client\.quota\.callback\.class=no.such.Class'

@@ -92,7 +92,7 @@ with_zookeeper() {
 }
 
 migrate() { # WORD...
-  ballast migrate "$@" | tee /dev/stderr | grep 'have all that ZooKeeper had.* 1 quotas, [1-9] ACLs, 1 SCRAM'
+  ballast migrate "$@" | tee /dev/stderr | grep 'have all the metadata that ZooKeeper had.* 1 quotas, [1-9] ACLs, 1 SCRAM'
 }
 
 migrated() {

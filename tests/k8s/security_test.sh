@@ -21,7 +21,7 @@ secured() {
   check "and has a password" ballast_says 'alice .* yes' user list
   check "its clients are told how" ballast_says 'SASL_SSL' client-config alice
   helm_demo upgrade
-  check "removing the listener is refused, because that weakens security" health_tells "less secure"
+  check "removing the listener is refused, because that weakens security" health_tells "because it weakens security"
   check "an operator confirms it" ballast apply /cluster/cluster.yaml --allow-less-security --wait
 }
 

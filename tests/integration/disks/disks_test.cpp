@@ -96,8 +96,10 @@ TEST(Disks, AStaleReplicaLeadsOnlyOnceEveryOfflineOneIsGivenUp) {
     // kafka-0 falls behind, kafka-1 and kafka-2 stay eligible, and the ISR is empty.
     cluster.expect(0, "node", {"stop", "kafka-0"});
     ASSERT_EQ(produce(cluster.bootstrap(), "orders", "b", 20).size(), 20U);
-    EXPECT_THAT(cluster.expect(0, "node", {"stop", "kafka-1"}),
-                HasSubstr("warning: stopping kafka-1 although `ballast may-stop` says no"));
+    EXPECT_THAT(
+        cluster.expect(0, "node", {"stop", "kafka-1"}),
+        HasSubstr(
+            "warning: stopping kafka-1 although `ballast may-stop` reports that it is not safe"));
     cluster.expect(0, "node", {"stop", "kafka-2"});
     cluster.expect(0, "node", {"start", "kafka-0"});
 

@@ -30,7 +30,7 @@ class VersionChangeOnJvms : public SingleKraftBroker {
                     HasSubstr(kTopicFix));
         run(0, "upgrade", {"--to", "4.0.2", "--dry-run"});  // 4.0 still loads such a log.
         EXPECT_THAT(run(1, "upgrade", {"--to", "3.9.99", "--dry-run"}),
-                    HasSubstr("kafka-0: Kafka 3.9.99 is not on this machine"));
+                    HasSubstr("kafka-0: Kafka 3.9.99 is not installed on this host"));
 
         const std::vector<std::string> alter{"configs", "--alter",       "--entity-type",
                                              "brokers", "--entity-name", "0"};
@@ -94,9 +94,9 @@ TEST_F(VersionChangeOnJvms, IsCheckedFirstAndHasAWayBackUntilFinalized) {
     run(0, "apply", {"--set", "kafka.version=4.4.0", "--allow-unavailable", "--wait"});
     run(0, "upgrade", {"finalize"});
     run(0, "node", {"stop", "kafka-0"});
-    EXPECT_THAT(run(4, "upgrade", {"revert"}), HasSubstr("no way back"));
+    EXPECT_THAT(run(4, "upgrade", {"revert"}), HasSubstr("cannot be rolled back"));
     run(0, "down");
-    EXPECT_THAT(up(4, {"--kafka", "3.9.2"}), HasSubstr("no way back"));
+    EXPECT_THAT(up(4, {"--kafka", "3.9.2"}), HasSubstr("cannot be rolled back"));
 }
 
 }  // namespace
