@@ -11,6 +11,21 @@ import tempfile
 
 import chart
 
+LISTENER = "kafka.listeners[0].name=a,kafka.listeners[0].port=9094,kafka.listeners[0].type=internal,kafka.listeners[0].tls=true"
+AUTHENTICATION = LISTENER + ",kafka.listeners[0].authentication"
+# What Kerberos and OAuth listeners require.
+PROVIDERS = ("kerberos.realm=EXAMPLE.ORG,kerberos.keytab=/secrets/keytab,"
+             "oauth.issuer=https://login.invalid,oauth.keys=https://login.invalid/keys,oauth.audience=kafka")
+
+# Spellings that cluster.yaml accepts.
+ACCEPTED = [
+    "kafka.jvm.heap=1.5Gi,kafka.resources.limits.memory=2.5Gi,zookeeper.jvm.heap=0.25g",
+    "kafka.version=4.4.0,controllers.replicas=3,controllers.jvm.heap=0.5G",
+    *(f"{AUTHENTICATION}={name}" for name in ("none", "mtls", "tls", "scram-sha-256", "SCRAM-SHA-512", "Scram-Sha-512")),
+    *(f"{AUTHENTICATION}={name},{PROVIDERS}" for name in ("kerberos", "GSSAPI", "oauth", "OAUTHBEARER")),
+    *(f"{AUTHENTICATION}.type={name}" for name in ("tls", "scram-sha-512")),
+]
+
 # (a wrong setting, words of the message)
 REFUSED = [
     ("kafka.replica=3", "'/kafka': additional properties 'replica' not allowed"),
@@ -27,6 +42,12 @@ REFUSED = [
     ("zookeeper.replicas=2", "'/zookeeper/replicas': value must be one of 0, 1, 3, 5, 7, 9"),
     ("kafka.version=5.0.0", "'/kafka/version'"),
     ("kafka.jvm.heap=big", "'/kafka/jvm/heap'"),
+    ("kafka.jvm.heap=1.Gi", "'/kafka/jvm/heap'"),
+    ("kafka.jvm.heap=1.1234567Gi", "'/kafka/jvm/heap'"),
+    (AUTHENTICATION + "=PLAIN", "'/kafka/listeners/0/authentication': value must be one of 'none', 'mtls'"),
+    (AUTHENTICATION + ".type=custom", "'/kafka/listeners/0/authentication/type': value must be one of 'none', 'mtls'"),
+    (AUTHENTICATION + ".sasl=true", "missing property 'type'"),
+    (f"{AUTHENTICATION}.type=oauth,{AUTHENTICATION}.clientId=a", "additional properties 'clientId' not allowed"),
     ("kafka.storage.size=10", "'/kafka/storage/size'"),
     ("kafka.config.a.b=3", "'/kafka/config/a'"),
     ("logging.level=LOUD", "'/logging/level': value must be one of"),
@@ -79,6 +100,8 @@ def main():
     problems += check_document(sys.argv[1])
     problems += check_document(sys.argv[1], "--set", "kafka.racks={a,b}")
     problems += check_document(sys.argv[1], "--values", chart.ALL_OPTIONS)
+    for setting in ACCEPTED:
+        problems += check_document(sys.argv[1], "--set", setting)
     print("\n".join(problems))
     return 1 if problems else 0
 
