@@ -6,6 +6,7 @@
 
 #include "common/address.hpp"
 #include "common/document/schema.hpp"
+#include "common/marked_text.hpp"
 #include "common/text.hpp"
 #include "common/yaml/yaml.hpp"
 
@@ -151,6 +152,68 @@ class HostsReader {
     }
 };
 
+std::size_t offset_of_line(std::string_view text, int line) {
+    std::size_t offset = 0;
+    for (int number = 1; number < line; ++number) {
+        offset = text.find('\n', offset) + 1;
+    }
+    return offset;
+}
+
+// The end of the anchor, alias or unquoted name that starts at `from`.
+std::size_t end_of_yaml_word(std::string_view text, std::size_t from) {
+    return std::min(text.find_first_of(" \t\r\n,}", from), text.size());
+}
+
+// Skips spaces, line breaks and comments.
+std::size_t next_yaml_word(std::string_view text, std::size_t from) {
+    auto at = text.find_first_not_of(" \t\r\n", from);
+    while (at != std::string_view::npos && text[at] == '#') {
+        at = text.find_first_not_of(" \t\r\n", text.find('\n', at));
+    }
+    return std::min(at, text.size());
+}
+
+// Adds the key at the end of the document, before a trailing "---" or "...".
+std::string add_coordinator_key(std::string text, const yaml::Node& root,
+                                const std::string& value) {
+    const auto first = offset_of_line(text, root.position.line);
+    const auto marker = std::min(text.find("\n---", first), text.find("\n...", first));
+    const auto at = marker == std::string::npos ? text.size() : marker + 1;
+    const std::string indent(text.find_first_not_of(' ', first) - first, ' ');
+    return text.insert(
+        at, fmt::format("{}{}coordinator: {}\n", text[at - 1] == '\n' ? "" : "\n", indent, value));
+}
+
+// Replaces the name or alias after the key. An anchor, quotes and comments are kept.
+std::string replace_coordinator_value(std::string text, const yaml::Entry& entry,
+                                      const std::string& value) {
+    const auto key = offset_of_line(text, entry.position.line) +
+                     static_cast<std::size_t>(entry.position.column - 1);
+    auto after = text.find(':', key) + 1;
+    auto start = next_yaml_word(text, after);
+    if (text[start] == '&') {
+        after = end_of_yaml_word(text, start);
+        start = next_yaml_word(text, after);
+    }
+    if (entry.value.kind == yaml::Kind::null &&
+        (start == text.size() || text.find('\n', after) < start)) {
+        return text.insert(after, " " + value);
+    }
+    if ((text[start] == '"' || text[start] == '\'') && !value.starts_with('"')) {
+        return text.replace(start + 1, text.find(text[start], start + 1) - start - 1, value);
+    }
+    return text.replace(start, end_of_yaml_word(text, start) - start, value);
+}
+
+bool has_same_yaml_values(const yaml::Node& a, const yaml::Node& b) {
+    return a.kind == b.kind && a.text == b.text &&
+           std::ranges::equal(a.items, b.items, has_same_yaml_values) &&
+           std::ranges::equal(a.entries, b.entries, [](const auto& left, const auto& right) {
+               return left.key == right.key && has_same_yaml_values(left.value, right.value);
+           });
+}
+
 }  // namespace
 
 std::expected<Machines, std::vector<document::Problem>> read_hosts_file(std::string_view text,
@@ -169,24 +232,32 @@ std::expected<Machines, std::vector<document::Problem>> read_hosts_file(std::str
     return machines;
 }
 
-std::string with_coordinator(std::string_view text, const std::string& machine) {
-    std::string out(text);
-    const auto root = yaml::parse(text);
-    if (!root) {
-        return out;
+Result<std::string> with_coordinator(std::string_view text, const std::string& machine) {
+    auto root = yaml::parse(text);
+    if (!root || root->kind != yaml::Kind::map) {
+        return std::string(text);
     }
+    const auto value = yaml::quote(machine);
+    const yaml::Node wanted{.kind = yaml::Kind::scalar, .text = machine};
     const auto entry = std::ranges::find(root->entries, "coordinator", &yaml::Entry::key);
+    std::string edited;
     if (entry == root->entries.end()) {
-        return fmt::format("{}{}coordinator: {}\n", out, out.ends_with('\n') ? "" : "\n", machine);
+        edited = add_coordinator_key(without_mark(text), *root, value);
+        root->entries.push_back({.key = "coordinator", .value = wanted});
+    } else if (has_same_yaml_values(entry->value, wanted)) {
+        return std::string(text);
+    } else {
+        edited = replace_coordinator_value(without_mark(text), *entry, value);
+        entry->value = wanted;
     }
-    std::size_t line = 0;
-    for (int number = 1; number < entry->position.line; ++number) {
-        line = out.find('\n', line) + 1;
+    if (const auto result = yaml::parse(edited); !result || !has_same_yaml_values(*result, *root)) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("cannot change the coordinator in the hosts file automatically, "
+                                "because the edit would break the file or change another value; "
+                                "set `coordinator: {}` in the file, then run the command again",
+                                value));
     }
-    const auto colon = out.find(':', line);
-    const auto& present = entry->value.text;
-    return present.empty() ? out.insert(colon + 1, " " + machine)
-                           : out.replace(out.find(present, colon), present.size(), machine);
+    return edited;
 }
 
 }  // namespace ballast::cli

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/document/document.hpp"
+#include "common/result.hpp"
 
 namespace ballast::cli {
 
@@ -31,7 +32,7 @@ std::expected<Machines, std::vector<document::Problem>> read_hosts_file(std::str
                                                                         const std::string& file);
 
 // The same text, with the coordinator on another machine. Text that is no hosts file stays as it
-// is.
-std::string with_coordinator(std::string_view text, const std::string& machine);
+// is. Fails if the edit would be invalid or would change another value, as through an alias.
+Result<std::string> with_coordinator(std::string_view text, const std::string& machine);
 
 }  // namespace ballast::cli

@@ -24,7 +24,7 @@ Result<Hosts> read_hosts(const PrepareInputs& inputs) {
     Hosts hosts;
     TRY(hosts.text, read_file(inputs.hosts));
     if (!inputs.coordinator.empty()) {
-        hosts.text = with_coordinator(hosts.text, inputs.coordinator);
+        TRY(hosts.text, with_coordinator(hosts.text, inputs.coordinator));
     }
     auto machines = read_hosts_file(hosts.text, inputs.hosts.string());
     if (!machines) {

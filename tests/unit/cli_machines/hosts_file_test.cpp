@@ -63,6 +63,7 @@ TEST(HostsFile, IsToldWhereItIsWrong) {
 
 TEST(HostsFile, GetsAnotherCoordinatorAndStaysAsItWasOtherwise) {
     const std::string hosts = "hosts: # ours\n  a: {address: x}\n  b: {address: y}\n";
+    const std::string anchored = "hosts:\n  &main a: {address: &x x}\n  b: {address: y}\n";
     struct Case {
         std::string before;
         std::string after;
@@ -74,15 +75,43 @@ TEST(HostsFile, GetsAnotherCoordinatorAndStaysAsItWasOtherwise) {
         {hosts + "coordinator: \"a\"\r\n", hosts + "coordinator: \"b\"\r\n"},
         {hosts + "coordinator:\n", hosts + "coordinator: b\n"},
         {hosts + "coordinator: b", hosts + "coordinator: b"},
+        {hosts + "coordinator: ~\n", hosts + "coordinator: b\n"},
+        {"coordinator: # a host\n" + hosts, "coordinator: b # a host\n" + hosts},
+        {hosts + "coordinator: # a host\n  a\n", hosts + "coordinator: # a host\n  b\n"},
+        {hosts + "coordinator: &main a\n", hosts + "coordinator: &main b\n"},
+        {anchored + "coordinator: *main\n", anchored + "coordinator: b\n"},
+        {anchored + "coordinator: *x # a\n", anchored + "coordinator: b # a\n"},
+        {hosts + "---\n", hosts + "coordinator: b\n---\n"},
+        {hosts + "... # end\n---", hosts + "coordinator: b\n... # end\n---"},
+        {"---\n---\n" + hosts + "...", "---\n---\n" + hosts + "coordinator: b\n..."},
+        {"  hosts: {b: {address: y}}\n", "  hosts: {b: {address: y}}\n  coordinator: b\n"},
+        {"\xEF\xBB\xBF" + hosts, hosts + "coordinator: b\n"},
+        {R"({"hosts": {"b": {"address": "y"}}, "coordinator": "a"})",
+         R"({"hosts": {"b": {"address": "y"}}, "coordinator": "b"})"},
     };
     for (const auto& [before, after] : cases) {
         const auto changed = with_coordinator(before, "b");
-        EXPECT_EQ(changed, after);
-        const auto machines = read_hosts_file(changed, "hosts.yaml");
-        ASSERT_TRUE(machines) << changed;
+        ASSERT_TRUE(changed) << before;
+        EXPECT_EQ(*changed, after);
+        const auto machines = read_hosts_file(*changed, "hosts.yaml");
+        ASSERT_TRUE(machines) << *changed;
         EXPECT_EQ(machines->coordinator, "b");
     }
-    EXPECT_EQ(with_coordinator("hosts: {", "b"), "hosts: {");
+    EXPECT_EQ(with_coordinator("hosts: {", "b").value_or(""), "hosts: {");
+}
+
+TEST(HostsFile, RefusesACoordinatorEditThatWouldBeWrong) {
+    for (const char* text : {
+             "coordinator: &main a\nhosts:\n  *main : {address: x}\n  b: {address: y}\n",
+             "coordinator: &main a\nhosts:\n  a: {address: x, rack: *main}\n  b: {address: y}\n",
+             "{hosts: {a: {address: x}, b: {address: y}}}\n",
+         }) {
+        ASSERT_EQ(problems_of(text), "") << text;
+        const auto changed = with_coordinator(text, "b");
+        ASSERT_FALSE(changed) << *changed;
+        EXPECT_EQ(changed.error().kind, ErrorKind::invalid);
+        EXPECT_THAT(changed.error().message, HasSubstr("set `coordinator: b`"));
+    }
 }
 
 }  // namespace
