@@ -79,7 +79,7 @@ TEST_F(Commands, StatusOfAClusterThatIsDownIsUnknown) {
     EXPECT_EQ(run_status({}, choice(), terminal_), 3);
     EXPECT_THAT(fake_.out, HasSubstr("demo: 0 of 2 nodes ready, bootstrap 127.250.2.1:9092\n"));
     EXPECT_THAT(fake_.out,
-                HasSubstr("kafka-0  UNKNOWN  NODE_DOWN  its ballast-init does not run\n"));
+                HasSubstr("kafka-0  UNKNOWN  NODE_DOWN  its ballast-init is not running\n"));
     EXPECT_EQ(fake_.err, "");
     fake_.out.clear();
     EXPECT_EQ(run_status({.output = OutputFormat::json}, choice(), terminal_), 3);
@@ -145,7 +145,7 @@ TEST_F(Commands, WatchingAndFollowingEndWellWithCtrlC) {
 
 TEST_F(Commands, LogsNameAMissingNode) {
     EXPECT_EQ(run_logs({.nodes = {"kafka-9"}}, choice(), terminal_), 1);
-    EXPECT_THAT(fake_.err, HasSubstr("there is no node kafka-9; there are: "));
+    EXPECT_THAT(fake_.err, HasSubstr("there is no node kafka-9; known nodes: "));
 }
 
 TEST_F(Commands, ConfigValidateSumsUpAGoodDocument) {
@@ -192,7 +192,8 @@ TEST_F(Commands, ConfigImportMakesADocumentOfServerProperties) {
               "    num.partitions: 1\n    offsets.topic.replication.factor: 1\n");
     EXPECT_THAT(fake_.err, HasSubstr("broker.id=0: each node has its own"));
     EXPECT_THAT(fake_.err, HasSubstr("use kafka.storage.dirs"));
-    EXPECT_THAT(fake_.err, HasSubstr("offsets.topic.replication.factor: 1 is for a single broker"));
+    EXPECT_THAT(fake_.err,
+                HasSubstr("offsets.topic.replication.factor: 1 is meant for a single broker"));
     EXPECT_THAT(fake_.err, testing::Not(HasSubstr("hunter2")));
     const auto made = file(fake_.out);
     EXPECT_EQ(run_config_validate({.file = made}, terminal_), 0) << fake_.err;
@@ -203,7 +204,7 @@ TEST_F(Commands, ConfigImportKnowsZooKeepersFile) {
     EXPECT_EQ(run_config_import({.files = {properties}}, terminal_), 0) << fake_.err;
     EXPECT_THAT(fake_.out, HasSubstr("zookeeper:\n  config:\n    maxClientCnxns: 0\n"));
     EXPECT_EQ(run_config_import({.files = {file("apiVersion: ballast/v1\n")}}, terminal_), 2);
-    EXPECT_THAT(fake_.err, HasSubstr("no properties file"));
+    EXPECT_THAT(fake_.err, HasSubstr("the file is YAML, not a properties file"));
 }
 
 TEST_F(Commands, NamesAreForScripts) {
@@ -233,13 +234,14 @@ TEST_F(Commands, ForNodesNameAMissingOne) {
         1);
     EXPECT_EQ(run_support({.node = "kafka-9"}, choice(), terminal_), 1);
     EXPECT_EQ(fake_.out, "");
-    EXPECT_THAT(fake_.err, HasSubstr("there is no node kafka-9; there are: "));
+    EXPECT_THAT(fake_.err, HasSubstr("there is no node kafka-9; known nodes: "));
 }
 
 TEST_F(Commands, NodeShowOfANodeThatIsDownIsUnknown) {
     EXPECT_EQ(run_node_show({.node = "kafka-0"}, choice(), terminal_), 3);
-    EXPECT_THAT(fake_.out, HasSubstr("kafka-0  UNKNOWN  NODE_DOWN  its ballast-init does not run\n"
-                                     "next: ballast up starts what is down"));
+    EXPECT_THAT(fake_.out,
+                HasSubstr("kafka-0  UNKNOWN  NODE_DOWN  its ballast-init is not running\n"
+                          "next: run `ballast up` to start nodes that are down"));
     fake_.out.clear();
     EXPECT_EQ(run_node_show({.node = "kafka-0", .output = OutputFormat::json}, choice(), terminal_),
               3);
@@ -255,7 +257,7 @@ TEST_F(Commands, OrdersToANodeThatIsDownAreUnreachable) {
                   3)
             << verb;
     }
-    EXPECT_THAT(fake_.err, HasSubstr("error: kafka-0: its agent does not answer: "));
+    EXPECT_THAT(fake_.err, HasSubstr("error: kafka-0: its agent is not responding: "));
 }
 
 TEST_F(Commands, OrdersAreCheckedAsAWhole) {
@@ -269,7 +271,7 @@ TEST_F(Commands, OrdersAreCheckedAsAWhole) {
         run_node_order({.verb = "restart", .nodes = {"kafka-0", "zookeeper-1"}, .wait = false},
                        choice(), terminal_),
         2);
-    EXPECT_THAT(fake_.err, HasSubstr("leave out --no-wait, or name one node\n"));
+    EXPECT_THAT(fake_.err, HasSubstr("omit --no-wait, or specify a single node\n"));
 }
 
 TEST_F(Commands, EventsOfANodeThatIsDownAreReadFromItsFiles) {
@@ -280,7 +282,7 @@ TEST_F(Commands, EventsOfANodeThatIsDownAreReadFromItsFiles) {
     EXPECT_EQ(run_events({}, choice(), terminal_), 0);
     EXPECT_EQ(fake_.out,
               "2026-01-31T09:00:00.000Z kafka-0      HELD        WRONG_JAVA  why (by alice)\n");
-    EXPECT_THAT(fake_.err, HasSubstr("kafka-0: its agent does not answer"));
+    EXPECT_THAT(fake_.err, HasSubstr("kafka-0: its agent is not responding"));
     fake_.out.clear();
     EXPECT_EQ(run_events({.grep = "by bob"}, choice(), terminal_), 0);
     EXPECT_EQ(fake_.out, "");
@@ -295,13 +297,15 @@ TEST_F(Commands, AgentUpgradeWantsAProgram) {
     EXPECT_THAT(fake_.err, HasSubstr("none: No such file or directory\n"));
     const auto text = file("text");
     EXPECT_EQ(run_agent_upgrade({.nodes = {}, .binary = text}, choice(), terminal_), 1);
-    EXPECT_THAT(fake_.err, HasSubstr("cluster.yaml is not a program that you may run\n"));
+    EXPECT_THAT(
+        fake_.err,
+        HasSubstr("cluster.yaml is not an executable file, or you lack permission to run it\n"));
     EXPECT_EQ(run_agent_upgrade(
                   {.nodes = {}, .binary = BALLAST_PROGRAM, .timeout = std::chrono::seconds(10)},
                   choice(), terminal_),
               3);
-    EXPECT_THAT(fake_.err, HasSubstr("zookeeper-1: its agent does not answer"));
-    EXPECT_THAT(fake_.err, HasSubstr("not touched: kafka-0\n"));
+    EXPECT_THAT(fake_.err, HasSubstr("zookeeper-1: its agent is not responding"));
+    EXPECT_THAT(fake_.err, HasSubstr("not processed: kafka-0\n"));
 }
 
 TEST_F(Commands, SupportOfANodeThatIsDownIsAnArchiveAllTheSame) {
@@ -310,7 +314,7 @@ TEST_F(Commands, SupportOfANodeThatIsDownIsAnArchiveAllTheSame) {
     EXPECT_EQ(fake_.out, archive.string() + '\n');
     EXPECT_GT(std::filesystem::file_size(archive), 100U);
     EXPECT_EQ(run_support({.node = "kafka-0", .output = archive}, choice(), terminal_), 4);
-    EXPECT_THAT(fake_.err, HasSubstr("exists already: name another file\n"));
+    EXPECT_THAT(fake_.err, HasSubstr("already exists; choose another file with --output\n"));
     EXPECT_EQ(
         run_support({.node = "kafka-0", .output = folder_ / "none" / "a"}, choice(), terminal_), 1);
 }

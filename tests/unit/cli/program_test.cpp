@@ -88,7 +88,7 @@ TEST(Program, ValidatesTheFilesOfMetrics) {
     EXPECT_EQ(outcome.status, 1) << outcome.output;
     EXPECT_THAT(outcome.output, testing::HasSubstr("metrics.web: "));
     EXPECT_THAT(outcome.output, testing::HasSubstr("rules.yml:2:"));
-    EXPECT_THAT(outcome.output, testing::HasSubstr("none.yml is not on this machine"));
+    EXPECT_THAT(outcome.output, testing::HasSubstr("none.yml does not exist on this host"));
 }
 
 TEST(Program, DoesNotDieOfAClosedPipe) {

@@ -39,7 +39,7 @@ TEST(TheToken, GoesToTheClustersOwnerOrRootAlone) {
     }
     EXPECT_THAT(check_listener(coordinator(), Listener{1001, 1}).error().message,
                 AllOf(HasSubstr("user 1001"), HasSubstr("127.250.0.1:8080"),
-                      HasSubstr("nothing was sent"), HasSubstr("ballast up --name demo")));
+                      HasSubstr("no request was sent"), HasSubstr("ballast up --name demo")));
 }
 
 TEST(TheToken, IsNotSentWhereNobodyListens) {
@@ -47,7 +47,7 @@ TEST(TheToken, IsNotSentWhereNobodyListens) {
     ASSERT_FALSE(asked);
     EXPECT_EQ(asked.error().kind, ErrorKind::unreachable);
     EXPECT_THAT(asked.error().message,
-                AllOf(HasSubstr("nobody listens"), HasSubstr("ballast up --name demo")));
+                AllOf(HasSubstr("no process is listening"), HasSubstr("ballast up --name demo")));
 }
 
 TEST(TheCoordinator, IsNotMissedWhereDownHasStoppedTheCluster) {

@@ -123,7 +123,7 @@ TEST(VersionCheckRules, AllowADowngradeOnlyAtKnownOldFeatureLevels) {
 
 TEST(VersionCheckRules, TellOfScramClientsThatKafka4Refuses) {
     EXPECT_THAT(upgrade_notes(kafka_with("3.9.2"), kafka_with("4.0.2")),
-                Contains(HasSubstr("SCRAM logins from librdkafka before 2.6.1")));
+                Contains(HasSubstr("SCRAM authentication from librdkafka before 2.6.1")));
 }
 
 }  // namespace
