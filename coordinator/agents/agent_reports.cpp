@@ -32,6 +32,16 @@ ControllerView to_view(const agent_api::ControllerFigures& figures) {
             .zookeeper_brokers = figures.zookeeper_brokers};
 }
 
+// Why the node gave up its new configuration; empty if it did not. Agents of every version mark
+// that with the same words, which are replaced here for the user.
+std::string configuration_refusal(const agent_api::JvmExit& exit) {
+    const auto mark = exit.cause.find(agent_api::kWentBack);
+    return mark == std::string::npos
+               ? ""
+               : fmt::format("{}: {}the node returns to its previous configuration", exit.code,
+                             exit.cause.substr(0, mark));
+}
+
 }  // namespace
 
 void take_over(const agent_api::NodeReport& report, NodeView& node) {
@@ -60,10 +70,7 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.metadata_from = parse_metadata_from(report.metadata_from.value_or(""));
     node.controllers = report.controllers;
     node.controller = report.controller ? to_view(*report.controller) : ControllerView{};
-    const bool went_back =
-        !report.exits.empty() && report.exits.back().cause.contains(agent_api::kWentBack);
-    node.document_refused =
-        went_back ? report.exits.back().code + ": " + report.exits.back().cause : "";
+    node.document_refused = report.exits.empty() ? "" : configuration_refusal(report.exits.back());
     node.next_start_held = report.next_start ? fmt::format("{}: {}", report.next_start->code,
                                                            report.next_start->reason)
                                              : "";

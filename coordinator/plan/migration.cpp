@@ -26,8 +26,7 @@ Blocker no_way_back() {
     return {
         .code = "MIGRATION_FINALIZED",
         .message =
-            "the cluster already runs in KRaft mode and cannot be reverted to ZooKeeper; a revert "
-            "is possible only during a migration, before `ballast migrate finalize` starts"};
+            "the cluster cannot be reverted to ZooKeeper; a revert is possible only during a migration, before `ballast migrate finalize` starts"};
 }
 
 bool some_broker_has(const ClusterView& view, MetadataFrom from) {

@@ -41,7 +41,7 @@ TEST_F(Apply, OfWhatKafkaRefusesEndsAtOneBrokerThatServesAgain) {
     const auto before = jvms();
     const auto refused = apply("kafka.config.client.quota.callback.class=no.such.Class");
     EXPECT_EQ(refused.exit_code, 1) << refused.out;
-    EXPECT_THAT(refused.out + refused.err, AllOf(HasSubstr("goes back to the document of before"),
+    EXPECT_THAT(refused.out + refused.err, AllOf(HasSubstr("returns to its previous configuration"),
                                                  HasSubstr("CONFIG_REFUSED")));
     EXPECT_EQ(restarted(before), 1);
     EXPECT_TRUE(faults().all_ready());

@@ -78,7 +78,7 @@ bool Down::confirm(const PurgeList& list) {
             terminal_.write_error("  " + path.string() + "\n");
         }
     }
-    return terminal_.confirm("Type the cluster name to confirm: ", record_.name);
+    return terminal_.confirm("This cannot be undone.", record_.name);
 }
 
 int Down::stop(std::vector<StopTarget> targets) {

@@ -142,7 +142,7 @@ Result<void> check_without_members(const Group& group, std::string_view deed) {
     hosts.resize(std::min(hosts.size(), kMost));
     return fail(
         ErrorKind::refused,
-        fmt::format("the group '{}' has {} active members ({}{}); stop them before the group is {}",
+        fmt::format("the group '{}' has {} active member(s) ({}{}); stop them before the group is {}",
                     group.name, group.members.size(), join(hosts, ", "), more, deed),
         "NON_EMPTY_GROUP");
 }
