@@ -108,6 +108,14 @@ std::string usage_words(const CommandSpec& command) {
     return out;
 }
 
+std::string command_list(std::string_view word) {
+    std::string out;
+    for (const CommandSpec* command : commands_under(word)) {
+        out += two_columns(command->path, command->summary);
+    }
+    return out;
+}
+
 std::string command_help(const CommandSpec& command) {
     std::string out = fmt::format("ballast {}: {}\n\nUsage: {}\n", command.path, command.summary,
                                   usage_line(command));
@@ -118,7 +126,7 @@ std::string command_help(const CommandSpec& command) {
             out += two_columns(argument.value.placeholder, argument.help);
         }
     }
-    if (const auto others = commands_under(command.path); others.size() > 1) {
+    if (commands_under(command.path).size() > 1) {
         out += "\nCommands:\n" + command_list(command.path);
     }
     out += options_block("Options", command.options);
@@ -136,14 +144,6 @@ std::string command_help(const CommandSpec& command) {
     std::ranges::sort(codes, {}, &ExitCodeSpec::code);
     for (const ExitCodeSpec& code : codes) {
         out += fmt::format("  {}  {}\n", code.code, code.meaning);
-    }
-    return out;
-}
-
-std::string command_list(std::string_view word) {
-    std::string out;
-    for (const CommandSpec* command : commands_under(word)) {
-        out += two_columns(command->path, command->summary);
     }
     return out;
 }
