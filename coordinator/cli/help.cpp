@@ -17,6 +17,8 @@ namespace {
 
 constexpr std::size_t kWidth = 80;
 constexpr std::size_t kHelpColumn = 28;
+constexpr std::size_t kCodeColumn = 5;
+constexpr std::size_t kMeaningColumn = 6;
 
 // `text` broken at blanks; lines after the first start with `indent` blanks. `used` columns of the
 // first line are taken.
@@ -135,7 +137,8 @@ std::string command_help(const CommandSpec& command) {
     for (const ExampleSpec& example : command.examples) {
         out += fmt::format("  {}\n", example.command);
         if (!example.meaning.empty()) {
-            out += fmt::format("      {}\n", example.meaning);
+            out +=
+                fmt::format("      {}\n", wrapped(example.meaning, kMeaningColumn, kMeaningColumn));
         }
     }
     out += "\nExit codes:\n";
@@ -143,7 +146,8 @@ std::string command_help(const CommandSpec& command) {
     codes.push_back({2, "the command line is wrong"});
     std::ranges::sort(codes, {}, &ExitCodeSpec::code);
     for (const ExitCodeSpec& code : codes) {
-        out += fmt::format("  {}  {}\n", code.code, code.meaning);
+        out +=
+            fmt::format("  {}  {}\n", code.code, wrapped(code.meaning, kCodeColumn, kCodeColumn));
     }
     return out;
 }
@@ -168,8 +172,8 @@ std::string subject_lines(const SubjectSpec& subject) {
     constexpr std::size_t kIndent = 4;
     std::vector<std::string> summaries;
     std::ranges::transform(subject.words, std::back_inserter(summaries), command_summary);
-    const auto title = fmt::format("  {}: ", subject.title);
-    auto lines = title + wrapped(join(summaries, ", "), kIndent, title.size()) + '\n';
+    const auto text = fmt::format("{}: {}", subject.title, join(summaries, ", "));
+    auto lines = "  " + wrapped(text, kIndent, 2) + '\n';
     std::ranges::replace(lines, kNoBreak, ' ');
     return lines;
 }
