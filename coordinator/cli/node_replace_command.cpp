@@ -18,6 +18,7 @@
 #include "coordinator/cli/cluster/node_layout.hpp"
 #include "coordinator/cli/commands.hpp"
 #include "coordinator/cli/errors.hpp"
+#include "coordinator/cli/interrupt_wait.hpp"
 #include "coordinator/cli/node/lost_replicas.hpp"
 #include "coordinator/cli/node/unclean_election.hpp"
 #include "coordinator/cli/scale_controllers.hpp"
@@ -73,7 +74,7 @@ Result<void> elect_others(const ClusterChoice& choice,
         co_return check_elected(results);
     };
     return elect_until_answered([&] { return ask_any_broker<void>(choice, elect, kElection); },
-                                kElectionPause);
+                                [] { return InterruptWait().wait(kElectionPause); });
 }
 
 Result<NodeIdentity> find_lost(const ChosenNodes& chosen) {

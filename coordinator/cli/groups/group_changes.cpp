@@ -142,8 +142,9 @@ Result<void> check_without_members(const Group& group, std::string_view deed) {
     hosts.resize(std::min(hosts.size(), kMost));
     return fail(
         ErrorKind::refused,
-        fmt::format("the group '{}' has {} active member(s) ({}{}); stop them before the group is {}",
-                    group.name, group.members.size(), join(hosts, ", "), more, deed),
+        fmt::format(
+            "the group '{}' has {} active member(s) ({}{}); stop them before the group is {}",
+            group.name, group.members.size(), join(hosts, ", "), more, deed),
         "NON_EMPTY_GROUP");
 }
 

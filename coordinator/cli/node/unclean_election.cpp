@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <thread>
-
 #include "common/kafka/api.hpp"
 
 namespace ballast::cli {
@@ -37,11 +35,13 @@ Result<void> check_elected(const kafka::ElectionResults& results) {
 }
 
 Result<void> elect_until_answered(const std::function<Result<void>()>& elect,
-                                  std::chrono::milliseconds pause) {
+                                  const std::function<bool()>& is_interrupted_in_pause) {
     auto result = elect();
     for (int attempt = 1;
          attempt < kElectionAttempts && !result && has_unknown_outcome(result.error()); ++attempt) {
-        std::this_thread::sleep_for(pause);
+        if (is_interrupted_in_pause()) {
+            break;
+        }
         result = elect();
     }
     return result;

@@ -1,7 +1,6 @@
 // Unclean leader election for the partitions whose last in-sync replica lost its disk.
 #pragma once
 
-#include <chrono>
 #include <functional>
 
 #include "common/kafka/elect_leaders.hpp"
@@ -12,9 +11,9 @@ namespace ballast::cli {
 // Succeeds if every partition has a leader now. The error's code is Kafka's.
 Result<void> check_elected(const kafka::ElectionResults& results);
 
-// Calls `elect` up to three times, `pause` apart, while its outcome is unknown. Kafka can elect a
+// Calls `elect` up to three times, with pauses, while its outcome is unknown. Kafka can elect a
 // leader and still fail to respond in time; a second election then changes nothing.
 Result<void> elect_until_answered(const std::function<Result<void>()>& elect,
-                                  std::chrono::milliseconds pause);
+                                  const std::function<bool()>& is_interrupted_in_pause);
 
 }  // namespace ballast::cli

@@ -94,7 +94,8 @@ TEST_F(GroupTypesOnJvms, AreListedDescribedResetAndDeleted) {
                                            {"--group", "queue"});
         for (const auto& group : groups) {
             expect_group(group, 1, 0);
-            EXPECT_THAT(run(4, "group", {"delete", group, "--yes"}), HasSubstr("1 active member(s)"));
+            EXPECT_THAT(run(4, "group", {"delete", group, "--yes"}),
+                        HasSubstr("1 active member(s)"));
             run(4, "group", {"reset", group, "--all-topics", "--to-earliest", "--yes"});
         }
     }

@@ -22,7 +22,7 @@ TEST(UncleanElection, SucceedsIfOnlyTheFirstResponseWasLost) {
     const auto elect = [&] {
         return election_answer(++calls == 1 ? kNotController : kElectionNotNeeded);
     };
-    EXPECT_TRUE(elect_until_answered(elect, {}));
+    EXPECT_TRUE(elect_until_answered(elect, [] { return false; }));
     EXPECT_EQ(calls, 2);
 }
 
@@ -32,7 +32,7 @@ TEST(UncleanElection, GivesUpAfterThreeTimeouts) {
         ++calls;
         return fail(ErrorKind::timed_out, "no response");
     };
-    EXPECT_FALSE(elect_until_answered(elect, {}));
+    EXPECT_FALSE(elect_until_answered(elect, [] { return false; }));
     EXPECT_EQ(calls, 3);
 }
 
@@ -42,7 +42,7 @@ TEST(UncleanElection, NamesKafkasErrorAndDoesNotRepeatARefusal) {
         ++calls;
         return election_answer(kNoEligibleLeader);
     };
-    const auto result = elect_until_answered(elect, {});
+    const auto result = elect_until_answered(elect, [] { return false; });
     ASSERT_FALSE(result);
     EXPECT_THAT(result.error().message,
                 testing::EndsWith("behind-0 failed: ELIGIBLE_LEADERS_NOT_AVAILABLE"));
