@@ -23,10 +23,11 @@ Blocker of_node(const char* code, const NodeView& node, std::string_view what) {
 }
 
 Blocker no_way_back() {
-    return {.code = "MIGRATION_FINALIZED",
-            .message =
-                "the cluster cannot be reverted to ZooKeeper; a revert is possible only during a "
-                "migration, before `ballast migrate finalize` starts"};
+    return {
+        .code = "MIGRATION_FINALIZED",
+        .message =
+            "the cluster already runs in KRaft mode and cannot be reverted to ZooKeeper; a revert "
+            "is possible only during a migration, before `ballast migrate finalize` starts"};
 }
 
 bool some_broker_has(const ClusterView& view, MetadataFrom from) {
