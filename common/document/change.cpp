@@ -14,6 +14,8 @@
 namespace ballast::document {
 namespace {
 
+constexpr const char* kNoAcls = "(no ACLs)";
+
 using Values = std::vector<std::pair<std::string, std::string>>;
 
 void add_jvm(Values& out, const std::string& role, const Jvm& jvm,
@@ -58,7 +60,7 @@ Values flatten(const Document& document) {
     const auto& authorization = document.authorization;
     out.emplace_back(
         "authorization.superUsers",
-        authorization.is_on ? "[" + join(authorization.super_users, ", ") + "]" : "(no ACLs)");
+        authorization.is_on ? "[" + join(authorization.super_users, ", ") + "]" : kNoAcls);
     out.emplace_back("authorization.allowEveryoneIfNoAclFound",
                      authorization.allow_everyone ? "true" : "(default)");
     for (auto& [key, value] : settings_of(document.security)) {
@@ -115,7 +117,14 @@ std::vector<Change> changes(const Document& from, const Document& to) {
         const auto& [key, was] = shown_before[i];
         const auto& is = shown_after[i].second;
         if (before[i].second != after[i].second) {
-            out.push_back({key, was, is});
+            // With the authorizer on, the default denies access, so it is spelled out.
+            const auto shown = [&](const Document& document, const std::string& value) {
+                const bool denies = before[i].first == "authorization.allowEveryoneIfNoAclFound" &&
+                                    document.authorization.is_on &&
+                                    !document.authorization.allow_everyone;
+                return denies ? std::string("false") : value;
+            };
+            out.push_back({key, shown(from, was), shown(to, is)});
         }
     }
     compare_maps(out, "kafka.config", from.kafka.config, to.kafka.config);
@@ -125,6 +134,10 @@ std::vector<Change> changes(const Document& from, const Document& to) {
 
 std::string to_string(const Change& change) {
     const auto& [key, before, after] = change;
+    if (key == "authorization.superUsers" && (before == kNoAcls || after == kNoAcls)) {
+        return fmt::format("{}: {} -> {} ({} the authorizer)", key, before, after,
+                           before == kNoAcls ? "enables" : "disables");
+    }
     return before == after || before == kSecretShown || after == kSecretShown
                ? fmt::format("{}: {} changed", key, kSecretShown)
                : fmt::format("{}: {} -> {}", key, before, after);

@@ -56,7 +56,9 @@ Json::Value seconds_left(const Operation& operation, const Step& step, WallTime 
 Json::Value moves_value(const Operation& operation, const MoveProgress& moved) {
     Json::Value out;
     out["partitions"] = count_value(operation.moves.count());
-    out["partitions_done"] = count_value(moved.partitions_done);
+    // Progress is measured only while the operation runs.
+    out["partitions_done"] = count_value(
+        operation.state == OperationState::done ? operation.moves.count() : moved.partitions_done);
     out["bytes"] = Json::Int64{moved.bytes.all};
     out["bytes_done"] = Json::Int64{moved.bytes.done};
     out["rate"] = Json::Int64{moved.rate};

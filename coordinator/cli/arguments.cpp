@@ -135,15 +135,23 @@ std::string hint_for_option(const std::string& path, std::string_view word) {
     if (const auto near = nearest(name, known)) {
         return fmt::format("did you mean {}?", *near);
     }
-    // An option of another command tells what was meant.
+    // Another command is named only if it is in the same group or the only one with the option.
+    const auto group_of = [](std::string_view words) { return words.substr(0, words.find(' ')); };
+    std::vector<std::string_view> owners;
     for (const CommandSpec& command : command_table()) {
         if (std::ranges::any_of(command.options, [&](const OptionSpec& option) {
                 return name == "--" + std::string(option.name);
             })) {
-            return fmt::format("{} is an option of `ballast {}`", name, command.path);
+            owners.emplace_back(command.path);
         }
     }
-    return {};
+    const auto owner =
+        owners.size() == 1 ? owners.begin() : std::ranges::find(owners, group_of(path), group_of);
+    if (owner != owners.end()) {
+        return fmt::format("{} is an option of `ballast {}`", name, *owner);
+    }
+    return owners.empty() || path.empty() ? std::string()
+                                          : fmt::format("`ballast {}` has no such option", path);
 }
 
 UsageError unexpected_word(const std::string& path, const std::string& word) {

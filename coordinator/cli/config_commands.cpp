@@ -16,10 +16,15 @@ using document::Document;
 using document::Problem;
 
 std::string summary(const std::string& file, const Document& document) {
-    return fmt::format(
-        "{}: valid: cluster {}, Kafka {}, brokers: {}, ZooKeeper servers: {}, revision {}\n", file,
-        document.name, document.kafka.version, document.kafka.replicas, document.zookeeper.replicas,
-        document::revision(document));
+    const auto quorum =
+        document::has_zookeeper(document)
+            ? fmt::format("ZooKeeper servers: {}", document.zookeeper.replicas)
+        : document.controllers.replicas > 0
+            ? fmt::format("dedicated KRaft controllers: {}", document.controllers.replicas)
+            : std::string("KRaft in combined mode");
+    return fmt::format("{}: valid: cluster {}, Kafka {}, brokers: {}, {}, configuration hash {}\n",
+                       file, document.name, document.kafka.version, document.kafka.replicas, quorum,
+                       document::revision(document));
 }
 
 Answer to_answer(const Problem& problem) {

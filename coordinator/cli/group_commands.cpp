@@ -98,7 +98,7 @@ int run_group_reset(const GroupResetOptions& options, const ClusterChoice& choic
     if (for_people) {
         terminal.write(render_moves(group->name, *moves, false, options.output, terminal));
     }
-    const auto costs = consequences(*moves);
+    const auto costs = consequences(*moves, options.dry_run);
     if (!options.dry_run) {
         const auto question =
             fmt::format("This resets the offsets of the group {}{}.", printable(group->name),

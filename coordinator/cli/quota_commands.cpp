@@ -96,7 +96,14 @@ int run_quota_set(const QuotaSetOptions& options, const ClusterChoice& choice, T
                                 kafka::decode_alter_client_quotas, limit);
         });
     if (!done) {
-        return report_error(terminal, done.error());
+        auto error = done.error();
+        if (error.message.contains("Invalid configuration key")) {
+            error.message +=
+                "; users and clients take producer_byte_rate, consumer_byte_rate, "
+                "request_percentage and controller_mutation_rate, and --ip takes "
+                "connection_creation_rate";
+        }
+        return report_error(terminal, error);
     }
     terminal.result() = quota_change_json(*request);
     terminal.result()["dry_run"] = options.dry_run;

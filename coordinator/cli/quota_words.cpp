@@ -14,10 +14,15 @@ using coordinator::kQuotaTypes;
 
 namespace {
 
-// 10485760, 10M, 10Mi, 0.5 and 50%.
+// 10485760, 10M, 10Mi, 10MB/s, 0.5 and 50%.
 std::optional<double> quantity(std::string_view text) {
     if (text.ends_with('%')) {
         text.remove_suffix(1);
+    }
+    for (const std::string_view unit : {"/s", "B"}) {
+        if (text.ends_with(unit)) {
+            text.remove_suffix(unit.size());
+        }
     }
     double number = 0;
     const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -55,8 +60,8 @@ Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options) {
         const auto number = quantity(value);
         if (!value.empty() && !number) {
             return fail(ErrorKind::invalid,
-                        fmt::format("{}: expected a number, a size such as 10M, or an empty value "
-                                    "to remove the quota",
+                        fmt::format("{}: expected a number, a rate such as 10M or 10MB/s, or an "
+                                    "empty value to remove the quota",
                                     word));
         }
         request.changes.push_back({.name = word.substr(0, equals), .value = number});

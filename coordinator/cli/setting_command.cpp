@@ -47,7 +47,11 @@ std::string value_page(const Json::Value& setting, const Terminal& /*terminal*/)
 std::string without_marks(std::string text) {
     for (const std::string_view mark : {"<code>", "</code>", "<p>", "</p>", "<br>"}) {
         for (auto at = text.find(mark); at != std::string::npos; at = text.find(mark, at)) {
-            text.erase(at, mark.size());
+            // A paragraph or line break may be all that separates two sentences.
+            const auto end = at + mark.size();
+            const bool separates = !mark.ends_with("code>") && at > 0 && text[at - 1] != ' ' &&
+                                   end < text.size() && text[end] != ' ';
+            text.replace(at, mark.size(), separates ? " " : "");
         }
     }
     return text;

@@ -80,7 +80,7 @@ std::vector<Cell> row(const NodeStatus& node, bool wide, WallTime now) {
                           {text_or_dash(node.code), code_colour},
                           {number_or_dash(node.pid)},
                           {node.address},
-                          {age(node.since, now)},
+                          {node.state == "STOPPED" ? "-" : age(node.since, now)},
                           {node.known() ? fmt::format("{}", node.restarts) : "-"}};
     if (wide) {
         out.insert(out.end(), {{text_or_dash(node.since)},

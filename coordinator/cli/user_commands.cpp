@@ -250,6 +250,9 @@ Result<std::string> client_config(const Place& place, const ClientConfigOptions&
     if (options.with_password && uses_scram(listener)) {
         TRY(const auto kept, read_file(place.user(options.user) / kUserPassword));
         password = trim(kept);
+    } else if (uses_scram(listener)) {
+        terminal.write_error(
+            "note: *** stands for the password; add --with-password to include it\n");
     }
     const ClientLogin login{.bootstrap = join(bootstrap, ","),
                             .listener = listener,

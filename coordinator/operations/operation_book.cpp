@@ -103,7 +103,8 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
                 to_lower(to_string(other->state)),
                 has_node_in_hand(*other)
                     ? "; wait for it, or cancel it, which lets the nodes in progress finish first"
-                    : "; let it finish, cancel it, or replace it with the supersede option"));
+                    : "; let it finish, cancel it, or replace it with --supersede where the "
+                      "command has that option (`supersede` in the API)"));
         told.operation = other->id;
         return std::unexpected(std::move(told));
     }

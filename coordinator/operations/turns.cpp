@@ -53,9 +53,10 @@ void take_in_hand(const Turns& turns, const Batch& batch, Operation& operation,
 void begin_batch(const Turns& turns, Operation& operation, Attention& attention,
                  const Situation& now, Step& step) {
     if (now.now < attention.quiet_from) {
-        step.waits.push_back({.code = "ORDERS_UNDER_WAY",
-                              .message = "commands from the previous coordinator may still be in "
-                                         "flight; they expire within seconds"});
+        step.waits.push_back(
+            {.code = "ORDERS_UNDER_WAY",
+             .message = "the coordinator has just started, for example because nodes were added, "
+                        "and waits up to 15 s for commands sent before that to expire"});
     } else if (const auto batch = turns.choose(operation, attention, now, step)) {
         take_in_hand(turns, *batch, operation, attention, now);
     }

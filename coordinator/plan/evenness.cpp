@@ -29,6 +29,15 @@ std::vector<std::uint16_t> racks_of(const KafkaView& kafka, std::size_t& count) 
     return out;
 }
 
+bool has_reassignment(const PartitionTable& table) {
+    for (std::size_t place = 0; place < table.partitions(); ++place) {
+        if (const auto partition = table.at(place); (partition.adding | partition.removing) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 Finding finding(const char* code, std::string message) {
     return {.code = code,
             .severity = Severity::info,
@@ -88,6 +97,13 @@ std::vector<Finding> find_unevenness(const ClusterView& view) {
                     fmt::format("the replicas of {} are not spread across all available racks",
                                 words(together))));
         found.back().partitions = std::move(together);
+    }
+    if (!found.empty() && has_reassignment(table)) {
+        for (auto& one : found) {
+            one.next_step =
+                "wait for the reassignment in progress to finish; `ballast operations list` shows "
+                "whether Ballast is running it";
+        }
     }
     return found;
 }

@@ -1,6 +1,7 @@
 #include "coordinator/plan/reassignment.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -31,6 +32,29 @@ class ReplicaMover {
         return finish();
     }
 
+    Reassignment measure(const std::vector<NewReplicas>& moves) {
+        out_.before = spread();
+        auto loads = now_.bytes();
+        const auto total = [&] { return std::accumulate(loads.has.begin(), loads.has.end(), 0.0); };
+        const auto total_before = total();
+        for (const auto& [place, replicas] : moves) {
+            const auto size = static_cast<double>(in_.sizes[place]);
+            for (const auto broker : in_.table.replicas(place)) {
+                loads.has[broker] -= size;
+            }
+            for (const auto broker : replicas) {
+                loads.has[broker] += size;
+            }
+        }
+        // The target follows the total when the moves change a replication factor.
+        const auto growth = total_before > 0 ? total() / total_before : 1;
+        for (auto& target : loads.even) {
+            target *= growth;
+        }
+        out_.after = spread(loads);
+        return std::move(out_);
+    }
+
   private:
     using Order = WorkingAssignment::Order;
 
@@ -52,12 +76,14 @@ class ReplicaMover {
         return std::move(out_);
     }
 
-    Spread spread() const {
+    Spread spread() const { return spread(now_.bytes()); }
+
+    Spread spread(const Loads& loads) const {
         Spread found{.least = 1e9, .most = 0};
         for (BrokerIndex broker = 0; broker < in_.brokers.size(); ++broker) {
             if (in_.brokers[broker].takes) {
-                found.least = std::min(found.least, now_.bytes().part(broker));
-                found.most = std::max(found.most, now_.bytes().part(broker));
+                found.least = std::min(found.least, loads.part(broker));
+                found.most = std::max(found.most, loads.part(broker));
             }
         }
         return found;
@@ -266,6 +292,10 @@ class ReplicaMover {
 
 Reassignment plan_reassignment(const ReassignmentInput& input) {
     return ReplicaMover(input).move_replicas();
+}
+
+Reassignment measure_moves(const ReassignmentInput& input, const std::vector<NewReplicas>& moves) {
+    return ReplicaMover(input).measure(moves);
 }
 
 Reassignment plan_leaders(const ReassignmentInput& input) {

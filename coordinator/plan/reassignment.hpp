@@ -48,6 +48,9 @@ struct Reassignment {
 
 Reassignment plan_reassignment(const ReassignmentInput& input);
 
+// Sets only `before` and `after`, for moves that were planned elsewhere.
+Reassignment measure_moves(const ReassignmentInput& input, const std::vector<NewReplicas>& moves);
+
 // Moves no byte: only which of its replicas leads each partition.
 Reassignment plan_leaders(const ReassignmentInput& input);
 

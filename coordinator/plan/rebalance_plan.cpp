@@ -47,7 +47,7 @@ class Maker {
         if (options_.given.empty()) {
             take(options_.leaders ? plan_leaders(input) : plan_reassignment(input));
         } else {
-            take_given();
+            take_given(input);
         }
         look_at_leavers();
         std::ranges::move(check_leaders(view_.kafka, plan_.moves, options_.exclude),
@@ -240,7 +240,8 @@ class Maker {
         }
     }
 
-    void take_given() {
+    void take_given(const ReassignmentInput& input) {
+        std::vector<NewReplicas> placed;
         for (const auto& given : options_.given) {
             const auto* const topic = find_topic(given.topic);
             const auto number = static_cast<std::uint32_t>(given.partition);
@@ -250,7 +251,11 @@ class Maker {
                     fmt::format("there is no partition {}-{}", given.topic, given.partition)));
                 continue;
             }
+            placed.push_back({.place = topic->first + number, .replicas = {}});
             for (const auto id : given.to) {
+                if (const auto broker = table_.find_broker(id)) {
+                    placed.back().replicas.push_back(*broker);
+                }
                 if (!is_registered(view_.kafka, id)) {
                     plan_.refused.push_back(blocker(
                         "NO_SUCH_BROKER", fmt::format("{}-{}: broker {} is not registered in Kafka",
@@ -263,6 +268,9 @@ class Maker {
                 plan_.moves.push_back(std::move(move));
             }
         }
+        const auto measured = measure_moves(input, placed);
+        plan_.before = measured.before;
+        plan_.after = measured.after;
     }
 
     // Kafka deletes on their disks a moment after metadata. Who is gone cannot tell.

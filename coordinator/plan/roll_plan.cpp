@@ -252,11 +252,10 @@ class Roll {
 
     std::string why(const std::vector<BrokerIndex>& brokers,
                     const std::map<BrokerIndex, const NodeView*>& names, std::size_t most) const {
-        const auto keeps = options_.spare > 0
-                               ? fmt::format("min.insync.replicas and {} more", options_.spare)
-                               : std::string("min.insync.replicas");
+        const auto keeps = options_.spare > 0 ? fmt::format("min ISR + {}", options_.spare)
+                                              : std::string("min ISR");
         if (brokers.size() == 1) {
-            return fmt::format("every partition keeps {} without it{}", keeps,
+            return fmt::format("all partitions stay at or above {}{}", keeps,
                                most == 1 ? "; one at a time, as requested" : "");
         }
         const auto& rack = names.at(brokers.front())->rack;
@@ -264,7 +263,7 @@ class Roll {
             !rack.empty() && std::ranges::all_of(brokers, [&](BrokerIndex broker) {
                 return names.at(broker)->rack == rack;
             });
-        return fmt::format("{} brokers{}: every partition keeps {} without all of them",
+        return fmt::format("{} brokers{}: all partitions stay at or above {} without all of them",
                            brokers.size(), one_rack ? " in rack " + rack : "", keeps);
     }
 

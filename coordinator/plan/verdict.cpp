@@ -1,9 +1,11 @@
 #include "coordinator/plan/verdict.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <bitset>
 #include <iterator>
 
@@ -58,6 +60,37 @@ constexpr std::array<TroubleRow, kTroubleKinds> kTroubles{{
      "raise the replication factor, or accept the downtime with --allow-unavailable"},
 }};
 
+// Kafka counts the in-sync replicas that a reassignment is removing, and Ballast does not.
+bool kafka_accepts_writes(const PartitionView& partition, const Troubles& troubles,
+                          const MinIsr& min_isr, const BrokerSet& alive) {
+    if (has(troubles, Trouble::offline)) {
+        return false;
+    }
+    const auto needed = min_isr.under(partition, static_cast<std::size_t>(partition.leader));
+    if (!needed) {
+        return false;
+    }
+    const auto spare = spare_of(partition, *needed, alive);
+    return spare.slack() + std::popcount(spare.leaving) >= 0;
+}
+
+// `failing` are those of `all` that reject writes now.
+std::string under_min_isr_message(const TroubleRow& row, const NamedPartitions& all,
+                                  const NamedPartitions& failing) {
+    if (failing.count == 0) {
+        return fmt::format(
+            "writes with acks=all to {} still succeed, but the ISR is below min.insync.replicas "
+            "without the replicas that are being removed",
+            words(all));
+    }
+    const auto others = all.count - failing.count;
+    return fmt::format(fmt::runtime(row.words), words(failing)) +
+           (others == 0 ? ""
+                        : fmt::format("; writes to {} more still succeed, but only because of "
+                                      "replicas that are being removed",
+                                      others));
+}
+
 void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
     const auto alive = registered_brokers(view.kafka);
     const auto& table = view.kafka.partitions;
@@ -66,6 +99,7 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
     std::bitset<kTroubles.size()> by_brokers;  // some get their min.insync.replicas from leaders
     std::bitset<kTroubles.size()>
         with_leaving;  // some have an in-sync replica that is being removed
+    NamedPartitions failing;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
         const auto partition = table.at(place);
         const auto troubles = troubles_of(partition, min_isr, alive);
@@ -73,6 +107,10 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
             if (troubles.test(i)) {
                 found.at(i).add(table.name(place));
             }
+        }
+        if (has(troubles, Trouble::under_min_isr) &&
+            !kafka_accepts_writes(partition, troubles, min_isr, alive)) {
+            failing.add(table.name(place));
         }
         if (table.topics()[partition.topic].min_isr == kOfTheLeader) {
             by_brokers |= troubles;
@@ -92,10 +130,12 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
                                          ? "; replicas that a reassignment is removing are not "
                                            "counted, although Kafka still lists them in the ISR"
                                          : "";
+            const auto message = row.trouble == Trouble::under_min_isr
+                                     ? under_min_isr_message(row, partitions, failing)
+                                     : fmt::format(fmt::runtime(row.words), words(partitions));
             findings.push_back({.code = std::string(row.code),
                                 .severity = row.severity,
-                                .message = fmt::format(fmt::runtime(row.words), words(partitions)) +
-                                           (differs ? min_isr.differences() : "") + note,
+                                .message = message + (differs ? min_isr.differences() : "") + note,
                                 .next_step = std::string(row.next_step),
                                 .blocks_restart = row.blocks_restart,
                                 .nodes = {},
@@ -238,7 +278,8 @@ void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
     if (!ensemble.down.empty()) {
         add(ensemble.code("NO_SPARE"), Severity::warning,
             fmt::format("{} of {} {}s are serving", ensemble.serving, ensemble.wanted, member),
-            "start the ones that are down; until then, no other node can be stopped");
+            fmt::format("start {}; until then, no other node can be stopped",
+                        fmt::join(ensemble.down, ", ")));
     }
     for (const auto& doubt : ensemble.doubts) {
         const auto* const node = find_node(view, doubt.node);

@@ -106,7 +106,8 @@ LiveLine line_of(const Watchers& all, std::size_t index) {
                 {}};
     }
     if (!watch.report && !watch.init_status) {
-        return {progress_line(terminal, watch.name, Colour::dim, "starting", ""),
+        return {progress_line(terminal, watch.name, Colour::dim,
+                              watch.started_now ? "starting" : "waiting", ""),
                 seconds_text(now - all.input.begin)};
     }
     const auto colour = is_stuck(watch) ? Colour::red : Colour::yellow;

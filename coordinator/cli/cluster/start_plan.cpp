@@ -65,9 +65,10 @@ NodePlan plan_node(const std::string& name, const NodeFacts* facts) {
         return plan;
     }
     plan.action = NodeAction::adopt;
-    plan.note = facts->init.state == InitFact::State::alive
-                    ? fmt::format("already running (process {})", facts->init.process.pid)
-                    : "already starting";
+    plan.note =
+        facts->init.state == InitFact::State::alive
+            ? fmt::format("already running (ballast-init process {})", facts->init.process.pid)
+            : "already starting";
     if (facts->report && !facts->report->run_wanted()) {
         plan.action = NodeAction::leave_stopped;
         plan.note = facts->report->reason;

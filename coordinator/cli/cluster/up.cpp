@@ -413,6 +413,17 @@ int Up::finish(const WaitResult& result) {
     if (const auto advice = downgrade_advice(start_.folder(), start_.document()); !advice.empty()) {
         terminal_.write_error(suggest_for(start_.name(), advice) + "\n");
     }
+    std::vector<std::string> stopped;
+    for (const auto& node : result.nodes) {
+        if (node.report && !node.report->run_wanted()) {
+            stopped.push_back(node.name);
+        }
+    }
+    if (!stopped.empty()) {
+        terminal_.failure().next =
+            fmt::format("ballast node start {}{}", join(stopped, " "), name_option(start_.name()));
+        terminal_.write_error(fmt::format("next: {}\n", terminal_.failure().next));
+    }
     return result.verdict == Verdict::timed_out ? kExitTimedOut : kExitNo;
 }
 
@@ -431,7 +442,13 @@ int Up::run() {
             return code;
         }
     } else {
-        announce("  all nodes are already running\n");
+        const bool has_stopped = std::ranges::any_of(start_.plan().nodes, [](const NodePlan& node) {
+            return node.action == NodeAction::leave_stopped;
+        });
+        announce(
+            has_stopped
+                ? "  nothing to start: `up` does not start nodes that were stopped on request\n"
+                : "  all nodes are already running\n");
         if (const int code = renew_certificates(); code != kExitDone) {
             return code;
         }

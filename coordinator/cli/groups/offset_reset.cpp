@@ -73,7 +73,8 @@ std::vector<kafka::NewOffset> to_request(const std::vector<OffsetMove>& moves) {
     return offsets;
 }
 
-std::string consequences(const std::vector<OffsetMove>& moves) {
+std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run) {
+    const auto* const verb = dry_run ? "would" : "will";
     std::int64_t again = 0;
     std::int64_t skipped = 0;
     for (const auto& move : moves) {
@@ -82,10 +83,10 @@ std::string consequences(const std::vector<OffsetMove>& moves) {
     }
     std::vector<std::string> parts;
     if (again > 0) {
-        parts.push_back(fmt::format("{} records are read again", again));
+        parts.push_back(fmt::format("{} records {} be read again", again, verb));
     }
     if (skipped > 0) {
-        parts.push_back(fmt::format("{} records are skipped", skipped));
+        parts.push_back(fmt::format("{} records {} be skipped", skipped, verb));
     }
     return join(parts, ", ");
 }

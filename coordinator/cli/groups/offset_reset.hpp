@@ -46,8 +46,8 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
 
 std::vector<kafka::NewOffset> to_request(const std::vector<OffsetMove>& moves);
 
-// "120 records are read again, 3 are skipped"; empty where none is.
-std::string consequences(const std::vector<OffsetMove>& moves);
+// "120 records will be read again, 3 records will be skipped"; empty where none is.
+std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run);
 
 std::string render_moves(const std::string& group, const std::vector<OffsetMove>& moves, bool done,
                          OutputFormat format, const Terminal& terminal);

@@ -3,6 +3,9 @@
 namespace ballast::cli {
 
 void record_node(Terminal& terminal, const NodeResult& node) {
+    if (!terminal.result().isMember("not_processed")) {
+        terminal.result()["not_processed"] = Json::arrayValue;
+    }
     auto& entry = terminal.result()["nodes"].append(Json::objectValue);
     entry["name"] = node.name;
     entry["state"] = node.state;

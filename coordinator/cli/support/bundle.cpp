@@ -81,7 +81,7 @@ Result<void> Bundle::finish(const std::string& title) {
     std::string text =
         fmt::format("{}\n\nSecrets are masked as {}; private keys are left out.\n\nIncluded:\n{}",
                     title, SecretMask::kMasked, there_);
-    text += missing_.empty() ? "\nNothing is missing.\n" : "\nMissing, and why:\n" + missing_;
+    text += missing_.empty() ? "\nNothing is missing.\n" : "\nNot included, and why:\n" + missing_;
     write("MANIFEST.txt", text);
     TRY_VOID(written_);
     return writer_.finish();

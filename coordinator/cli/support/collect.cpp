@@ -89,7 +89,9 @@ void add_logs(const SupportSources& in, bool agent_answers, Bundle& bundle) {
     for (const char* prefix : {"gc.log", "hs_err"}) {
         const auto files = files_in(folder, prefix);
         if (files.empty()) {
-            bundle.missing(fmt::format("log/{}*", prefix), "there is no such file");
+            bundle.missing(fmt::format("log/{}*", prefix), std::string_view(prefix) == "hs_err"
+                                                               ? "there are no JVM crash reports"
+                                                               : "there is no such file");
         }
         for (const auto& file : files) {
             bundle.add_file("log/" + file.filename().string(), TextKind::log, file);

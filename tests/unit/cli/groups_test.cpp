@@ -178,8 +178,11 @@ TEST(Reset, SaysWhatIsReadAgainAndWhatIsNot) {
     test::FakeTerminal fake;
     const std::vector<OffsetMove> moves{
         {"orders", 0, 50, 10}, {"orders", 1, 7, 9}, {"x", 0, {}, 3}};
-    EXPECT_EQ(consequences(moves), "40 records are read again, 2 records are skipped");
-    EXPECT_EQ(consequences({{"x", 0, {}, 3}}), "");
+    EXPECT_EQ(consequences(moves, false),
+              "40 records will be read again, 2 records will be skipped");
+    EXPECT_EQ(consequences(moves, true),
+              "40 records would be read again, 2 records would be skipped");
+    EXPECT_EQ(consequences({{"x", 0, {}, 3}}, false), "");
     EXPECT_EQ(render_moves("g", moves, true, OutputFormat::table, fake.make()),
               "TOPIC   PARTITION  FROM  TO\n"
               "orders          0    50  10\n"

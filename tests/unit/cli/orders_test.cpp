@@ -224,6 +224,7 @@ TEST_F(Orders, RecordEachNodeAndTheRefusalCodeInTheResult) {
                                .sends = {fail(ErrorKind::refused, "no", "ON_HOLD")},
                                .states = {}};
     EXPECT_EQ(give(Verb::stop, 3), 4);
+    EXPECT_TRUE(terminal.result()["not_processed"].isArray());
     const auto& nodes = terminal.result()["nodes"];
     ASSERT_EQ(nodes.size(), 3U);
     EXPECT_TRUE(nodes[0]["ok"].asBool());

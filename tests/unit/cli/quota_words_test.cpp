@@ -19,9 +19,11 @@ TEST(QuotaWords, TakeSizesNumbersAndPercents) {
     EXPECT_EQ(value_of("12.5"), 12.5);
     EXPECT_EQ(value_of("10M"), 10e6);
     EXPECT_EQ(value_of("10Mi"), 10 * 1024 * 1024);
+    EXPECT_EQ(value_of("10MB/s"), 10e6);
+    EXPECT_EQ(value_of("10MiB/s"), 10 * 1024 * 1024);
     EXPECT_EQ(value_of("50%"), 50);
     EXPECT_EQ(value_of(""), std::nullopt) << "it goes";
-    for (const auto* wrong : {"many", "-1", "1e", "%", "10 M B"}) {
+    for (const auto* wrong : {"many", "-1", "1e", "%", "B/s", "10 M B"}) {
         EXPECT_EQ(value_of(wrong), -1) << wrong;
     }
 }

@@ -178,14 +178,15 @@ TEST_F(Support, OfADeadNodeSaysWhatIsMissing) {
     EXPECT_EQ(content("log/kafka.log.1"), "old\n");
     const std::string manifest = content("MANIFEST.txt");
     EXPECT_THAT(manifest, HasSubstr("log/events.log"));
-    EXPECT_THAT(manifest, HasSubstr("Missing, and why:\n  node.json "));
+    EXPECT_THAT(manifest, HasSubstr("Not included, and why:\n  node.json "));
     EXPECT_THAT(manifest, HasSubstr("the agent is unreachable: connection refused\n"));
     EXPECT_THAT(manifest,
                 HasSubstr("threads.txt                      a thread dump needs the agent"));
     EXPECT_THAT(
         manifest,
         HasSubstr("process/ballast-init             the process is not running on this host\n"));
-    EXPECT_THAT(manifest, HasSubstr("log/hs_err*                      there is no such file\n"));
+    EXPECT_THAT(manifest,
+                HasSubstr("log/hs_err*                      there are no JVM crash reports\n"));
     EXPECT_THAT(content("versions.txt"), HasSubstr("ballast "));
 }
 

@@ -99,7 +99,8 @@ INSTANTIATE_TEST_SUITE_P(
     Table, NodeDecision,
     ::testing::Values(
         PlanCase{"down", down("kafka-0"), NodeAction::start, ""},
-        PlanCase{"serving", running("kafka-0"), NodeAction::adopt, "already running (process 12)"},
+        PlanCase{"serving", running("kafka-0"), NodeAction::adopt,
+                 "already running (ballast-init process 12)"},
         PlanCase{"held", running("kafka-0", "HELD"), NodeAction::adopt, "already running"},
         PlanCase{"init_in_start_up", being_started(), NodeAction::adopt, "already starting"},
         PlanCase{"agent_dead_under_a_live_init", silent(), NodeAction::adopt, "already running"},

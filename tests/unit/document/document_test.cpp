@@ -207,6 +207,21 @@ TEST(Document, TellsDifferences) {
     EXPECT_THAT(differences(from, from), IsEmpty());
 }
 
+TEST(AuthorizationDifferences, SayWhatHappensToAccess) {
+    const Document off;
+    auto denying = off;
+    denying.authorization.is_on = true;
+    auto allowing = denying;
+    allowing.authorization.allow_everyone = true;
+    EXPECT_THAT(differences(off, denying),
+                ElementsAre("authorization.superUsers: (no ACLs) -> [] (enables the authorizer)"));
+    EXPECT_THAT(differences(allowing, denying),
+                ElementsAre("authorization.allowEveryoneIfNoAclFound: true -> false"));
+    EXPECT_THAT(differences(allowing, off),
+                ElementsAre("authorization.superUsers: [] -> (no ACLs) (disables the authorizer)",
+                            "authorization.allowEveryoneIfNoAclFound: true -> (default)"));
+}
+
 TEST(Document, ChangesHaveKeyAndMaskedValues) {
     const auto from = parsed(kExample);
     auto to = from;

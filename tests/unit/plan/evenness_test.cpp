@@ -15,6 +15,14 @@ std::vector<TopicOf> twenty(const std::vector<std::int32_t>& replicas) {
     return {{"t", 1, std::vector(20, std::pair(replicas, replicas))}};
 }
 
+TEST(Evenness, RecommendsNoRebalanceDuringAReassignment) {
+    auto topics = twenty({0, 1});
+    topics.push_back({"u", 1, {{{0, 1, 2}, {0, 2}}}, {1}, {2}});
+    const auto found = find_unevenness(cluster_of(3, 1, topics));
+    ASSERT_THAT(codes(found), ElementsAre("BROKERS_UNEVEN"));
+    EXPECT_THAT(found.front().next_step, HasSubstr("wait for the reassignment"));
+}
+
 TEST(Evenness, TellsOfABrokerThatHasNothing) {
     const auto found = find_unevenness(cluster_of(3, 1, twenty({0, 1})));
     ASSERT_THAT(codes(found), ElementsAre("BROKERS_UNEVEN"));

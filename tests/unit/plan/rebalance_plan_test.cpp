@@ -67,6 +67,8 @@ TEST(RebalancePlan, TakesThePlanOfOthers) {
     ASSERT_EQ(plan.moves.size(), 1U);
     EXPECT_THAT(plan.moves[0].from, ElementsAre(1, 0));
     EXPECT_EQ(plan.bytes, 1000);
+    EXPECT_EQ(plan.before.least, 0) << "kafka-2 is empty";
+    EXPECT_GT(plan.after.least, 0);
     EXPECT_THAT(refusals(with("nope", {1}), view), ElementsAre("NO_SUCH_PARTITION"));
     EXPECT_THAT(refusals(with("orders", {9}), view), ElementsAre("NO_SUCH_BROKER"));
 }

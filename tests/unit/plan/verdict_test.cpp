@@ -132,6 +132,9 @@ TEST(Judge, SaysThatAReplicaBeingRemovedIsNotCounted) {
     };
     EXPECT_THAT(message(with_isr({0, 1, 2}), "AT_MIN_ISR"), HasSubstr(note));
     EXPECT_THAT(message(with_isr({0, 1}), "UNDER_MIN_ISR"), HasSubstr(note));
+    EXPECT_THAT(message(with_isr({0, 1}), "UNDER_MIN_ISR"),
+                AllOf(HasSubstr("still succeed"), Not(HasSubstr("fail"))));
+    EXPECT_THAT(message(with_isr({0}), "UNDER_MIN_ISR"), HasSubstr("writes with acks=all fail"));
     EXPECT_THAT(message(with_isr({0, 1, 2}), "REASSIGNING"), Not(HasSubstr(note)));
     EXPECT_THAT(message(with_isr({1, 2}), "AT_MIN_ISR"),
                 AllOf(HasSubstr("t-0"), Not(HasSubstr(note))))
