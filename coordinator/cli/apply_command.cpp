@@ -134,6 +134,27 @@ std::string drift_page(const Json::Value& drift, const Terminal& terminal) {
     return table.render(terminal);
 }
 
+// Every revision from `base` to the current one, oldest first.
+Result<std::vector<document::Document>> history_since(int base, const NumberedDocument& present,
+                                                      const Coordinator& coordinator) {
+    constexpr int kMostCompared = 20;
+    if (base > present.of) {
+        return fail(ErrorKind::not_found, fmt::format("there is no revision {}", base));
+    }
+    if (present.of - base > kMostCompared) {
+        return fail(ErrorKind::refused,
+                    fmt::format("there are more than {} newer revisions", kMostCompared));
+    }
+    std::vector<document::Document> history;
+    for (int number = base; number < present.of; ++number) {
+        TRY(const auto revision, get_revision(coordinator, number));
+        TRY(auto older, read_revision(revision));
+        history.push_back(std::move(older));
+    }
+    history.push_back(present.document);
+    return history;
+}
+
 // Why a configuration that is based on an older revision must not be applied as it is. Empty if it
 // is based on the current one, or already has every change since its own. `--against` makes no such
 // allowance.
@@ -142,11 +163,10 @@ std::string why_stale(const DocumentChoice& choice, const Coordinator& coordinat
     if (wanted.of == present.of || present.of == 0) {
         return {};
     }
-    const auto revision = get_revision(coordinator, wanted.of);
-    const auto base = revision ? read_revision(*revision) : std::unexpected(revision.error());
-    const auto overwritten = base ? overwritten_changes(*base, present.document, wanted.document)
-                                  : std::vector<std::string>();
-    if (base && overwritten.empty() && choice.against == 0) {
+    const auto history = history_since(wanted.of, present, coordinator);
+    const auto overwritten =
+        history ? overwritten_changes(*history, wanted.document) : std::vector<std::string>();
+    if (history && overwritten.empty() && choice.against == 0) {
         return {};
     }
     auto words = choice.against != 0
@@ -158,7 +178,9 @@ std::string why_stale(const DocumentChoice& choice, const Coordinator& coordinat
         words += fmt::format(" (applied at {} by {}: {})", (*current)["at"].asString(),
                              (*current)["by"].asString(), (*current)["reason"].asString());
     }
-    if (!overwritten.empty()) {
+    if (!history) {
+        words += ". The changes since then were not compared: " + history.error().message;
+    } else if (!overwritten.empty()) {
         words += ". Applying it would overwrite these newer changes: " + join(overwritten, "; ");
     }
     return words;
@@ -199,18 +221,17 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
 }
 
 int report_stale(const Question& question, const DocumentChoice& document, Terminal& terminal) {
-    const auto against = fmt::format("--against {}", question.document["against"].asInt());
     // The values of --set may be secrets, so they are not repeated.
     const bool is_one_file = document.set.empty() && !document.file.empty() && document.file != "-";
-    const auto file = document.file.string();
     return report_error(
         terminal,
         {ErrorKind::refused,
-         fmt::format("{}. Review {}, then apply with `{}`", question.stale,
-                     is_one_file ? "`ballast diff " + file + "`" : "the change with `ballast diff`",
-                     against),
+         fmt::format("{}. Merge the newer changes first (`ballast revisions show` prints the "
+                     "current configuration). Then repeat this command with `--against {}`, which "
+                     "overwrites whatever you did not merge",
+                     question.stale, question.document["against"].asInt()),
          "CHANGED_MEANWHILE"},
-        is_one_file ? fmt::format("ballast apply {} {}", file, against) : "");
+        is_one_file ? "ballast diff " + document.file.string() : "ballast revisions show");
 }
 
 // A file from before the cluster grew asks for fewer, too.
@@ -393,12 +414,21 @@ int run_upgrade(const UpgradeOptions& options, const ClusterChoice& choice, Term
     if (!assignment) {
         return report_error(terminal, assignment.error());
     }
-    return run_apply({.document = {.file = {}, .set = {*assignment}},
-                      .reason = options.reason,
-                      .dry_run = options.dry_run,
-                      .wait = options.wait,
-                      .deadline = options.deadline},
-                     choice, terminal);
+    const int code = run_apply({.document = {.file = {}, .set = {*assignment}},
+                                .reason = options.reason,
+                                .dry_run = options.dry_run,
+                                .wait = options.wait,
+                                .deadline = options.deadline},
+                               choice, terminal);
+    if (code != kExitDone || terminal.result().get("changes", Json::Value()).empty()) {
+        return code;
+    }
+    if (options.dry_run) {
+        terminal.write("dry run: the version checks passed, and nothing was changed\n");
+    } else if (options.step == UpgradeOptions::Step::finalize && options.wait) {
+        terminal.write(kUpgradeIsFinal);
+    }
+    return code;
 }
 
 }  // namespace ballast::cli

@@ -27,6 +27,9 @@ namespace {
 constexpr std::chrono::seconds kPlanned{60};
 
 Result<Json::Value> request_of(const RebalanceOptions& options) {
+    if (const auto throttle = parse_throttle(options.throttle); !throttle) {
+        return std::unexpected(throttle.error());
+    }
     Json::Value request;
     request["leave"] = json_names(options.leave);
     request["exclude"] = json_names(options.exclude);
@@ -95,22 +98,28 @@ std::string disks_page(const Json::Value& plan, const Terminal& terminal) {
     return out.empty() ? "no replica has to move to another log directory\n" : out;
 }
 
-std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
+std::string moves_page(const Json::Value& plan, bool with_load, const Terminal& terminal) {
     std::string out;
     if (plan["partitions"].empty() && plan["refused"].empty()) {
-        out = fmt::format("no replica has to move: broker load is {} to {} of the target\n",
-                          percent(plan["before"]["least"]), percent(plan["before"]["most"]));
+        out = with_load
+                  ? fmt::format("no replica has to move: broker load is {} to {} of the target\n",
+                                percent(plan["before"]["least"]), percent(plan["before"]["most"]))
+                  : "no replica has to move\n";
     } else if (plan["refused"].empty()) {
+        const auto bytes = plan["bytes"].asInt64();
         out = fmt::format("would reassign {} partitions and copy {}", plan["partitions"].size(),
-                          rounded_size(plan["bytes"].asInt64()));
-        if (plan["least_bytes"].asInt64() > 0) {
-            out +=
-                fmt::format(" (minimum possible: {})", rounded_size(plan["least_bytes"].asInt64()));
+                          rounded_size(bytes));
+        // A plan that stops short of an even load can copy less than this bound.
+        if (const auto least = plan["least_bytes"].asInt64(); least > 0 && least <= bytes) {
+            out += fmt::format(" (minimum possible: {})", rounded_size(least));
         }
-        out +=
-            fmt::format("\nbroker load relative to the target: {} to {} now, {} to {} afterwards\n",
-                        percent(plan["before"]["least"]), percent(plan["before"]["most"]),
-                        percent(plan["after"]["least"]), percent(plan["after"]["most"]));
+        out += "\n";
+        if (with_load) {
+            out += fmt::format(
+                "broker load relative to the target: {} to {} now, {} to {} afterwards\n",
+                percent(plan["before"]["least"]), percent(plan["before"]["most"]),
+                percent(plan["after"]["least"]), percent(plan["after"]["most"]));
+        }
         if (plan["later"].asInt64() > 0) {
             out += fmt::format(
                 "{} more partitions exceed the limit of one operation; run the rebalance again to "
@@ -120,6 +129,27 @@ std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
         out += warning_lines(plan);
     }
     return out + refusal_lines(plan, terminal);
+}
+
+std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
+    return moves_page(plan, true, terminal);
+}
+
+// The coordinator does not compute the broker load for a reassignment file.
+std::string reassignment_file_page(const Json::Value& plan, const Terminal& terminal) {
+    return moves_page(plan, false, terminal);
+}
+
+// The operation's own reassignments make the coordinator refuse another rebalance as not safe.
+int report_no_rebalance(Error error, const ClusterChoice& choice, Terminal& terminal) {
+    const auto active = error.code == "NOT_SAFE" ? active_operation(choice).value_or("") : "";
+    if (active.empty()) {
+        return report_not_begun(error, terminal);
+    }
+    error.message =
+        fmt::format("{} is still in progress, so run this command again when it has finished; {}",
+                    active, error.message);
+    return report_error(terminal, error, "ballast operations watch " + active);
 }
 
 }  // namespace
@@ -171,7 +201,11 @@ int plan_rebalance(const Json::Value& request, OutputFormat output, const Cluste
         return report_error(terminal, answer.error());
     }
     add_to_result(*answer, terminal);
-    print(*answer, output, request.isMember("disks") ? disks_page : rebalance_page, terminal);
+    print(*answer, output,
+          request.isMember("disks")  ? disks_page
+          : request.isMember("plan") ? reassignment_file_page
+                                     : rebalance_page,
+          terminal);
     const auto& refused = (*answer)["refused"];
     if (refused.empty()) {
         return kExitDone;
@@ -194,11 +228,12 @@ int begin_rebalance(Json::Value request, bool wait, const Deadline& deadline,
     const auto operation = coordinator ? begin_operation(*coordinator, request, terminal)
                                        : std::unexpected(coordinator.error());
     if (!operation && operation.error().code == "NOTHING_TO_DO") {
-        terminal.write(operation.error().message + "\n");
+        terminal.write(request["leave"].empty() ? operation.error().message + "\n"
+                                                : "no replica has to move\n");
         return kExitDone;
     }
     if (!operation) {
-        return report_not_begun(operation.error(), terminal);
+        return report_no_rebalance(operation.error(), choice, terminal);
     }
     return follow_operation(*coordinator, *operation, wait, OutputFormat::text, deadline, terminal);
 }

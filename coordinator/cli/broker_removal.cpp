@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 #include "common/document/members.hpp"
@@ -10,6 +11,7 @@
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/cli/any_broker.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
+#include "coordinator/cli/cluster/node_layout.hpp"
 #include "coordinator/cli/topic_access.hpp"
 
 namespace ballast::cli {
@@ -38,6 +40,31 @@ Result<void> check_no_replicas(const std::vector<int>& brokers, const ClusterCho
 }
 
 }  // namespace
+
+Result<std::vector<std::string>> unused_brokers(const document::Document& present,
+                                                const ClusterChoice& choice) {
+    auto client = open_topic_client(choice);
+    if (!client) {
+        return std::unexpected(client.error());
+    }
+    TRY(const auto topics, client->list());
+    std::set<int> used;
+    for (const auto& topic : topics) {
+        if (topic.name == kafka::kCanaryTopic) {
+            continue;
+        }
+        for (const auto& partition : topic.partitions) {
+            used.insert(partition.replicas.begin(), partition.replicas.end());
+        }
+    }
+    std::vector<std::string> unused;
+    for (const int id : ids_of(present, Role::kafka)) {
+        if (!used.empty() && !used.contains(id)) {
+            unused.push_back(node_name(Role::kafka, id));
+        }
+    }
+    return unused;
+}
 
 Result<void> release_stopped_brokers(const document::Document& present,
                                      const document::Document& after, const ClusterChoice& choice,

@@ -106,7 +106,8 @@ CommandSpec finalize() {
         .text =
             "In KRaft mode, raises metadata.version and the other feature levels one at a time, "
             "without a restart. With ZooKeeper, raises the inter-broker protocol version, which "
-            "takes another rolling restart of the brokers. You cannot downgrade Kafka afterwards.",
+            "takes another rolling restart of the brokers. You cannot downgrade Kafka afterwards. "
+            "The command does not ask for confirmation, so check with --dry-run first.",
         .options = std::move(options),
         .examples = {{"ballast upgrade finalize --wait", "Finalize the upgrade"}},
         .exit_codes = upgrade_codes()};

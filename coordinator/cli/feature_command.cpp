@@ -6,6 +6,7 @@
 #include "common/kafka/features.hpp"
 #include "coordinator/cli/any_broker.hpp"
 #include "coordinator/cli/coordinator_questions.hpp"
+#include "coordinator/cli/operation_watch.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -28,13 +29,11 @@ net::awaitable<Result<void>> raise_level(kafka::Exchange& exchange, kafka::CallL
 
 // It might be the way back to the older version.
 Result<void> check_no_operation(const ClusterChoice& choice) {
-    TRY(const auto answer, ask(choice, {.target = "/v1/operations"}));
-    for (const auto& operation : answer["operations"]) {
-        if (operation["state"] != "DONE" && operation["state"] != "CANCELLED") {
-            return fail(ErrorKind::refused, operation["id"].asString() +
-                                                " is still in progress; finalize the upgrade when "
-                                                "it has finished (`ballast operations watch`)");
-        }
+    TRY(const auto active, active_operation(choice));
+    if (!active.empty()) {
+        return fail(ErrorKind::refused, active +
+                                            " is still in progress; finalize the upgrade when it "
+                                            "has finished (`ballast operations watch`)");
     }
     return {};
 }
@@ -73,6 +72,9 @@ Result<void> raise_features(const UpgradeOptions& options, const document::Docum
         terminal.write(fmt::format("{}: {} -> {}{}\n", feature.name,
                                    kafka::level_of(levels, feature.name), feature.level,
                                    options.dry_run ? " (dry run)" : ""));
+    }
+    if (!options.dry_run && !terminal.result()["changes"].empty()) {
+        terminal.write(kUpgradeIsFinal);
     }
     return {};
 }

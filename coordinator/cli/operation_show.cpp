@@ -114,7 +114,9 @@ class Watch {
             waits_ = codes;
             waits_since_ = clock_.steady();
         }
-        if (waits_since_ && clock_.steady() - *waits_since_ >= kWorthTelling) {
+        // This wait precedes the first step, so nothing else shows that the command is alive.
+        const bool is_first_wait = codes.contains("ORDERS_UNDER_WAY");
+        if (waits_since_ && (is_first_wait || clock_.steady() - *waits_since_ >= kWorthTelling)) {
             terminal_.write(wait_lines(waits, terminal_));
             waits_since_.reset();  // once
         }

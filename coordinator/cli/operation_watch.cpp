@@ -7,6 +7,7 @@
 #include "common/json.hpp"
 #include "common/units.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
+#include "coordinator/cli/coordinator_questions.hpp"
 #include "coordinator/cli/errors.hpp"
 #include "coordinator/cli/interrupt_wait.hpp"
 
@@ -54,6 +55,16 @@ std::string operation_continues(const Deadline& deadline) {
 bool is_moving(const Json::Value& operation) {
     const auto state = operation["state"].asString();
     return state == "RUNNING" || state == "PAUSING" || state == "CANCELLING";
+}
+
+Result<std::string> active_operation(const ClusterChoice& choice) {
+    TRY(const auto answer, ask(choice, {.target = "/v1/operations"}));
+    for (const auto& operation : answer["operations"]) {
+        if (operation["state"] != "DONE" && operation["state"] != "CANCELLED") {
+            return operation["id"].asString();
+        }
+    }
+    return std::string();
 }
 
 Result<Json::Value> begin_operation(const Coordinator& coordinator, const Json::Value& request,

@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "common/result.hpp"
+#include "coordinator/cli/commands.hpp"
 #include "coordinator/cli/deadline.hpp"
 #include "coordinator/cli/overview/coordinator_client.hpp"
 #include "coordinator/cli/terminal.hpp"
@@ -17,6 +18,9 @@ namespace ballast::cli {
 
 // Neither over, nor waiting for a person.
 bool is_moving(const Json::Value& operation);
+
+// The ID of the operation that has not ended, or empty if there is none. Errors: as ask().
+Result<std::string> active_operation(const ClusterChoice& choice);
 
 // POST /v1/operations. One whose answer got lost is asked for again, under the same key: it begins
 // once. Errors: as ask_coordinator(); the message says where it may have begun all the same.

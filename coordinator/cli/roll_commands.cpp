@@ -102,6 +102,12 @@ int run_operation(const OperationOptions& options, const ClusterChoice& choice,
     if (!operation) {
         return report_error(terminal, operation.error());
     }
+    if (options.verb == "pause" && (*operation)["state"] == "PAUSING" &&
+        operation->isMember("moves")) {
+        terminal.write_error(
+            "note: partitions that are already being copied finish first; to abort them and move "
+            "the finished ones back, run `ballast operations cancel`\n");
+    }
     if (!looks) {
         return follow_operation(*coordinator, *operation, options.wait, options.output,
                                 options.deadline, terminal,

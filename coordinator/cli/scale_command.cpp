@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "common/document/migration.hpp"
 #include "common/roles.hpp"
@@ -115,6 +116,17 @@ bool has_unfinished_brokers(const ClusterFolder& folder, const document::Documen
     return any_runs && any_empty_is_stopped;
 }
 
+void report_nothing_to_scale(const document::Document& document, const ClusterChoice& choice,
+                             Terminal& terminal) {
+    const auto unused = unused_brokers(document, choice);
+    terminal.write(
+        unused && !unused->empty()
+            ? fmt::format(
+                  "there are no replicas on {}; to move some there, run `ballast rebalance`\n",
+                  join(*unused, ", "))
+            : "there is nothing to do\n");
+}
+
 int scale_brokers(const ScaleOptions& options, const ClusterChoice& choice,
                   const ClusterFolder& folder, const document::Document& document,
                   Terminal& terminal) {
@@ -133,17 +145,26 @@ int scale_brokers(const ScaleOptions& options, const ClusterChoice& choice,
         }
         return kExitDone;
     }
-    if (options.dry_run) {
-        return plan_rebalance(request_without(wanted.leaving(document)), OutputFormat::text, choice,
-                              terminal);
-    }
     // On machines it goes on with brokers that were installed after it was broken off.
     if (options.count == present && !is_on_machines(folder)) {
         terminal.write(fmt::format("the cluster already has {} brokers\n", present));
         if (!is_on_this_machine(folder) || !has_unfinished_brokers(folder, document)) {
+            report_nothing_to_scale(document, choice, terminal);
             return kExitDone;
         }
-        terminal.write("some of them are stopped and have no partitions; resuming the scale-out\n");
+        terminal.write(fmt::format(
+            "some of them are stopped and have no partitions; {}\n",
+            options.dry_run ? "the scale-out would be resumed" : "resuming the scale-out"));
+        if (options.dry_run) {
+            return kExitDone;
+        }
+    }
+    if (options.dry_run) {
+        const auto leaving = wanted.leaving(document);
+        if (!leaving.empty()) {
+            terminal.write(fmt::format("{} would be drained and removed\n", join(leaving, ", ")));
+        }
+        return plan_rebalance(request_without(leaving), OutputFormat::text, choice, terminal);
     }
     return options.count >= present ? grow(options, choice, folder, present, terminal)
                                     : shrink(options, choice, folder, document, terminal);
@@ -218,10 +239,17 @@ struct Scaled {
 };
 
 Result<Scaled> what_is_scaled(const ScaleOptions& options, const ClusterChoice& choice) {
+    if (const auto throttle = parse_throttle(options.throttle); !throttle) {
+        return std::unexpected(throttle.error());
+    }
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     const bool has_machines = is_on_machines(folder);
     if (!has_machines) {
         TRY_VOID(check_is_local(folder, LocalCommand::scale));
+    } else if (std::error_code ignored;
+               !options.hosts.empty() && !std::filesystem::exists(options.hosts, ignored)) {
+        // A scale-in reads this file only after it has drained the brokers.
+        return fail(ErrorKind::not_found, "--hosts: there is no file " + options.hosts.string());
     }
     TRY(const auto document,
         has_machines ? document_in_force(choice) : read_cluster_document(folder));

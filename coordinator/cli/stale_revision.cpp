@@ -4,18 +4,23 @@
 
 namespace ballast::cli {
 
-std::vector<std::string> overwritten_changes(const document::Document& base,
-                                             const document::Document& current,
+std::vector<std::string> overwritten_changes(const std::vector<document::Document>& history,
                                              const document::Document& wanted) {
     const auto key_of = [](const std::string& change) {
         return change.substr(0, change.find(':'));
     };
     std::set<std::string> touched;
-    for (const auto& change : document::differences(current, wanted)) {
+    for (const auto& change : document::differences(history.back(), wanted)) {
         touched.insert(key_of(change));
     }
-    auto changes = document::differences(base, current);
-    std::erase_if(changes, [&](const auto& change) { return !touched.contains(key_of(change)); });
+    std::vector<std::string> changes;
+    for (auto newer = history.size() - 1; newer > 0; --newer) {
+        for (const auto& change : document::differences(history[newer - 1], history[newer])) {
+            if (touched.erase(key_of(change)) != 0) {
+                changes.push_back(change);
+            }
+        }
+    }
     return changes;
 }
 

@@ -8,10 +8,10 @@
 
 namespace ballast::cli {
 
-// The changes from `base` to `current` that applying `wanted` would undo or overwrite. If there are
-// none, `wanted` already has every change since its base, and nobody's work is lost.
-std::vector<std::string> overwritten_changes(const document::Document& base,
-                                             const document::Document& current,
+// `history` has every revision from the base of `wanted` to the current one, oldest first, and is
+// not empty. Returns the latest change to each key that applying `wanted` would undo or overwrite.
+// A key that was changed and then rolled back counts. If there are none, nobody's work is lost.
+std::vector<std::string> overwritten_changes(const std::vector<document::Document>& history,
                                              const document::Document& wanted);
 
 }  // namespace ballast::cli

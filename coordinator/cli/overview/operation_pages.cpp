@@ -55,6 +55,12 @@ std::string moved(const Json::Value& moves) {
                        rate > 0 ? fmt::format(" at {}/s", rounded_size(rate)) : "");
 }
 
+// Partitions for a reassignment, otherwise nodes.
+std::string progress_of(const Json::Value& operation) {
+    const auto partitions = moved(operation["moves"]);
+    return partitions.empty() ? fmt::format(", {} nodes", nodes_done(operation)) : partitions;
+}
+
 // What this broker takes.
 std::string note_of(const Json::Value& node, const Json::Value& operation) {
     for (const auto& broker : operation["moves"]["brokers"]) {
@@ -126,11 +132,9 @@ std::string operation_line(const Json::Value& operation, const Terminal& termina
     const auto message = text_member(operation, "message");
     const auto id = text_member(operation, "id");
     const auto step = text_member(operation["document"], "step");
-    return fmt::format("{}: {}{}, {}{} nodes{}{}{}\n", id,
-                       terminal.paint(state_colour(state), state),
-                       message.empty() ? "" : " (" + message + ")", step.empty() ? "" : step + ", ",
-                       nodes_done(operation), moved(operation["moves"]), time_left(operation),
-                       felt(operation)) +
+    return fmt::format("{}: {}{}{}{}{}{}\n", id, terminal.paint(state_colour(state), state),
+                       message.empty() ? "" : " (" + message + ")", step.empty() ? "" : ", " + step,
+                       progress_of(operation), time_left(operation), felt(operation)) +
            next_step(id, state);
 }
 

@@ -98,6 +98,17 @@ TEST_F(OverviewPages, AReassignmentIsLoggedWhenItChangesAndAtMostEveryFiveSecond
     EXPECT_EQ(ProgressLog().next_line(json(R"({"id":"roll-1","state":"RUNNING"})"), start), "");
 }
 
+TEST_F(OverviewPages, AReassignmentCountsPartitionsAndOtherOperationsCountNodes) {
+    const auto operation =
+        json(R"({"id":"rebalance-9","state":"DONE","nodes_done":4,"nodes_total":4,
+        "moves":{"partitions":56,"partitions_done":56,"bytes":0}})");
+    EXPECT_EQ(operation_line(operation, terminal_), "rebalance-9: DONE, 56 of 56 partitions\n");
+    EXPECT_EQ(operation_line(json(R"({"id":"apply-2","state":"RUNNING","nodes_done":1,
+        "nodes_total":3,"document":{"step":"step 1 of 2"}})"),
+                             terminal_),
+              "apply-2: RUNNING, step 1 of 2, 1/3 nodes\n");
+}
+
 TEST_F(OverviewPages, MayStopSaysYesNoOrThatItCannotBeJudged) {
     EXPECT_EQ(may_stop_page(json(R"({"answer":"yes","nodes":["kafka-1"],"blockers":[],
                                      "age_seconds":0.2})"),

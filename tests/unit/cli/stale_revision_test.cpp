@@ -14,9 +14,9 @@ document::Document configured_with(std::map<std::string, std::string> config) {
 
 TEST(StaleRevision, AFileThatHasEveryNewerChangeOverwritesNothing) {
     const auto current = configured_with({{"num.io.threads", "16"}});
-    EXPECT_THAT(overwritten_changes(configured_with({}), current, current), testing::IsEmpty());
+    EXPECT_THAT(overwritten_changes({configured_with({}), current}, current), testing::IsEmpty());
     EXPECT_THAT(
-        overwritten_changes(configured_with({}), current,
+        overwritten_changes({configured_with({}), current},
                             configured_with({{"num.io.threads", "16"}, {"num.partitions", "3"}})),
         testing::IsEmpty());
 }
@@ -26,9 +26,19 @@ TEST(StaleRevision, NamesTheChangesThatWouldBeUndoneOrReplaced) {
     for (const auto& wanted :
          {configured_with({{"num.partitions", "3"}}),
           configured_with({{"num.io.threads", "32"}, {"num.partitions", "3"}})}) {
-        EXPECT_THAT(overwritten_changes(configured_with({}), current, wanted),
+        EXPECT_THAT(overwritten_changes({configured_with({}), current}, wanted),
                     testing::ElementsAre("kafka.config.num.io.threads: (default) -> 16"));
     }
+}
+
+TEST(StaleRevision, ARollbackCountsAsANewerChange) {
+    const auto base = configured_with({});
+    const auto changed = configured_with({{"num.io.threads", "16"}});
+    EXPECT_THAT(overwritten_changes({base, changed, base}, changed),
+                testing::ElementsAre("kafka.config.num.io.threads: 16 -> (default)"));
+    EXPECT_THAT(
+        overwritten_changes({base, changed, base}, configured_with({{"num.partitions", "3"}})),
+        testing::IsEmpty());
 }
 
 }  // namespace
