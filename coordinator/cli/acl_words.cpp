@@ -142,7 +142,7 @@ std::vector<Acl> filter_acls(std::vector<Acl> acls, const AclOptions& filter) {
 }
 
 std::string describe_acl(const Acl& acl) {
-    return fmt::format("{} {} to {} on {} from {}",
+    return fmt::format("{} {}: {} on {} from {}",
                        to_lower(acl_word(AclPart::permission, acl.permission)), acl.principal,
                        to_lower(acl_word(AclPart::operation, acl.operation)), resource_of(acl),
                        acl.host == kAnyHost ? "any host" : acl.host);

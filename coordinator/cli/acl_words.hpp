@@ -22,7 +22,7 @@ std::string resource_of(const kafka::Acl& acl);
 // A filter without a user or without resources does not restrict them.
 std::vector<kafka::Acl> filter_acls(std::vector<kafka::Acl> acls, const AclOptions& filter);
 
-// "allow User:alice to read on topic orders from any host"
+// "allow User:alice: read on topic orders from any host"
 std::string describe_acl(const kafka::Acl& acl);
 
 // An array in the format of `ballast export`.

@@ -98,13 +98,11 @@ std::string disks_page(const Json::Value& plan, const Terminal& terminal) {
     return out.empty() ? "no replica has to move to another log directory\n" : out;
 }
 
-std::string moves_page(const Json::Value& plan, bool with_load, const Terminal& terminal) {
+std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
     std::string out;
     if (plan["partitions"].empty() && plan["refused"].empty()) {
-        out = with_load
-                  ? fmt::format("no replica has to move: broker load is {} to {} of the target\n",
-                                percent(plan["before"]["least"]), percent(plan["before"]["most"]))
-                  : "no replica has to move\n";
+        out = fmt::format("no replica has to move: broker load is {} to {} of the target\n",
+                          percent(plan["before"]["least"]), percent(plan["before"]["most"]));
     } else if (plan["refused"].empty()) {
         const auto bytes = plan["bytes"].asInt64();
         out = fmt::format("would reassign {} partitions and copy {}", plan["partitions"].size(),
@@ -113,13 +111,10 @@ std::string moves_page(const Json::Value& plan, bool with_load, const Terminal& 
         if (const auto least = plan["least_bytes"].asInt64(); least > 0 && least <= bytes) {
             out += fmt::format(" (minimum possible: {})", rounded_size(least));
         }
-        out += "\n";
-        if (with_load) {
-            out += fmt::format(
-                "broker load relative to the target: {} to {} now, {} to {} afterwards\n",
-                percent(plan["before"]["least"]), percent(plan["before"]["most"]),
-                percent(plan["after"]["least"]), percent(plan["after"]["most"]));
-        }
+        out +=
+            fmt::format("\nbroker load relative to the target: {} to {} now, {} to {} afterwards\n",
+                        percent(plan["before"]["least"]), percent(plan["before"]["most"]),
+                        percent(plan["after"]["least"]), percent(plan["after"]["most"]));
         if (plan["later"].asInt64() > 0) {
             out += fmt::format(
                 "{} more partitions exceed the limit of one operation; run the rebalance again to "
@@ -129,15 +124,6 @@ std::string moves_page(const Json::Value& plan, bool with_load, const Terminal& 
         out += warning_lines(plan);
     }
     return out + refusal_lines(plan, terminal);
-}
-
-std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
-    return moves_page(plan, true, terminal);
-}
-
-// The coordinator does not compute the broker load for a reassignment file.
-std::string reassignment_file_page(const Json::Value& plan, const Terminal& terminal) {
-    return moves_page(plan, false, terminal);
 }
 
 // The operation's own reassignments make the coordinator refuse another rebalance as not safe.
@@ -201,11 +187,7 @@ int plan_rebalance(const Json::Value& request, OutputFormat output, const Cluste
         return report_error(terminal, answer.error());
     }
     add_to_result(*answer, terminal);
-    print(*answer, output,
-          request.isMember("disks")  ? disks_page
-          : request.isMember("plan") ? reassignment_file_page
-                                     : rebalance_page,
-          terminal);
+    print(*answer, output, request.isMember("disks") ? disks_page : rebalance_page, terminal);
     const auto& refused = (*answer)["refused"];
     if (refused.empty()) {
         return kExitDone;

@@ -158,7 +158,7 @@ int run_certificates(const CertificatesOptions& options, const ClusterChoice& ch
     terminal.write(
         options.authority
             ? in_words(step, *folder)
-            : fmt::format("issued {} new certificates; agents and brokers load them within "
+            : fmt::format("issued {} new certificate(s); agents and brokers load them within "
                           "seconds, without a restart (check with `ballast certificates`)\n",
                           *made));
     auto& result = terminal.result();
@@ -182,6 +182,7 @@ int run_certificates(const CertificatesOptions& options, const ClusterChoice& ch
              {}},
             "run `ballast certificates` to check again");
     }
+    terminal.write("every port presents its current certificate\n");
     return kExitDone;
 }
 
