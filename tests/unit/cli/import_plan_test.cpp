@@ -27,7 +27,7 @@ TEST(ImportPlan, ListsEachQuotaAndAcl) {
               "quota for user <default>, client report: set producer_byte_rate=1024, remove "
               "request_percentage\n"
               "create ACL: allow User:ann: read on topic orders from any host\n"
-              "remove ACL: deny User:bob to alter on cluster from 10.0.0.7\n");
+              "remove ACL: deny User:bob: alter on cluster from 10.0.0.7\n");
     EXPECT_EQ(describe_import({}, {}), "the cluster already matches the file\n");
 }
 
