@@ -26,7 +26,7 @@ TEST(SpareAnswerOf, TheCoordinatorIsAYesOnlyByItsWord) {
         {R"({"answer":"no","blockers":[{"message":"a"},{"message":"b"}]})", Kind::no, "a; b"},
         {R"({"answer":"unknown","blockers":[{"message":"a"}]})", Kind::unknown, "a"},
         {R"({"answer":"perhaps","blockers":[]})", Kind::unknown, ""},
-        {R"({"answer":true})", Kind::unknown, "/answer: a string is wanted"},
+        {R"({"answer":true})", Kind::unknown, "/answer: expected a string"},
     };
     for (const auto& row : kRows) {
         const auto answer = read_spare_answer(parse_json(row.json));

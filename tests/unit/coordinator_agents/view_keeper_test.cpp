@@ -133,7 +133,7 @@ TEST_F(Keeper, AnotherNodesReportIsNoReport) {
     ASSERT_TRUE(eventually([](const auto& view) { return view.nodes[0].heard.has_value(); }));
     run_for(100ms);
     EXPECT_FALSE(keeper_->view().nodes[1].heard);
-    EXPECT_THAT(keeper_->view().nodes[1].silence, HasSubstr("and kafka-0 of cluster"));
+    EXPECT_THAT(keeper_->view().nodes[1].silence, HasSubstr("but it is kafka-0 of cluster"));
 }
 
 TEST_F(Keeper, AServerThatNobodyListensForIsKnownNotToServe) {

@@ -76,7 +76,7 @@ TEST(PerfData, RefusesWhatIsNone) {
 
 TEST(PerfData, RefusesCountersThatPointElsewhere) {
     EXPECT_THAT(refusal(file(number("n", 1), 2)), HasSubstr("it is truncated"));
-    EXPECT_THAT(refusal(file("", 5000)), HasSubstr("5000 counters"));
+    EXPECT_THAT(refusal(file("", 5000)), HasSubstr("too many counters (5000)"));
     const auto with = [](std::size_t at, std::uint64_t value) {
         return refusal(file(number("n", 1).replace(at, 4, little_endian(value, 4)), 1));
     };

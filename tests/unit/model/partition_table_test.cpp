@@ -71,7 +71,7 @@ TEST(PartitionTable, RefusesWhatCannotBe) {
     for (std::int32_t id = 0; id < 65534; ++id) {
         builder.add_broker(id);
     }
-    EXPECT_THAT(error(partition(3, {70000, 70001}, {}, -1)), HasSubstr("more than 65535"));
+    EXPECT_THAT(error(partition(3, {70000, 70001}, {}, -1)), HasSubstr("above 65535"));
     EXPECT_EQ(std::move(builder).build().partitions(), 0U);
 }
 
