@@ -96,8 +96,7 @@ int main(int argc, char** argv) {
         if (texts.contains(word) && i + 1 < argc) {
             *texts.at(word) = value;
         } else if (!numbers.contains(word) || !take_number(value, *numbers.at(word))) {
-            fprintf(stderr, "ballast-init: unknown option or invalid value for '%s'\n%s",
-                    word.c_str(), kUsage);
+            fprintf(stderr, "ballast-init: invalid argument '%s'\n%s", word.c_str(), kUsage);
             return 2;
         }
     }
