@@ -7,6 +7,7 @@
 #include "common/marked_text.hpp"
 #include "common/properties.hpp"
 #include "common/utf8.hpp"
+#include "coordinator/cli/balance_requests.hpp"
 #include "coordinator/cli/cluster/document_file.hpp"
 #include "coordinator/cli/cluster/exit_codes.hpp"
 #include "coordinator/cli/commands.hpp"
@@ -37,13 +38,6 @@ Result<ImportedProperties> read_properties_file(const std::filesystem::path& fil
                                                    : ": the file is YAML, not a properties file"));
     }
     return properties;
-}
-
-void record_list(Terminal& terminal, const char* member, const std::vector<std::string>& lines) {
-    auto& list = terminal.result()[member] = Json::arrayValue;
-    for (const auto& line : lines) {
-        list.append(line);
-    }
 }
 
 void print_list(Terminal& terminal, std::string_view title, const std::vector<std::string>& lines) {
@@ -94,9 +88,9 @@ int run_config_import(const ConfigImportOptions& options, Terminal& terminal) {
     }
     terminal.result()["configuration"] = text;
     terminal.result()["valid"] = reading.has_value();
-    record_list(terminal, "omitted", imported.left_out);
-    record_list(terminal, "review", to_look_at);
-    record_list(terminal, "warnings", imported.warnings);
+    terminal.result()["omitted"] = json_names(imported.left_out);
+    terminal.result()["review"] = json_names(to_look_at);
+    terminal.result()["warnings"] = json_names(imported.warnings);
     return reading ? kExitDone
                    : report_error(terminal, {ErrorKind::invalid,
                                              "the imported cluster configuration is not valid yet; "

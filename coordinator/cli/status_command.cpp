@@ -80,7 +80,7 @@ ClusterStatus without_memory(ClusterStatus status) {
 // One look of many, where it is not redrawn; a table with its time.
 std::string appended(const ClusterStatus& status, OutputFormat format, const Terminal& terminal,
                      WallTime now) {
-    if (format == OutputFormat::json || format == OutputFormat::yaml) {
+    if (is_structured(format)) {
         return stream_item(to_answer(status), format);
     }
     return to_rfc3339(now) + '\n' + render_status(status, format, terminal, now) + '\n';
