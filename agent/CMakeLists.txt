@@ -2,9 +2,12 @@ ballast_add_folders(init config extensions secrets logs events health recovery f
   metrics relay canary api)
 
 ballast_executable(ballast-agent IO
-  SOURCES agent.cpp agent_upgrade.cpp agent_view.cpp args.cpp ask_coordinator.cpp birth_question.cpp broker_rack.cpp check_verb.cpp dead_broker.cpp departure.cpp exit_inquiry.cpp health_watch.cpp init_reports.cpp journal_keeper.cpp jvm_watch.cpp listener_renewal.cpp served_node.cpp
-    log_intake.cpp main.cpp offered_document.cpp probe_port.cpp probe_verb.cpp running_watch.cpp servers.cpp start_sequence.cpp
-    verbs.cpp
-    controller_only_verb.cpp shutdown_without_quorum.cpp
+  SOURCES agent.cpp agent_upgrade.cpp agent_view.cpp dead_broker.cpp init_reports.cpp
+    journal_keeper.cpp main.cpp probe_port.cpp served_node.cpp servers.cpp commands/args.cpp
+    commands/check_verb.cpp commands/controller_only_verb.cpp commands/probe_verb.cpp
+    commands/verbs.cpp start/ask_coordinator.cpp start/birth_question.cpp start/broker_rack.cpp
+    start/offered_document.cpp start/start_sequence.cpp stop/departure.cpp
+    stop/shutdown_without_quorum.cpp watch/exit_inquiry.cpp watch/health_watch.cpp
+    watch/jvm_watch.cpp watch/listener_renewal.cpp watch/log_intake.cpp watch/running_watch.cpp
   DEPS ballast_agent_api ballast_agent_archive ballast_agent_canary ballast_agent_container_log ballast_agent_facts ballast_agent_facts_zookeeper
     ballast_agent_recovery ballast_agent_secret_stores ballast_agent_upgrade ballast_init_client ballast_tls ballast_web_config CLI11::CLI11)

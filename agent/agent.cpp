@@ -9,19 +9,19 @@
 #include <boost/asio/detached.hpp>
 #include <boost/asio/post.hpp>
 
-#include "agent/ask_coordinator.hpp"
-#include "agent/departure.hpp"
 #include "agent/facts/deregistration.hpp"
 #include "agent/facts/disk_reserve.hpp"
 #include "agent/init_reports.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
 #include "agent/recovery/conditions.hpp"
-#include "agent/shutdown_without_quorum.hpp"
-#include "agent/start_sequence.hpp"
-#include "common/bytes.hpp"
-#include "common/files.hpp"
-#include "common/roles.hpp"
+#include "agent/start/ask_coordinator.hpp"
+#include "agent/start/start_sequence.hpp"
+#include "agent/stop/departure.hpp"
+#include "agent/stop/shutdown_without_quorum.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::agent {

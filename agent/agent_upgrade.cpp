@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "agent/upgrade/staged_binary.hpp"
-#include "common/blocking.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 

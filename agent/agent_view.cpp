@@ -1,7 +1,7 @@
 // What the agent tells of its node, and of the agent before it.
 #include "agent/agent.hpp"
-#include "common/process_identity.hpp"
-#include "common/roles.hpp"
+#include "common/base/process_identity.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 namespace {

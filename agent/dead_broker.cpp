@@ -1,8 +1,8 @@
 // What an agent does for clients once its broker is dead.
 #include "agent/agent.hpp"
 #include "agent/facts/deregistration.hpp"
-#include "common/blocking.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <sys/wait.h>
 
-#include "common/process_identity.hpp"
+#include "common/base/process_identity.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "agent/node/node.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/init_protocol/protocol.hpp"
 
 namespace ballast::agent {

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "agent/node/journal.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

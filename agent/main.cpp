@@ -1,4 +1,4 @@
-#include "agent/args.hpp"
+#include "agent/commands/args.hpp"
 
 int main(int argc, char** argv) {
     const auto verb = ballast::agent::parse_arguments(argc, argv);

@@ -6,9 +6,9 @@
 #include "agent/facts/disk_reserve.hpp"
 #include "agent/node/next_document.hpp"
 #include "agent/node/preparation.hpp"
-#include "agent/start_sequence.hpp"
-#include "common/blocking.hpp"
-#include "common/files.hpp"
+#include "agent/start/start_sequence.hpp"
+#include "common/base/files.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 

@@ -4,7 +4,7 @@
 #include <boost/asio/detached.hpp>
 #include <utility>
 
-#include "agent/listener_renewal.hpp"
+#include "agent/watch/listener_renewal.hpp"
 #include "common/tls/node_files.hpp"
 
 namespace ballast::agent {

@@ -11,9 +11,9 @@
 #include "agent/api/routes.hpp"
 #include "agent/probe_port.hpp"
 #include "agent/recovery/finding.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/http/server.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
 #include "common/tls/renewal.hpp"
 #include "common/web_config/guarded_server.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "common/version.hpp"
+#include "common/base/version.hpp"
 
 namespace ballast::coordinator {
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "coordinator/platform/time_window.hpp"
+#include "coordinator/platform/kubernetes/time_window.hpp"
 
 namespace ballast::coordinator {
 

@@ -11,11 +11,11 @@
 #include <iterator>
 #include <utility>
 
-#include "common/address.hpp"
-#include "common/blocking.hpp"
+#include "common/base/json.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
-#include "common/ports.hpp"
+#include "common/net/address.hpp"
+#include "common/net/blocking.hpp"
 #include "common/tls/renewal.hpp"
 #include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/agents/relay_channel.hpp"

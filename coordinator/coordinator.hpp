@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/http/server.hpp"
 #include "common/init_protocol/init_client.hpp"
 #include "common/tls/context.hpp"

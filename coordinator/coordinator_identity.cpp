@@ -2,8 +2,8 @@
 
 #include <json/value.h>
 
-#include "common/address.hpp"
-#include "common/json.hpp"
+#include "common/base/json.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::coordinator {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "common/cluster_nodes.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/cluster_nodes.hpp"
 
 namespace ballast::coordinator {
 

@@ -4,8 +4,8 @@
 
 #include <fstream>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::coordinator {
 void EventLog::add(WallTime at, const std::string& message) const {

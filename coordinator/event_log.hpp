@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <string>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::coordinator {
 

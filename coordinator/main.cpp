@@ -4,15 +4,15 @@
 
 #include <cstdio>
 
-#include "common/address.hpp"
-#include "common/core_dumps.hpp"
-#include "common/files.hpp"
-#include "common/text.hpp"
-#include "common/version.hpp"
+#include "common/base/core_dumps.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
+#include "common/base/version.hpp"
+#include "common/net/address.hpp"
 #include "coordinator/args.hpp"
 #include "coordinator/coordinator.hpp"
-#include "coordinator/platform/kubernetes_platform.hpp"
-#include "coordinator/platform/local_platform.hpp"
+#include "coordinator/platform/kubernetes/kubernetes_platform.hpp"
+#include "coordinator/platform/local/local_platform.hpp"
 
 namespace {
 

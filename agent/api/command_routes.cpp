@@ -8,8 +8,8 @@
 
 #include "agent/facts/ensemble_facts.hpp"
 #include "agent/health/last_look.hpp"
-#include "common/blocking.hpp"
 #include "common/http/envelope.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -7,10 +7,10 @@
 #include "agent/node/controller_retirement.hpp"
 #include "agent/node/preparation.hpp"
 #include "agent/relay/former_controllers.hpp"
-#include "common/blocking.hpp"
+#include "common/base/json.hpp"
 #include "common/document/migration.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <json/value.h>
 
+#include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -12,9 +12,9 @@
 #include "agent/metrics/collection/rule_trial.hpp"
 #include "agent/metrics/rules/object_name_pattern.hpp"
 #include "agent/relay/turns.hpp"
-#include "common/blocking.hpp"
+#include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
-#include "common/text.hpp"
+#include "common/net/blocking.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::agent {

@@ -8,10 +8,10 @@
 #include "agent/archive/class_path.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
-#include "common/blocking.hpp"
+#include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
 #include "common/kafka/stored_metadata.hpp"
-#include "common/text.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 namespace {

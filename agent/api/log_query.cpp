@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "common/text.hpp"
-#include "common/units.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "agent/logs/log_filter.hpp"
-#include "common/clock.hpp"
-#include "common/result.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

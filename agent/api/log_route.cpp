@@ -9,7 +9,7 @@
 
 #include "agent/api/log_query.hpp"
 #include "agent/logs/log_reader.hpp"
-#include "common/blocking.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 namespace {

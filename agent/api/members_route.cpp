@@ -7,9 +7,9 @@
 #include "agent/node/accepted_document.hpp"
 #include "agent/relay/membership_change.hpp"
 #include "common/agent_api/ensemble.hpp"
-#include "common/blocking.hpp"
+#include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "agent/metrics/exposition/gzip.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 
 #include "agent/api/metrics_body.hpp"
 #include "agent/metrics/exposition/gzip.hpp"
-#include "common/blocking.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 

@@ -5,8 +5,8 @@
 #include "agent/facts/log_dir.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
-#include "common/blocking.hpp"
 #include "common/http/envelope.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -13,8 +13,8 @@
 #include "agent/api/metrics_routes.hpp"
 #include "agent/api/partition_logs_route.hpp"
 #include "agent/relay/relay_routes.hpp"
+#include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
 
 namespace ballast::agent {
 namespace {

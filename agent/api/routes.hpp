@@ -11,11 +11,11 @@
 #include "agent/metrics/agent_metrics.hpp"
 #include "agent/metrics/collection/collector.hpp"
 #include "agent/node/node.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
+#include "common/cluster/node_folder.hpp"
 #include "common/document/document.hpp"
 #include "common/http/router.hpp"
 #include "common/http/server.hpp"
-#include "common/node_folder.hpp"
 
 namespace ballast::agent {
 

@@ -6,7 +6,7 @@
 #include <chrono>
 
 #include "agent/metrics/exposition/text_writer.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

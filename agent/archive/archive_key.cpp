@@ -7,8 +7,8 @@
 #include <cerrno>
 #include <utility>
 
-#include "common/bytes.hpp"
-#include "common/files.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -15,9 +15,9 @@
 #include "agent/archive/class_path.hpp"
 #include "agent/archive/scratch_node.hpp"
 #include "agent/health/probe.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "common/document/document.hpp"
-#include "common/files.hpp"
-#include "common/text.hpp"
 
 namespace ballast::agent {
 namespace {

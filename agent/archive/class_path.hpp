@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "common/result.hpp"
-#include "common/roles.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 

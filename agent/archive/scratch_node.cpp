@@ -11,10 +11,10 @@
 
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
-#include "common/bytes.hpp"
-#include "common/files.hpp"
-#include "common/replication_password.hpp"
-#include "common/roles.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 

@@ -8,7 +8,7 @@
 
 #include "agent/archive/archive_maker.hpp"
 #include "agent/process/short_process.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

@@ -10,15 +10,15 @@
 #include "agent/canary/canary_topic.hpp"
 #include "agent/config/listener_security.hpp"
 #include "agent/facts/cluster_facts.hpp"
-#include "common/address.hpp"
+#include "common/base/files.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
 #include "common/document/brokers_listeners.hpp"
-#include "common/files.hpp"
 #include "common/kafka/broker_client.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/topic_admin.hpp"
-#include "common/properties.hpp"
-#include "common/run_here.hpp"
-#include "common/text.hpp"
+#include "common/net/address.hpp"
+#include "common/net/run_here.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -12,11 +12,11 @@
 #include <thread>
 
 #include "common/agent_api/node_report.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_folder.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/judge/paced_producer.hpp"
-#include "common/node_folder.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <map>
 
+#include "common/base/text.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/describe_configs.hpp"
-#include "common/text.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "agent/relay/broker_login.hpp"
+#include "common/base/result.hpp"
 #include "common/kafka/metadata.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/text.hpp"
 
 namespace ballast::agent {
 namespace {

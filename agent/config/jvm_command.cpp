@@ -8,12 +8,12 @@
 
 #include "agent/config/listener_security.hpp"
 #include "agent/config/zookeeper_security.hpp"
-#include "common/address.hpp"
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/jvm_options/shell_words.hpp"
-#include "common/text.hpp"
-#include "common/units.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "agent/config/node_paths.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

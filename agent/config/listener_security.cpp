@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
+#include "common/base/text.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/replication_password.hpp"
-#include "common/text.hpp"
 
 namespace ballast::agent {
 namespace {

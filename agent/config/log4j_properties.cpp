@@ -7,7 +7,7 @@
 #include <span>
 #include <string_view>
 
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -1,7 +1,7 @@
 #include "agent/config/members_file.hpp"
 
 #include "agent/config/zookeeper_config.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 

@@ -1,8 +1,8 @@
 #include "agent/config/memory_limit.hpp"
 
 #include "agent/config/memory_groups.hpp"
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

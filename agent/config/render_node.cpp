@@ -5,7 +5,7 @@
 #include "agent/config/listener_security.hpp"
 #include "agent/config/log4j_properties.hpp"
 #include "agent/config/zookeeper_config.hpp"
-#include "common/properties.hpp"
+#include "common/base/properties.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -8,8 +8,8 @@
 #include "agent/config/node_paths.hpp"
 #include "agent/config/rendered_file.hpp"
 #include "agent/config/server_properties.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "common/files.hpp"
-#include "common/result.hpp"
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

@@ -7,14 +7,14 @@
 #include "agent/config/internal_topics.hpp"
 #include "agent/config/listener_security.hpp"
 #include "agent/config/zookeeper_security.hpp"
-#include "common/address.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/config_values.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/ports.hpp"
-#include "common/properties.hpp"
-#include "common/text.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::agent {
 namespace {

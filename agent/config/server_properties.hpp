@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "agent/config/node_paths.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -5,11 +5,11 @@
 #include <map>
 
 #include "agent/config/zookeeper_security.hpp"
-#include "common/address.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/document/role_settings.hpp"
-#include "common/ports.hpp"
-#include "common/properties.hpp"
-#include "common/text.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::agent {
 

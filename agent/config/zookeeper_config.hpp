@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "agent/config/node_paths.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -5,10 +5,10 @@
 
 #include <array>
 
-#include "common/address.hpp"
-#include "common/base64.hpp"
-#include "common/ports.hpp"
-#include "common/roles.hpp"
+#include "common/base/base64.hpp"
+#include "common/cluster/ports.hpp"
+#include "common/cluster/roles.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::agent {
 

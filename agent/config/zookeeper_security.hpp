@@ -7,8 +7,8 @@
 #include <string_view>
 
 #include "agent/config/listener_security.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::agent {
 

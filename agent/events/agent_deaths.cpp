@@ -5,7 +5,7 @@
 
 #include <utility>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent {
 namespace {

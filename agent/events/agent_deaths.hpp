@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <string>
 
-#include "common/clock.hpp"
-#include "common/files.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 

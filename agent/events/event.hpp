@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "agent/logs/log_store.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent {
 

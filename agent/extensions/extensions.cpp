@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string_view>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/time_left.hpp"
 #include "common/kafka/connection.hpp"
-#include "common/time_left.hpp"
 
 namespace ballast::agent {
 namespace {

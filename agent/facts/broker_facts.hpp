@@ -11,10 +11,10 @@
 
 #include "agent/recovery/start_facts.hpp"
 #include "agent/relay/peer_login.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/kafka/describe_quorum.hpp"
 #include "common/kafka/metadata.hpp"
 #include "common/kafka/missing_replicas.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::agent {
 

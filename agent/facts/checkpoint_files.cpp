@@ -4,8 +4,8 @@
 #include <array>
 
 #include "agent/facts/log_dir.hpp"
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "agent/facts/partition_states.hpp"
 #include "agent/relay/zookeeper_login.hpp"
-#include "common/clock.hpp"
-#include "common/time_left.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/time_left.hpp"
 
 namespace ballast::agent {
 namespace {

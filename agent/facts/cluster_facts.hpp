@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "agent/recovery/start_facts.hpp"
-#include "common/node_identity.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent {
 namespace {

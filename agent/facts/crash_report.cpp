@@ -7,7 +7,7 @@
 #include <fstream>
 #include <string>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

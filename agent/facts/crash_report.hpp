@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "agent/recovery/exit_facts.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent {
 

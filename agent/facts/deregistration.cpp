@@ -11,10 +11,10 @@
 
 #include "agent/facts/partition_states.hpp"
 #include "agent/relay/zookeeper_login.hpp"
-#include "common/process_identity.hpp"
-#include "common/properties.hpp"
-#include "common/text.hpp"
-#include "common/time_left.hpp"
+#include "common/base/process_identity.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
+#include "common/base/time_left.hpp"
 
 namespace ballast::agent {
 namespace {

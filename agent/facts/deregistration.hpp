@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "common/text.hpp"
-#include "common/units.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast::agent {
 namespace {

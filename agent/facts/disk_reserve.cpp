@@ -12,7 +12,7 @@
 #include "agent/facts/disk_space.hpp"
 #include "agent/facts/durable_folder.hpp"
 #include "agent/recovery/disk_room.hpp"
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -7,7 +7,7 @@
 #include <span>
 
 #include "agent/recovery/start_facts.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "agent/recovery/start_facts.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 #include <chrono>
 
 #include "agent/recovery/start_facts.hpp"
-#include "common/node_identity.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "agent/recovery/start_facts.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 

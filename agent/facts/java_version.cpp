@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -6,10 +6,10 @@
 
 #include "agent/facts/disk_space.hpp"
 #include "agent/facts/other_process.hpp"
-#include "common/files.hpp"
-#include "common/partition_name.hpp"
-#include "common/properties.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/partition_name.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -17,11 +17,11 @@
 #include "agent/facts/other_process.hpp"
 #include "agent/facts/taken_ports.hpp"
 #include "agent/facts/zookeeper_dir.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/role_settings.hpp"
-#include "common/roles.hpp"
-#include "common/text.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "agent/facts/command_line.hpp"
 #include "agent/facts/descriptor.hpp"
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "common/zookeeper/messages.hpp"
 
 namespace ballast::agent {

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/process_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/process_identity.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "agent/recovery/start_facts.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent {
 

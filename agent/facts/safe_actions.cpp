@@ -16,7 +16,7 @@ extern "C" {  // glibc 2.36 forgets to say so
 #include "agent/facts/durable_folder.hpp"
 #include "agent/facts/full_disk.hpp"
 #include "agent/facts/zookeeper_dir.hpp"
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "agent/config/node_paths.hpp"
 #include "agent/recovery/condition.hpp"
-#include "common/clock.hpp"
-#include "common/files.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 

@@ -7,7 +7,7 @@
 #include "agent/facts/descriptor.hpp"
 #include "agent/facts/other_process.hpp"
 #include "agent/facts/socket_owner.hpp"
-#include "common/address.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::agent {
 namespace {

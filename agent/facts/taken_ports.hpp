@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "agent/recovery/start_facts.hpp"
-#include "common/ports.hpp"
+#include "common/cluster/ports.hpp"
 
 namespace ballast::agent {
 

@@ -6,8 +6,8 @@
 #include <charconv>
 
 #include "agent/facts/disk_space.hpp"
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include "agent/relay/peer_login.hpp"
-#include "common/address.hpp"
-#include "common/deadline.hpp"
 #include "common/kafka/connection.hpp"
 #include "common/kafka/describe_quorum.hpp"
+#include "common/net/address.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::agent {
 

@@ -14,7 +14,7 @@
 
 #include "agent/jmx/jmx_client.hpp"
 #include "common/agent_api/node_report.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent {
 

@@ -8,9 +8,9 @@
 
 #include "agent/config/listener_security.hpp"
 #include "agent/relay/broker_login.hpp"
-#include "common/address.hpp"
-#include "common/deadline.hpp"
 #include "common/kafka/connection.hpp"
+#include "common/net/address.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::agent {
 

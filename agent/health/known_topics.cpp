@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 

@@ -12,8 +12,8 @@
 #include "agent/health/readiness.hpp"
 #include "agent/node/journal.hpp"
 #include "agent/recovery/finding.hpp"
-#include "common/clock.hpp"
-#include "common/process_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/process_identity.hpp"
 
 namespace ballast::agent {
 

@@ -8,7 +8,7 @@
 #include "agent/health/jvm_figures.hpp"
 #include "agent/jmx/jmx_client.hpp"
 #include "agent/recovery/start_facts.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

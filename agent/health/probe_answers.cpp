@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast::agent {
 namespace {

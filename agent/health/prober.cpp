@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent {
 

@@ -1,6 +1,6 @@
 #include "agent/health/readiness.hpp"
 
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 

@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/kafka/metadata.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
 #include "common/zookeeper/server_status.hpp"
 
 namespace ballast::agent {

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "agent/relay/zookeeper_login.hpp"
-#include "common/clock.hpp"
-#include "common/time_left.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/time_left.hpp"
 
 namespace ballast::agent {
 

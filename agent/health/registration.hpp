@@ -7,7 +7,7 @@
 #include <functional>
 
 #include "agent/health/readiness.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

@@ -7,9 +7,9 @@
 
 #include "agent/relay/broker_login.hpp"
 #include "agent/relay/zookeeper_login.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/time_left.hpp"
 #include "common/kafka/metadata.hpp"
-#include "common/time_left.hpp"
 
 namespace ballast::agent {
 

@@ -5,8 +5,8 @@
 #include <chrono>
 
 #include "agent/health/known_topics.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "agent/relay/zookeeper_login.hpp"
-#include "common/address.hpp"
+#include "common/net/address.hpp"
 #include "common/zookeeper/four_letter_word.hpp"
 
 namespace ballast::agent {

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "agent/logs/log_entry.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent {
 

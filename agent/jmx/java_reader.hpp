@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "agent/jmx/java_graph.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent::jmx {
 

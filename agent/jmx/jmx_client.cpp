@@ -14,7 +14,7 @@
 #include "agent/jmx/perf_data.hpp"
 #include "agent/jmx/rmi_stub.hpp"
 #include "agent/jmx/to_value.hpp"
-#include "common/deadline.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::agent::jmx {
 

@@ -21,7 +21,7 @@
 #include "agent/jmx/object_name.hpp"
 #include "agent/jmx/requests.hpp"
 #include "agent/jmx/value.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent::jmx {
 

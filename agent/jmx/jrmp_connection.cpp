@@ -15,9 +15,9 @@
 #include <vector>
 
 #include "agent/jmx/requests.hpp"
-#include "common/await.hpp"
-#include "common/deadline.hpp"
-#include "common/transport_error.hpp"
+#include "common/net/await.hpp"
+#include "common/net/deadline.hpp"
+#include "common/net/transport_error.hpp"
 
 namespace ballast::agent::jmx {
 

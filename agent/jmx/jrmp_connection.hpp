@@ -16,7 +16,7 @@
 
 #include "agent/jmx/java_graph.hpp"
 #include "agent/jmx/java_reader.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent::jmx {
 

@@ -8,7 +8,7 @@
 #include "agent/jmx/java_graph.hpp"
 #include "agent/jmx/object_name.hpp"
 #include "agent/jmx/value.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent::jmx {
 

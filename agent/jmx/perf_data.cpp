@@ -11,7 +11,7 @@
 #include <cstring>
 #include <optional>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent::jmx {
 namespace {

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <variant>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent::jmx {
 

@@ -9,7 +9,7 @@
 
 #include "agent/jmx/java_graph.hpp"
 #include "agent/jmx/requests.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent::jmx {
 

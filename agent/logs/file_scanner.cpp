@@ -6,8 +6,8 @@
 #include <cerrno>
 #include <utility>
 
-#include "common/files.hpp"
-#include "common/utf8.hpp"
+#include "common/base/files.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent {
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "agent/logs/log_parser.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "agent/logs/log_line.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent {
 

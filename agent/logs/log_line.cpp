@@ -4,7 +4,7 @@
 #include <chrono>
 #include <string>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 

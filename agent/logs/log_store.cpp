@@ -9,7 +9,7 @@
 #include <cerrno>
 #include <system_error>
 
-#include "common/utf8.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent {
 

@@ -7,7 +7,7 @@
 #include <prometheus/text_serializer.h>
 
 #include "agent/node/state_machine.hpp"
-#include "common/process_identity.hpp"
+#include "common/base/process_identity.hpp"
 
 namespace ballast::agent {
 namespace {

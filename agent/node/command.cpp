@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "agent/node/journal.hpp"
 #include "common/agent_api/command.hpp"
-#include "common/clock.hpp"
-#include "common/result.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

@@ -1,6 +1,6 @@
 #include "agent/node/controller_retirement.hpp"
 
-#include "common/partition_name.hpp"
+#include "common/cluster/partition_name.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/node_folder.hpp"
 #include "common/kafka/partition_epochs.hpp"
-#include "common/node_folder.hpp"
 
 namespace ballast::agent {
 

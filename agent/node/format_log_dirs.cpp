@@ -7,11 +7,11 @@
 
 #include "agent/config/server_properties.hpp"
 #include "agent/facts/log_dir.hpp"
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
+#include "common/cluster/partition_name.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/kafka/first_snapshot.hpp"
-#include "common/partition_name.hpp"
-#include "common/ports.hpp"
 
 namespace ballast::agent {
 namespace {

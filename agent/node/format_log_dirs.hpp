@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/files.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -8,10 +8,10 @@
 #include "agent/archive/class_path.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/machine_rack.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/files.hpp"
-#include "common/replication_password.hpp"
 
 namespace ballast::agent {
 namespace {

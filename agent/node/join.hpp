@@ -5,10 +5,10 @@
 #include <filesystem>
 #include <string>
 
-#include "common/cluster_nodes.hpp"
-#include "common/files.hpp"
-#include "common/node_folder.hpp"
-#include "common/result.hpp"
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/cluster_nodes.hpp"
+#include "common/cluster/node_folder.hpp"
 
 namespace ballast::agent {
 

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "common/bytes.hpp"
-#include "common/json.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent {
 namespace {

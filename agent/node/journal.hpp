@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "agent/node/node_report.hpp"
-#include "common/files.hpp"
-#include "common/result.hpp"
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

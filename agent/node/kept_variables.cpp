@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "common/base/files.hpp"
 #include "common/document/role_settings.hpp"
-#include "common/files.hpp"
 #include "common/jvm_options/blind_options.hpp"
 
 namespace ballast::agent {

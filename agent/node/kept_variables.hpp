@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "agent/recovery/finding.hpp"
+#include "common/cluster/node_folder.hpp"
 #include "common/document/document.hpp"
 #include "common/jvm_options/variables.hpp"
-#include "common/node_folder.hpp"
 
 namespace ballast::agent {
 

@@ -9,10 +9,10 @@
 
 #include "agent/facts/log_dir.hpp"
 #include "agent/node/accepted_document.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/cluster/partition_name.hpp"
 #include "common/document/checks.hpp"
-#include "common/files.hpp"
-#include "common/json.hpp"
-#include "common/partition_name.hpp"
 
 namespace ballast::agent {
 namespace {

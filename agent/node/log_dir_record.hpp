@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "agent/recovery/start_facts.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_folder.hpp"
 #include "common/document/document.hpp"
-#include "common/node_folder.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

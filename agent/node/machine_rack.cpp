@@ -2,7 +2,7 @@
 
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
-#include "common/files.hpp"
-#include "common/node_folder.hpp"
-#include "common/result.hpp"
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_folder.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent {
 namespace {

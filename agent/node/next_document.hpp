@@ -5,10 +5,10 @@
 #include <string>
 
 #include "agent/recovery/exit_facts.hpp"
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_folder.hpp"
 #include "common/document/document.hpp"
-#include "common/files.hpp"
-#include "common/node_folder.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

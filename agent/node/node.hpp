@@ -17,9 +17,9 @@
 #include "agent/node/state_machine.hpp"
 #include "agent/node/stop_ladder.hpp"
 #include "agent/recovery/condition.hpp"
-#include "common/clock.hpp"
-#include "common/metadata_from.hpp"
-#include "common/process_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/process_identity.hpp"
+#include "common/cluster/metadata_from.hpp"
 
 namespace ballast::agent {
 

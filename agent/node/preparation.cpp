@@ -20,12 +20,12 @@
 #include "agent/node/machine_rack.hpp"
 #include "agent/secrets/agent_credentials.hpp"
 #include "agent/secrets/listener_secrets.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/plugins.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/role_settings.hpp"
-#include "common/plugins.hpp"
-#include "common/replication_password.hpp"
-#include "common/roles.hpp"
-#include "common/text.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -10,10 +10,10 @@
 #include "agent/config/node_paths.hpp"
 #include "agent/config/render_node.hpp"
 #include "agent/node/node.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_folder.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_folder.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

@@ -5,8 +5,8 @@
 #include "agent/node/format_log_dirs.hpp"
 #include "agent/node/log_dir_record.hpp"
 #include "agent/node/preparation.hpp"
-#include "common/files.hpp"
-#include "common/replication_password.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/replication_password.hpp"
 
 namespace ballast::agent {
 
@@ -37,7 +37,7 @@ Result<void> prepare_kafka_volume(const document::Document& document, const Node
 
 // As at the last start, whatever has come since: the other brokers run, and they would not change
 // with this one. Only `ballast up`, when it finds no broker running, makes all of them read the
-// choice again (coordinator/cli/cluster/replication_choice.cpp).
+// choice again (coordinator/state/replication_choice.cpp).
 ReplicationSecurity present_replication(const NodeFolder& folders) {
     const auto last = read_file(folders.config() / "server.properties");
     if (const auto known = last ? replication_in(*last) : std::nullopt) {

@@ -6,8 +6,8 @@
 #include "agent/config/members_file.hpp"
 #include "agent/config/zookeeper_config.hpp"
 #include "agent/node/preparation.hpp"
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

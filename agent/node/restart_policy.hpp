@@ -6,7 +6,7 @@
 #include <string>
 
 #include "agent/node/journal.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

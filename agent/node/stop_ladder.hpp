@@ -5,8 +5,8 @@
 #include <chrono>
 #include <optional>
 
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -12,7 +12,7 @@
 #include <boost/process/v2/process.hpp>
 #include <boost/process/v2/stdio.hpp>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "agent/recovery/log_text.hpp"
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 

@@ -13,7 +13,7 @@
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/log_text.hpp"
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 namespace config_refused {

@@ -17,7 +17,7 @@
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/disk_room.hpp"
 #include "agent/recovery/log_text.hpp"
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 namespace disk_nearly_full {

@@ -10,7 +10,7 @@
 
 #include "agent/logs/log_entry.hpp"
 #include "agent/recovery/finding.hpp"
-#include "common/node_identity.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -12,7 +12,7 @@
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/log_text.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace jute_maxbuffer {

@@ -8,7 +8,7 @@
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/jvm_refusal.hpp"
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 namespace jvm_option_refused {

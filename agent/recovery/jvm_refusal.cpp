@@ -8,8 +8,8 @@
 #include <ranges>
 
 #include "agent/recovery/log_text.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent {
 namespace {

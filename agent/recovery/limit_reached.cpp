@@ -10,7 +10,7 @@
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/log_text.hpp"
-#include "common/memory_maps.hpp"
+#include "common/base/memory_maps.hpp"
 
 namespace ballast::agent {
 namespace limit_reached {

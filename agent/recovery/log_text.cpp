@@ -5,8 +5,8 @@
 #include <optional>
 #include <ranges>
 
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent {
 namespace {

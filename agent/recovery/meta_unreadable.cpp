@@ -9,7 +9,7 @@
 #include <algorithm>
 
 #include "agent/recovery/all_conditions.hpp"
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 namespace meta_unreadable {

@@ -10,7 +10,7 @@
 #include <algorithm>
 
 #include "agent/recovery/all_conditions.hpp"
-#include "common/ports.hpp"
+#include "common/cluster/ports.hpp"
 
 namespace ballast::agent {
 namespace orphan_jvm {

@@ -16,7 +16,7 @@
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/jvm_refusal.hpp"
 #include "agent/recovery/log_text.hpp"
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
 namespace port_taken {

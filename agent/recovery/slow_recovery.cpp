@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "agent/recovery/all_conditions.hpp"
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast::agent {
 namespace slow_recovery {

@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
-#include "common/process_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/process_identity.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent {
 

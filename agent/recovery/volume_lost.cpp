@@ -11,7 +11,7 @@
 #include <algorithm>
 
 #include "agent/recovery/all_conditions.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace volume_lost {

@@ -15,7 +15,7 @@
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/log_text.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace zookeeper_unreachable {

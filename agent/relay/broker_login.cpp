@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "agent/config/server_properties.hpp"
-#include "common/address.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::agent {
 

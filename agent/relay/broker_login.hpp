@@ -7,10 +7,10 @@
 #include <filesystem>
 #include <string>
 
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/kafka/connection.hpp"
-#include "common/node_identity.hpp"
-#include "common/ports.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

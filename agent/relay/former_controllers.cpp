@@ -7,8 +7,8 @@
 #include <array>
 
 #include "agent/relay/zookeeper_login.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "agent/relay/allowed_apis.hpp"
-#include "common/deadline.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::agent {
 

@@ -9,8 +9,8 @@
 
 #include "agent/relay/broker_login.hpp"
 #include "agent/relay/turns.hpp"
+#include "common/base/result.hpp"
 #include "common/http/message.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

@@ -4,7 +4,7 @@
 
 #include "agent/config/zookeeper_security.hpp"
 #include "agent/relay/zookeeper_login.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 

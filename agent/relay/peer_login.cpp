@@ -4,11 +4,11 @@
 
 #include "agent/config/listener_security.hpp"
 #include "agent/secrets/agent_credentials.hpp"
-#include "common/clock.hpp"
-#include "common/files.hpp"
-#include "common/replication_password.hpp"
-#include "common/text.hpp"
-#include "common/time_left.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
+#include "common/base/time_left.hpp"
+#include "common/cluster/replication_password.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <string>
 
+#include "common/cluster/node_folder.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/kafka/connection.hpp"
-#include "common/node_folder.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::agent {
 

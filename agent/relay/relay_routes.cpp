@@ -10,8 +10,8 @@
 #include "agent/relay/zookeeper_login.hpp"
 #include "agent/relay/zookeeper_relay.hpp"
 #include "common/agent_api/node_report.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/http/envelope.hpp"
-#include "common/ports.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <vector>
 
+#include "common/cluster/node_identity.hpp"
 #include "common/http/router.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <deque>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

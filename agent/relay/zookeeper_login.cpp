@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "agent/config/zookeeper_security.hpp"
-#include "common/address.hpp"
-#include "common/files.hpp"
-#include "common/ports.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/ports.hpp"
+#include "common/net/address.hpp"
 #include "common/zookeeper/four_letter_word.hpp"
 
 namespace ballast::agent {

@@ -6,8 +6,8 @@
 #include <chrono>
 #include <string>
 
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/zookeeper/server_status.hpp"
 #include "common/zookeeper/session.hpp"
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "common/zookeeper/server_status.hpp"
 
 namespace ballast::agent {

@@ -14,10 +14,10 @@
 #include "agent/config/listener_security.hpp"
 #include "agent/config/zookeeper_security.hpp"
 #include "agent/extensions/extensions.hpp"
-#include "common/bytes.hpp"
-#include "common/files.hpp"
-#include "common/replication_password.hpp"
-#include "common/text.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/replication_password.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "common/bytes.hpp"
-#include "common/files.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -8,8 +8,8 @@
 #include "agent/secrets/agent_credentials.hpp"
 #include "agent/secrets/fetched_folder.hpp"
 #include "agent/secrets/listener_secrets.hpp"
-#include "common/await.hpp"
-#include "common/blocking.hpp"
+#include "common/net/await.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 

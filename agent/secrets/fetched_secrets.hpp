@@ -14,8 +14,8 @@
 #include "agent/secrets/fetched_folder.hpp"
 #include "agent/secrets/secret_store.hpp"
 #include "agent/secrets/store_times.hpp"
-#include "common/node_folder.hpp"
-#include "common/node_identity.hpp"
+#include "common/cluster/node_folder.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent {
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "agent/secrets/agent_credentials.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -5,8 +5,8 @@
 #include <map>
 #include <optional>
 
-#include "common/base64.hpp"
-#include "common/text.hpp"
+#include "common/base/base64.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -10,10 +10,10 @@
 
 #include "agent/secrets/agent_credentials.hpp"
 #include "agent/secrets/keytab.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/role_settings.hpp"
-#include "common/files.hpp"
-#include "common/roles.hpp"
 #include "common/tls/node_files.hpp"
 #include "common/tls/server_pair.hpp"
 

@@ -6,11 +6,11 @@
 
 #include "agent/config/listener_security.hpp"
 #include "agent/secrets/wanted_secrets.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_folder.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_folder.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::agent {

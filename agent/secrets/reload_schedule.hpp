@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent {
 

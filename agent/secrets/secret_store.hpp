@@ -11,9 +11,9 @@
 #include <string>
 
 #include "agent/secrets/wanted_secrets.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
 #include "common/document/document.hpp"
-#include "common/result.hpp"
 
 namespace ballast::agent {
 

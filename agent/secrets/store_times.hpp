@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/tls/authority.hpp"
 
 namespace ballast::agent {

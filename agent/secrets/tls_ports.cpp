@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/ports.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listeners.hpp"
-#include "common/files.hpp"
-#include "common/ports.hpp"
-#include "common/roles.hpp"
-#include "common/text.hpp"
 #include "common/tls/authority.hpp"
 #include "common/tls/pem_facts.hpp"
 

@@ -6,9 +6,9 @@
 #include <array>
 #include <utility>
 
-#include "common/json.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent {
 namespace {

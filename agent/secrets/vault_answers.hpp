@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "agent/secrets/secret_store.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "common/tls/signing_request.hpp"
 
 namespace ballast::agent {

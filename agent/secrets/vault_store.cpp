@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-#include "common/address.hpp"
-#include "common/blocking.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/document/vault.hpp"
-#include "common/files.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/net/address.hpp"
+#include "common/net/blocking.hpp"
 #include "common/tls/signing_request.hpp"
 
 namespace ballast::agent {

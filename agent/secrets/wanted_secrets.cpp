@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "agent/config/listener_security.hpp"
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/text.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/vault.hpp"
-#include "common/text.hpp"
 
 namespace ballast::agent {
 namespace {

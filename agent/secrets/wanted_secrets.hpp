@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::agent {
 

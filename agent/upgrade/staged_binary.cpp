@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 
 namespace ballast::agent {
 namespace {

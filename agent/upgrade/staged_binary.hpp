@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <string_view>
 
-#include "common/files.hpp"
-#include "common/result.hpp"
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent {
 

@@ -5,8 +5,8 @@
 
 #include <utility>
 
+#include "common/base/json.hpp"
 #include "common/http/target.hpp"
-#include "common/json.hpp"
 
 namespace ballast::agent_api {
 

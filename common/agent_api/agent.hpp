@@ -9,9 +9,9 @@
 
 #include "common/agent_api/command.hpp"
 #include "common/agent_api/node_report.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/http/client.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::agent_api {

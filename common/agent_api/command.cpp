@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <array>
 
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent_api {
 namespace {

@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
-#include "common/clock.hpp"
-#include "common/result.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent_api {
 

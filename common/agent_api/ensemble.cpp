@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent_api {
 

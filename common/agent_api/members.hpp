@@ -11,8 +11,8 @@
 #include <string>
 #include <utility>
 
-#include "common/clock.hpp"
-#include "common/json.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent_api {
 

@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/zookeeper/server_status.hpp"
 
 namespace ballast::agent_api {

@@ -29,15 +29,15 @@ endif()
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/nothing.cpp CONTENT "")
 add_library(ballast_headers STATIC ${CMAKE_BINARY_DIR}/nothing.cpp)
 target_link_libraries(ballast_headers PUBLIC ballast_options fmt::fmt)
-target_precompile_headers(ballast_headers PRIVATE ${PROJECT_SOURCE_DIR}/common/pure_pch.hpp)
+target_precompile_headers(ballast_headers PRIVATE ${PROJECT_SOURCE_DIR}/common/base/pure_pch.hpp)
 target_compile_options(ballast_headers PRIVATE -Xclang -fno-pch-timestamp)
 
 # The one translation unit with Asio's and Beast's non-header parts, and the precompiled header
 # that all targets marked IO reuse.
-add_library(ballast_boost_impl STATIC ${PROJECT_SOURCE_DIR}/common/boost_impl.cpp)
+add_library(ballast_boost_impl STATIC ${PROJECT_SOURCE_DIR}/common/net/boost_impl.cpp)
 target_link_libraries(ballast_boost_impl
   PUBLIC ballast_options fmt::fmt Boost::headers OpenSSL::SSL OpenSSL::Crypto Threads::Threads)
-target_precompile_headers(ballast_boost_impl PRIVATE ${PROJECT_SOURCE_DIR}/common/io_pch.hpp)
+target_precompile_headers(ballast_boost_impl PRIVATE ${PROJECT_SOURCE_DIR}/common/net/io_pch.hpp)
 target_compile_options(ballast_boost_impl PRIVATE -Xclang -fno-pch-timestamp)
 
 # The inline functions and templates in the precompiled header of `target` are compiled once, with
@@ -52,7 +52,7 @@ function(ballast_share_precompiled_code target source)
 endfunction()
 if(CMAKE_CXX_FLAGS MATCHES -O0)
   ballast_share_precompiled_code(ballast_headers ${CMAKE_BINARY_DIR}/nothing.cpp)
-  ballast_share_precompiled_code(ballast_boost_impl ${PROJECT_SOURCE_DIR}/common/boost_impl.cpp)
+  ballast_share_precompiled_code(ballast_boost_impl ${PROJECT_SOURCE_DIR}/common/net/boost_impl.cpp)
 endif()
 
 function(ballast_target_setup target io)

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "common/ports.hpp"
+#include "common/cluster/ports.hpp"
 
 namespace ballast::document {
 namespace {

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <set>
 
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/secrets.hpp"
-#include "common/text.hpp"
-#include "common/units.hpp"
 
 namespace ballast::document {
 namespace {

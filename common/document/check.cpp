@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/text.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
 #include "common/document/owned_keys.hpp"
-#include "common/text.hpp"
 
 namespace ballast::document {
 namespace {
@@ -100,7 +100,7 @@ void check_metrics(const Metrics& metrics, Findings& out) {
     }
 }
 
-// What is there each machine says (common/plugins.hpp).
+// What is there each machine says (common/cluster/plugins.hpp).
 void check_plugins(const std::vector<std::string>& plugins, Findings& out) {
     for (std::size_t i = 0; i < plugins.size(); ++i) {
         const auto& plugin = plugins[i];

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/units.hpp"
 #include "common/document/checks.hpp"
-#include "common/units.hpp"
 
 namespace ballast::document {
 namespace {

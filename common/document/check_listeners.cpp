@@ -4,11 +4,11 @@
 #include <array>
 #include <map>
 
-#include "common/address.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/listeners.hpp"
-#include "common/roles.hpp"
-#include "common/text.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::document {
 namespace {

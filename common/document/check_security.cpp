@@ -5,13 +5,13 @@
 #include <array>
 #include <span>
 
-#include "common/address.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/role_settings.hpp"
-#include "common/ports.hpp"
-#include "common/text.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::document {
 namespace {

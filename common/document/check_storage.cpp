@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "common/base/text.hpp"
 #include "common/document/checks.hpp"
-#include "common/text.hpp"
 
 namespace ballast::document {
 namespace {

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <limits>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::document {
 

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/text.hpp"
 #include "common/document/config_keys.hpp"
 #include "common/document/config_values.hpp"
 #include "common/document/owned_keys.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/document/secrets.hpp"
-#include "common/text.hpp"
 
 namespace ballast::document {
 namespace {

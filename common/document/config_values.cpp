@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "common/base/text.hpp"
 #include "common/document/checks.hpp"
-#include "common/text.hpp"
 
 namespace ballast::document {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "common/address.hpp"
-#include "common/ports.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/ports.hpp"
+#include "common/net/address.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::document {

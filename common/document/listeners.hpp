@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/result.hpp"
 #include "common/document/document.hpp"
-#include "common/result.hpp"
 
 namespace ballast::document {
 

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
+#include "common/cluster/roles.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/roles.hpp"
 
 namespace ballast::document {
 namespace {

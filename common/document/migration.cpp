@@ -1,6 +1,6 @@
 #include "common/document/migration.hpp"
 
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::document {
 

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string_view>
 
+#include "common/cluster/metadata_from.hpp"
 #include "common/document/document.hpp"
 #include "common/document/members.hpp"
-#include "common/metadata_from.hpp"
 
 namespace ballast::document {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::document {
 namespace {

@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-#include "common/node_identity.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::document {
 

@@ -1,6 +1,6 @@
 #include "common/document/protocol_version.hpp"
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::document {
 

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <array>
 
+#include "common/cluster/ports.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/ports.hpp"
 
 namespace ballast::document {
 namespace {

@@ -4,6 +4,8 @@
 #include <initializer_list>
 #include <tuple>
 
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "common/document/config_review.hpp"
 #include "common/document/document.hpp"
 #include "common/document/foreign_files.hpp"
@@ -12,8 +14,6 @@
 #include "common/document/security_review.hpp"
 #include "common/document/value_readers.hpp"
 #include "common/document/values.hpp"
-#include "common/text.hpp"
-#include "common/units.hpp"
 
 namespace ballast::document {
 namespace {

@@ -1,8 +1,8 @@
 // The part of a document that is for the nodes of one role.
 #pragma once
 
+#include "common/cluster/roles.hpp"
 #include "common/document/document.hpp"
-#include "common/roles.hpp"
 
 namespace ballast::document {
 

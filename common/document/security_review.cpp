@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/text.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/tls_settings.hpp"
-#include "common/text.hpp"
 
 namespace ballast::document {
 namespace {

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "common/base/text.hpp"
 #include "common/document/principals.hpp"
-#include "common/text.hpp"
 
 namespace ballast::document {
 namespace {

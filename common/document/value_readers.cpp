@@ -5,9 +5,9 @@
 #include <array>
 #include <utility>
 
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "common/document/listeners.hpp"
-#include "common/text.hpp"
-#include "common/units.hpp"
 
 namespace ballast::document {
 namespace {

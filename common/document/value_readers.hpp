@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/document/schema.hpp"
-#include "common/result.hpp"
 
 namespace ballast::document {
 

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "common/address.hpp"
+#include "common/base/text.hpp"
 #include "common/document/checks.hpp"
-#include "common/text.hpp"
+#include "common/net/address.hpp"
 
 namespace ballast::document {
 namespace {

@@ -1,9 +1,9 @@
 #include <fmt/format.h>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/units.hpp"
 #include "common/document/document.hpp"
 #include "common/document/listeners.hpp"
-#include "common/units.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::document {

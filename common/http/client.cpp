@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "common/deadline.hpp"
 #include "common/http/client_stream.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::http {
 

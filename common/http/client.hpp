@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/result.hpp"
 #include "common/http/message.hpp"
-#include "common/result.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::http {

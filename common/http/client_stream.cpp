@@ -6,9 +6,9 @@
 #include <optional>
 #include <utility>
 
-#include "common/address.hpp"
-#include "common/connect.hpp"
 #include "common/http/parser.hpp"
+#include "common/net/address.hpp"
+#include "common/net/connect.hpp"
 
 namespace ballast::http {
 

@@ -8,13 +8,13 @@
 #include <exception>
 #include <utility>
 
-#include "common/clock.hpp"
-#include "common/deadline.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/text.hpp"
 #include "common/http/date.hpp"
 #include "common/http/envelope.hpp"
 #include "common/http/parser.hpp"
 #include "common/http/target.hpp"
-#include "common/text.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::http {
 

@@ -6,7 +6,7 @@
 #include <array>
 #include <string_view>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::http {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/http/message.hpp"
-#include "common/result.hpp"
 
 namespace ballast::http {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/deadline.hpp"
+#include "common/base/text.hpp"
 #include "common/http/client_stream.hpp"
-#include "common/text.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::http {
 

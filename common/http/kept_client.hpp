@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <memory>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/http/client.hpp"
 
 namespace ballast::http {

@@ -7,9 +7,9 @@
 #include <boost/beast/http/parser.hpp>
 #include <utility>
 
+#include "common/base/text.hpp"
 #include "common/http/body_decoder.hpp"
 #include "common/http/envelope.hpp"
-#include "common/text.hpp"
 
 namespace ballast::http {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/result.hpp"
 #include "common/http/message.hpp"
-#include "common/result.hpp"
 
 namespace ballast::http {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
-#include "common/text.hpp"
 
 namespace ballast::http {
 namespace {

@@ -12,8 +12,8 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/http/message.hpp"
-#include "common/result.hpp"
 
 namespace ballast::http {
 

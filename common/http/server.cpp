@@ -11,10 +11,10 @@
 #include <list>
 #include <utility>
 
-#include "common/address.hpp"
-#include "common/await.hpp"
 #include "common/http/connection.hpp"
 #include "common/http/stream.hpp"
+#include "common/net/address.hpp"
+#include "common/net/await.hpp"
 
 namespace ballast::http {
 

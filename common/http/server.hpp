@@ -8,8 +8,8 @@
 #include <memory>
 #include <string>
 
+#include "common/base/result.hpp"
 #include "common/http/router.hpp"
-#include "common/result.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::http {

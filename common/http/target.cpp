@@ -5,9 +5,9 @@
 #include <optional>
 #include <utility>
 
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 #include "common/http/envelope.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
 
 namespace ballast::http {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <boost/asio/write.hpp>
 
-#include "common/await.hpp"
-#include "common/deadline.hpp"
 #include "common/http/stream.hpp"
+#include "common/net/await.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::http {
 

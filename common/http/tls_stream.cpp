@@ -1,10 +1,10 @@
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/write.hpp>
 
-#include "common/address.hpp"
-#include "common/await.hpp"
-#include "common/deadline.hpp"
 #include "common/http/stream.hpp"
+#include "common/net/address.hpp"
+#include "common/net/await.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::http {
 

@@ -8,7 +8,7 @@
 #include <semaphore>
 #include <set>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 #include "common/judge/paced_producer.hpp"
 #include "common/judge/reader.hpp"
 #include "common/judge/topic_watcher.hpp"

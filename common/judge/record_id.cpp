@@ -4,7 +4,7 @@
 
 #include <limits>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::judge {
 namespace {

@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::judge {
 

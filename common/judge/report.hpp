@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/judge/partition_watch.hpp"
 #include "common/judge/read_log.hpp"
 #include "common/judge/record_log.hpp"

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <thread>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/kafka/producer.hpp"
 
 namespace ballast::judge {

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <optional>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast {
 namespace {

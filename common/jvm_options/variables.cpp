@@ -5,11 +5,11 @@
 
 #include <array>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
-#include "common/roles.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast {
 

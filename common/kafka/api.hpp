@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/kafka/wire.hpp"
-#include "common/result.hpp"
 
 namespace ballast::kafka {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "common/cluster/replication_password.hpp"
 #include "common/kafka/producer.hpp"
-#include "common/replication_password.hpp"
 
 namespace ballast::kafka {
 

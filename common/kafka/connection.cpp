@@ -10,14 +10,14 @@
 #include <boost/asio/write.hpp>
 #include <utility>
 
-#include "common/address.hpp"
-#include "common/await.hpp"
-#include "common/connect.hpp"
-#include "common/deadline.hpp"
+#include "common/base/text.hpp"
 #include "common/http/stream.hpp"
 #include "common/kafka/sasl.hpp"
-#include "common/text.hpp"
-#include "common/transport_error.hpp"
+#include "common/net/address.hpp"
+#include "common/net/await.hpp"
+#include "common/net/connect.hpp"
+#include "common/net/deadline.hpp"
+#include "common/net/transport_error.hpp"
 
 namespace ballast::kafka {
 

@@ -9,9 +9,9 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/result.hpp"
 #include "common/kafka/exchange.hpp"
 #include "common/kafka/metadata.hpp"
-#include "common/result.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::kafka {

@@ -10,8 +10,8 @@
 #include <optional>
 #include <string>
 
+#include "common/base/result.hpp"
 #include "common/kafka/producer.hpp"
-#include "common/result.hpp"
 
 namespace ballast::kafka {
 

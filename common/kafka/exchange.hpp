@@ -9,8 +9,8 @@
 #include <type_traits>
 #include <utility>
 
+#include "common/base/result.hpp"
 #include "common/kafka/api_versions.hpp"
-#include "common/result.hpp"
 
 namespace ballast::kafka {
 

@@ -6,7 +6,7 @@
 #include <span>
 #include <string>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/kafka/features.hpp"
 #include "common/kafka/uuid.hpp"
 

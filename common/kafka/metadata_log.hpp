@@ -7,8 +7,8 @@
 #include <optional>
 #include <string_view>
 
+#include "common/base/result.hpp"
 #include "common/kafka/wire.hpp"
-#include "common/result.hpp"
 
 namespace ballast::kafka {
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/time_left.hpp"
 #include "common/kafka/describe_topic_partitions.hpp"
-#include "common/time_left.hpp"
 
 namespace ballast::kafka {
 namespace {

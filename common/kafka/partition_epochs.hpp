@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/result.hpp"
 #include "common/kafka/metadata_log.hpp"
 #include "common/kafka/uuid.hpp"
-#include "common/result.hpp"
 
 namespace ballast::kafka {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <utility>
 
+#include "common/base/result.hpp"
 #include "common/kafka/producer.hpp"
-#include "common/result.hpp"
 
 namespace ballast::kafka {
 

@@ -2,7 +2,7 @@
 // Kafka 4.4.
 #include "common/kafka/stored_metadata.hpp"
 
-#include "common/partition_name.hpp"
+#include "common/cluster/partition_name.hpp"
 
 namespace ballast::kafka {
 

@@ -4,8 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "common/base/text.hpp"
 #include "common/kafka/rdkafka.hpp"
-#include "common/text.hpp"
 
 namespace ballast::kafka {
 

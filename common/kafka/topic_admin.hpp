@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/kafka/metadata.hpp"
 #include "common/kafka/producer.hpp"
-#include "common/result.hpp"
 
 namespace ballast::kafka {
 

@@ -5,9 +5,9 @@
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
-#include "common/deadline.hpp"
 #include "common/kafka/connection.hpp"
-#include "common/run_here.hpp"
+#include "common/net/deadline.hpp"
+#include "common/net/run_here.hpp"
 
 namespace ballast::kafka {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "common/ports.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/ports.hpp"
 
 namespace ballast::kafka {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 
 namespace ballast::kafka {
 

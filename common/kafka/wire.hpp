@@ -10,8 +10,8 @@
 #include <type_traits>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/kafka/uuid.hpp"
-#include "common/result.hpp"
 
 namespace ballast::kafka {
 

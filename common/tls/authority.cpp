@@ -14,7 +14,7 @@
 #include <array>
 #include <utility>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/tls/handles.hpp"
 #include "common/tls/signing_request.hpp"
 

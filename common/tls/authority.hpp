@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/result.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
 #include "common/tls/identity.hpp"
 
 namespace ballast::tls {

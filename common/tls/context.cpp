@@ -4,7 +4,7 @@
 
 #include <boost/asio/ssl/context.hpp>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::tls {
 namespace {

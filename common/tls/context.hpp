@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <memory>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace boost::asio::ssl {
 class context;  // NOLINT(readability-identifier-naming): Boost's

@@ -1,7 +1,7 @@
 // A node's own certificate, where its folder has it.
 #pragma once
 
-#include "common/node_folder.hpp"
+#include "common/cluster/node_folder.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::tls {

@@ -8,9 +8,9 @@
 #include <boost/asio/steady_timer.hpp>
 #include <utility>
 
-#include "common/blocking.hpp"
-#include "common/bytes.hpp"
-#include "common/files.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
+#include "common/net/blocking.hpp"
 #include "common/tls/authority.hpp"
 
 namespace ballast::tls {

@@ -4,9 +4,9 @@
 #include <boost/asio/ssl/stream.hpp>
 #include <boost/asio/this_coro.hpp>
 
-#include "common/await.hpp"
-#include "common/connect.hpp"
-#include "common/deadline.hpp"
+#include "common/net/await.hpp"
+#include "common/net/connect.hpp"
+#include "common/net/deadline.hpp"
 #include "common/tls/handles.hpp"
 
 namespace ballast::tls {

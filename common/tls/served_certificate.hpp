@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::tls {

@@ -9,7 +9,7 @@
 #include <boost/asio/ssl/context.hpp>
 #include <memory>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::tls {
 namespace {

@@ -8,7 +8,7 @@
 
 #include <vector>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/tls/handles.hpp"
 
 namespace ballast::tls {

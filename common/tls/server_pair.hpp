@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::tls {

@@ -11,7 +11,7 @@
 #include <array>
 #include <span>
 
-#include "common/address.hpp"
+#include "common/net/address.hpp"
 #include "common/tls/handles.hpp"
 
 namespace ballast::tls {

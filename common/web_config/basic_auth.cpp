@@ -1,9 +1,9 @@
 #include "common/web_config/basic_auth.hpp"
 
-#include "common/base64.hpp"
-#include "common/blocking.hpp"
-#include "common/bytes.hpp"
-#include "common/text.hpp"
+#include "common/base/base64.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/text.hpp"
+#include "common/net/blocking.hpp"
 #include "common/web_config/password_hash.hpp"
 
 namespace ballast::web {

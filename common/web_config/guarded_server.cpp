@@ -11,10 +11,10 @@
 #include <tuple>
 #include <utility>
 
-#include "common/blocking.hpp"
-#include "common/clock.hpp"
-#include "common/files.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
 #include "common/http/envelope.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::web {
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <array>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "common/web_config/parse_tls.hpp"
 #include "common/web_config/password_hash.hpp"
 #include "common/web_config/values.hpp"

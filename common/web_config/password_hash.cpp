@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::web {
 

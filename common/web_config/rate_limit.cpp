@@ -5,7 +5,7 @@
 #include <charconv>
 #include <utility>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::web {
 namespace {

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::web {

@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/result.hpp"
 #include "common/http/message.hpp"
-#include "common/result.hpp"
 #include "common/tls/server_options.hpp"
 #include "common/web_config/rate_limit.hpp"
 

@@ -12,9 +12,9 @@
 #include <sstream>
 #include <utility>
 
-#include "common/marked_text.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/marked_text.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 #include "common/yaml/references.hpp"
 
 namespace ballast::yaml {

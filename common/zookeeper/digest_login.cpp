@@ -5,8 +5,8 @@
 
 #include <array>
 
-#include "common/bytes.hpp"
-#include "common/text.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::zookeeper {
 namespace {

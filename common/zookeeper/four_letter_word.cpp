@@ -4,9 +4,9 @@
 
 #include <array>
 
-#include "common/address.hpp"
-#include "common/deadline.hpp"
 #include "common/http/client_stream.hpp"
+#include "common/net/address.hpp"
+#include "common/net/deadline.hpp"
 
 namespace ballast::zookeeper {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::zookeeper {
 namespace {

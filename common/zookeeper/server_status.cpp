@@ -7,7 +7,7 @@
 #include <cmath>
 #include <utility>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::zookeeper {
 

@@ -7,10 +7,10 @@
 #include <boost/asio/this_coro.hpp>
 #include <functional>
 
-#include "common/address.hpp"
-#include "common/bytes.hpp"
-#include "common/deadline.hpp"
+#include "common/base/bytes.hpp"
 #include "common/http/client_stream.hpp"
+#include "common/net/address.hpp"
+#include "common/net/deadline.hpp"
 #include "common/zookeeper/digest_login.hpp"
 
 namespace ballast::zookeeper {

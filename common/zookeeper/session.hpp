@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "common/tls/context.hpp"
 #include "common/zookeeper/messages.hpp"
 

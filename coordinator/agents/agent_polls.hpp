@@ -6,7 +6,7 @@
 #include <string>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "coordinator/model/cluster_view.hpp"
 
 namespace ballast::coordinator {

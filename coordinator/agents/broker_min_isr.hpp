@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/kafka/describe_configs.hpp"
 
 namespace ballast::coordinator {

@@ -7,11 +7,11 @@
 #include <boost/asio/this_coro.hpp>
 #include <utility>
 
-#include "common/await.hpp"
+#include "common/base/text.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/features.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
-#include "common/text.hpp"
+#include "common/net/await.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 

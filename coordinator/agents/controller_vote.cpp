@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "common/cluster/ports.hpp"
 #include "common/kafka/raft_voters.hpp"
-#include "common/ports.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 
 namespace ballast::coordinator {

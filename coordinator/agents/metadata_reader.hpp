@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/kafka/list_partition_reassignments.hpp"
 #include "common/kafka/metadata.hpp"
 #include "coordinator/agents/broker_min_isr.hpp"

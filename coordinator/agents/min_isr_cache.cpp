@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/model/partition_table.hpp"
 
 namespace ballast::coordinator {

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/uuid.hpp"
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/kafka/list_partition_reassignments.hpp"
 #include "common/kafka/metadata.hpp"
 #include "coordinator/agents/min_isr_cache.hpp"

@@ -9,7 +9,7 @@
 #include <iterator>
 #include <limits>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -7,8 +7,8 @@
 #include <span>
 #include <utility>
 
+#include "common/base/json.hpp"
 #include "common/http/target.hpp"
-#include "common/json.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 

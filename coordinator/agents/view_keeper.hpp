@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "coordinator/agents/metadata_reader.hpp"
 #include "coordinator/model/cluster_view.hpp"
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/http/message.hpp"
 #include "coordinator/api/sessions.hpp"
 #include "coordinator/api/token_file.hpp"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/operation_book.hpp"

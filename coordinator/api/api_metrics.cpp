@@ -5,7 +5,7 @@
 #include <prometheus/text_serializer.h>
 #include <unistd.h>
 
-#include "common/process_identity.hpp"
+#include "common/base/process_identity.hpp"
 #include "coordinator/api/gauges.hpp"
 #include "coordinator/api/operation_figures.hpp"
 #include "coordinator/operations/stalls.hpp"

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/http/router.hpp"
-#include "common/result.hpp"
 
 namespace ballast::coordinator {
 

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/api/operation_requests.hpp"

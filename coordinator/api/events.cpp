@@ -8,7 +8,7 @@
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::coordinator {
 

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/http/router.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/model/cluster_view.hpp"

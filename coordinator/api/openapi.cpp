@@ -7,8 +7,8 @@
 #include <array>
 #include <string_view>
 
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/api/embedded_schemas.hpp"
 
 namespace ballast::coordinator {

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <limits>
 
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 

@@ -10,8 +10,8 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <utility>
 
+#include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/document_routes.hpp"
 #include "coordinator/api/migration_routes.hpp"

@@ -12,8 +12,8 @@
 #include <set>
 #include <utility>
 
+#include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/json_parts.hpp"

@@ -5,7 +5,7 @@
 #include <expected>
 #include <vector>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/api/routes.hpp"
 #include "coordinator/operations/operation_book.hpp"
 

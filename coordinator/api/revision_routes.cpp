@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
-#include "common/text.hpp"
 #include "coordinator/api/api_row.hpp"
 
 namespace ballast::coordinator {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/document/document.hpp"
 #include "common/http/router.hpp"
 #include "common/http/server.hpp"

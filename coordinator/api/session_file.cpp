@@ -7,8 +7,8 @@
 
 #include <cerrno>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/result.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/api/grant.hpp"
 
 namespace ballast::coordinator {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 #include "coordinator/api/session_file.hpp"
 
 namespace ballast::coordinator {

@@ -9,10 +9,10 @@
 #include <cerrno>
 #include <utility>
 
-#include "common/bytes.hpp"
-#include "common/files.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::coordinator {
 namespace {

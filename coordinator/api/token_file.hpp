@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/http/message.hpp"
-#include "common/result.hpp"
 
 namespace ballast::coordinator {
 

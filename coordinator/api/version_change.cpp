@@ -7,8 +7,8 @@
 #include <iterator>
 #include <map>
 
-#include "common/roles.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/roles.hpp"
 #include "coordinator/agents/version_facts.hpp"
 #include "coordinator/plan/evidence.hpp"
 

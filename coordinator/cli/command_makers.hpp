@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-#include "coordinator/cli/argument_reader.hpp"
+#include "coordinator/cli/frame/argument_reader.hpp"
 
 namespace ballast::cli {
 

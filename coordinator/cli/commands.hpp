@@ -1,8 +1,8 @@
 // The commands that `main` runs; each returns its exit code.
 #pragma once
 
-#include "coordinator/cli/args.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

@@ -1,6 +1,6 @@
 // The rows of the command table for the cluster's document.
-#include "coordinator/cli/command_specs.hpp"
-#include "coordinator/cli/operation_exit_codes.hpp"
+#include "coordinator/cli/frame/command_specs.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
 
 namespace ballast::cli {
 namespace {

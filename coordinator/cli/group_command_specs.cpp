@@ -1,7 +1,7 @@
 // The rows of the command table for consumer groups.
 #include <limits>
 
-#include "coordinator/cli/command_specs.hpp"
+#include "coordinator/cli/frame/command_specs.hpp"
 
 namespace ballast::cli {
 namespace {

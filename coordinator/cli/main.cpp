@@ -6,17 +6,17 @@
 #include <variant>
 #include <vector>
 
-#include "coordinator/cli/args.hpp"
-#include "coordinator/cli/chosen_nodes.hpp"
-#include "coordinator/cli/cluster/cluster_folder.hpp"
-#include "coordinator/cli/cluster/down.hpp"
-#include "coordinator/cli/cluster/suggestion.hpp"
-#include "coordinator/cli/cluster/up.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/commands.hpp"
-#include "coordinator/cli/completion.hpp"
-#include "coordinator/cli/errors.hpp"
-#include "coordinator/cli/help.hpp"
-#include "coordinator/cli/structured_output.hpp"
+#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/frame/completion.hpp"
+#include "coordinator/cli/frame/help.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/structured_output.hpp"
+#include "coordinator/cli/output/suggestion.hpp"
+#include "coordinator/cli/up/down.hpp"
+#include "coordinator/cli/up/up.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,7 +1,7 @@
 // The options of the commands about single nodes and their machines.
 #include <array>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/cli/command_makers.hpp"
 
 namespace ballast::cli {

@@ -1,5 +1,5 @@
 // The rows of the command table for what concerns single nodes.
-#include "coordinator/cli/command_specs.hpp"
+#include "coordinator/cli/frame/command_specs.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,5 +1,5 @@
 // The rows of the command table for what the coordinator sees and plans.
-#include "coordinator/cli/command_specs.hpp"
+#include "coordinator/cli/frame/command_specs.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <iterator>
 
-#include "coordinator/cli/command_specs.hpp"
-#include "coordinator/cli/operation_exit_codes.hpp"
+#include "coordinator/cli/frame/command_specs.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "coordinator/cli/command_specs.hpp"
+#include "coordinator/cli/frame/command_specs.hpp"
 
 namespace ballast::cli {
 namespace {

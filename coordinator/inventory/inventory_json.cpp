@@ -5,7 +5,7 @@
 
 #include <limits>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/metadata_from.hpp"
-#include "common/node_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/cluster/metadata_from.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "coordinator/model/partition_table.hpp"
 
 namespace ballast::coordinator {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::coordinator {
 

@@ -9,7 +9,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::coordinator {
 

@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/kafka/topic_partitions.hpp"
-#include "common/result.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/operations/operation.hpp"

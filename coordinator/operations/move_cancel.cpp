@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_steps.hpp"
 #include "coordinator/plan/ensemble.hpp"

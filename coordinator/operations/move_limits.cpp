@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/operations/move_survey.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/settled.hpp"

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/settled.hpp"

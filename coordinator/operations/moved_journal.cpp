@@ -2,7 +2,7 @@
 
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/operations/operation_json.hpp"
 
 namespace ballast::coordinator {

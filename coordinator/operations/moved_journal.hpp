@@ -6,7 +6,7 @@
 
 #include <string_view>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/operations/operation_journal.hpp"
 
 namespace ballast::coordinator {

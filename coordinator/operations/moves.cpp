@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <map>
 
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/operations/move_survey.hpp"
 
 namespace ballast::coordinator {

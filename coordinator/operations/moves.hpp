@@ -8,7 +8,7 @@
 #include <memory>
 #include <vector>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/plan/partition_move.hpp"
 
 namespace ballast::coordinator {

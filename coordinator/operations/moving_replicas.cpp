@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/operations/move_cancel.hpp"
 #include "coordinator/operations/move_limits.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <ranges>
 
+#include "common/base/units.hpp"
 #include "common/document/secrets.hpp"
-#include "common/units.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/plan/evidence.hpp"

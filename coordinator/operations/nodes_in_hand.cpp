@@ -7,8 +7,8 @@
 #include <array>
 #include <utility>
 
-#include "common/text.hpp"
-#include "common/units.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/plan/ensemble.hpp"

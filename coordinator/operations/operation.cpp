@@ -6,7 +6,7 @@
 #include <array>
 #include <utility>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/operations/kinds.hpp"
 
 namespace ballast::coordinator {

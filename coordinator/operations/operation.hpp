@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "coordinator/operations/moves.hpp"
 #include "coordinator/plan/broker_setting.hpp"
 #include "coordinator/plan/planned_restarts.hpp"

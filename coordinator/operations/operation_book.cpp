@@ -6,7 +6,7 @@
 #include <iterator>
 #include <utility>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/evidence.hpp"

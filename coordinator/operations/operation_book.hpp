@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/operations/operation.hpp"
 #include "coordinator/plan/finding.hpp"

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/operations/operation.hpp"
 
 namespace ballast::coordinator {

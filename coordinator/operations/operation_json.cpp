@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <json/json.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 
 namespace ballast::coordinator {

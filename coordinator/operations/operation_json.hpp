@@ -5,7 +5,7 @@
 
 #include <string_view>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/operations/operation.hpp"
 
 namespace ballast::coordinator {

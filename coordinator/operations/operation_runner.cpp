@@ -14,7 +14,7 @@
 #include <set>
 #include <utility>
 
-#include "common/blocking.hpp"
+#include "common/net/blocking.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/move_questions.hpp"

@@ -13,7 +13,7 @@
 #include <string>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "coordinator/operations/advance.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/operations/operation_journal.hpp"

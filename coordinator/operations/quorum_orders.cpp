@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "common/kafka/partition_epochs.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/migration.hpp"

@@ -7,9 +7,9 @@
 #include <set>
 #include <string>
 
-#include "common/json.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/plan/roll_plan.hpp"
 
 namespace ballast::coordinator {

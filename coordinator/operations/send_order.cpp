@@ -1,7 +1,7 @@
 #include "coordinator/operations/send_order.hpp"
 
+#include "common/base/utf8.hpp"
 #include "common/kafka/elect_leaders.hpp"
-#include "common/utf8.hpp"
 #include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/agents/controller_vote.hpp"
 #include "coordinator/agents/relay_channel.hpp"

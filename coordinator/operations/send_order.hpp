@@ -7,7 +7,7 @@
 #include <string>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "coordinator/operations/advance.hpp"
 
 namespace ballast::coordinator {

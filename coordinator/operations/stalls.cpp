@@ -7,9 +7,9 @@
 #include <array>
 #include <utility>
 
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "common/document/migration.hpp"
-#include "common/text.hpp"
-#include "common/units.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
 

@@ -1,6 +1,6 @@
 #include "coordinator/plan/birth.hpp"
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::coordinator {
 

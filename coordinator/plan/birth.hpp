@@ -2,7 +2,7 @@
 // that none with records is forgotten. Pure.
 #pragma once
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/model/cluster_view.hpp"
 
 namespace ballast::coordinator {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "common/roles.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/roles.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 

@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "coordinator/plan/may_stop.hpp"
 
 namespace ballast::coordinator {

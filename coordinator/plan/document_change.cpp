@@ -6,11 +6,11 @@
 #include <array>
 #include <set>
 
+#include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/config_values.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/role_settings.hpp"
-#include "common/roles.hpp"
 #include "coordinator/plan/security_change.hpp"
 
 namespace ballast::coordinator {

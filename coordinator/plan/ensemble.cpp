@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {

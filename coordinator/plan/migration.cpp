@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/cluster/roles.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/roles.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 

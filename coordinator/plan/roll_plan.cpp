@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 #include "coordinator/plan/batches.hpp"
 #include "coordinator/plan/controller_rule.hpp"
 #include "coordinator/plan/evidence.hpp"

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
-#include "common/text.hpp"
 
 namespace ballast::coordinator {
 namespace {

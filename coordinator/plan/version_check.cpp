@@ -9,9 +9,9 @@
 #include <optional>
 #include <utility>
 
+#include "common/base/text.hpp"
 #include "common/document/config_keys.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/text.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -1,4 +1,2 @@
-ballast_library(coordinator_platform
-  SOURCES birth_mark.cpp broker_number.cpp broker_racks.cpp chart_wish.cpp cluster_files.cpp cluster_secrets.cpp config_map_inventories.cpp config_map_journal.cpp kubernetes_api.cpp kubernetes_platform.cpp local_platform.cpp
-    node_sets.cpp pod_folder.cpp pod_keeper.cpp pod_templates.cpp quorum_number.cpp time_window.cpp volume_sizes.cpp
-  DEPS ballast_cli_cluster ballast_coordinator_store ballast_document ballast_http jsoncpp_lib IO)
+ballast_library(coordinator_platform IO SOURCES placed_cluster.cpp DEPS ballast_platform_local)
+ballast_add_folders(local hosts kubernetes)

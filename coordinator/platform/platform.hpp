@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/document/document.hpp"
-#include "common/result.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/model/revision.hpp"
 #include "coordinator/operations/operation_book.hpp"

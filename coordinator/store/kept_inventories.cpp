@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include <limits>
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::coordinator {
 namespace {

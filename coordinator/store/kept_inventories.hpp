@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "common/files.hpp"
-#include "common/result.hpp"
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::coordinator {
 

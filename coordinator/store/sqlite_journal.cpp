@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/operations/operation_json.hpp"
 

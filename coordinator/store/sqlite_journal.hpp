@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <memory>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/operations/operation_journal.hpp"
 
 namespace ballast::coordinator {

@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
+#include "common/base/text.hpp"
 #include "common/document/config_values.hpp"
 #include "common/kafka/canary_topic_name.hpp"
-#include "common/text.hpp"
 #include "coordinator/agents/min_isr_cache.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/plan/evidence.hpp"

@@ -7,9 +7,9 @@
 #include <boost/asio/this_coro.hpp>
 #include <utility>
 
-#include "common/await.hpp"
-#include "common/blocking.hpp"
 #include "common/kafka/broker_registrations.hpp"
+#include "common/net/await.hpp"
+#include "common/net/blocking.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/upkeep/former_brokers.hpp"

@@ -7,8 +7,8 @@
 #include <boost/asio/this_coro.hpp>
 #include <iterator>
 
-#include "common/await.hpp"
-#include "common/blocking.hpp"
+#include "common/net/await.hpp"
+#include "common/net/blocking.hpp"
 #include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/agents/min_isr_cache.hpp"
 #include "coordinator/agents/setting_rules.hpp"

@@ -6,7 +6,7 @@
 #include <limits>
 #include <utility>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/plan/broker_setting.hpp"
 
 namespace ballast::coordinator {

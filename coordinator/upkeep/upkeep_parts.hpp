@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "coordinator/agents/view_keeper.hpp"
 #include "coordinator/platform/platform.hpp"
 

@@ -53,7 +53,7 @@ function seconds(value) {
   if (value < 120) return `${Math.round(value)} s`;
   return value < 7200 ? `${Math.round(value / 60)} min` : `${Math.round(value / 3600)} h`;
 }
-// Rounds like rounded_size() in common/units.cpp, so that sizes agree with the coordinator's messages.
+// Rounds like rounded_size() in common/base/units.cpp, so that sizes agree with the coordinator's messages.
 function size(bytes) {
   if (bytes < 2 ** 20) return `${Math.floor(bytes / 2 ** 10)} KiB`;
   return bytes < 2 ** 30 ? `${Math.floor(bytes / 2 ** 20)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;

@@ -85,11 +85,11 @@ def check_constants():
     version = re.search(r"project\(ballast VERSION (\S+)", (chart.ROOT / "CMakeLists.txt").read_text())[1]
     if f"appVersion: {version}\n" not in (chart.CHART / "Chart.yaml").read_text():
         yield f"Chart.yaml: appVersion is not {version}, as in CMakeLists.txt"
-    ports = set(re.findall(r"= (\d+);", (chart.ROOT / "common/ports.hpp").read_text()))
+    ports = set(re.findall(r"= (\d+);", (chart.ROOT / "common/cluster/ports.hpp").read_text()))
     names = (chart.CHART / "templates/_names.tpl").read_text()
     for port in re.findall(r'" (\d{4,5})\b', names):
         if port not in ports:
-            yield f"_names.tpl: port {port} is not in common/ports.hpp"
+            yield f"_names.tpl: port {port} is not in common/cluster/ports.hpp"
 
 
 def main():

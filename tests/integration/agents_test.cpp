@@ -8,7 +8,7 @@
 #include <map>
 #include <memory>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "common/judge/judge.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 
 namespace ballast::test {

@@ -13,7 +13,7 @@
 
 #include <arpa/inet.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 #include "tests/integration/support/records.hpp"
 #include "tests/integration/support/znodes.hpp"

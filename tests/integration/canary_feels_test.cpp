@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "common/judge/judge.hpp"
 #include "common/judge/witnessed_client.hpp"
 #include "tests/integration/support/fault_fixture.hpp"

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/apply_fixture.hpp"
 
 namespace ballast::test {

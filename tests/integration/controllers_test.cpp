@@ -8,8 +8,8 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/roll_fixture.hpp"
 

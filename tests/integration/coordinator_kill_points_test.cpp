@@ -8,7 +8,7 @@
 #include <array>
 #include <cstdlib>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 
 namespace ballast::test {

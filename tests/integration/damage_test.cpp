@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 #include "tests/integration/support/records.hpp"

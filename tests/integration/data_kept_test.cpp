@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <stdlib.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/records.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 

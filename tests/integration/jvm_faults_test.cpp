@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "common/files.hpp"
-#include "common/units.hpp"
+#include "common/base/files.hpp"
+#include "common/base/units.hpp"
 #include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 

@@ -7,7 +7,7 @@
 #include <future>
 #include <thread>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "common/kafka/consumer.hpp"
 #include "common/kafka/producer.hpp"
 #include "tests/integration/support/frozen.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/judge/judge.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 #include "tests/integration/support/unnoticed.hpp"

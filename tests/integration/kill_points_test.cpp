@@ -7,9 +7,9 @@
 #include <cstdlib>
 #include <functional>
 
-#include "common/bytes.hpp"
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <set>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/support/agent_login.hpp"
 #include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/java_clients.hpp"

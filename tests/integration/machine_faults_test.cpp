@@ -13,8 +13,8 @@
 #include <set>
 #include <thread>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 #include "tests/integration/support/records.hpp"

@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <future>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/roll_fixture.hpp"
 
 namespace ballast::test {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/support/java_clients.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 #include <json/json.h>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "common/kafka/topic_admin.hpp"
 #include "tests/integration/support/named_nodes.hpp"
 #include "tests/integration/support/test_cluster.hpp"

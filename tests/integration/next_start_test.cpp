@@ -7,10 +7,10 @@
 #include <optional>
 #include <string>
 
-#include "common/bytes.hpp"
-#include "common/clock.hpp"
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 

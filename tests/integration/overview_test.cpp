@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <set>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 #include "tests/integration/support/java_clients.hpp"
 

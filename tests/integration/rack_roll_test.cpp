@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/roll_fixture.hpp"
 
 namespace ballast::test {

@@ -8,7 +8,7 @@
 
 #include <set>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/support/roll_fixture.hpp"
 
 namespace ballast::test {

@@ -7,9 +7,9 @@
 #include <array>
 #include <memory>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "common/judge/judge.hpp"
-#include "common/text.hpp"
 #include "tests/integration/support/kdc.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 #include "tests/integration/support/unnoticed.hpp"

@@ -6,9 +6,9 @@
 
 #include <memory>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "common/judge/judge.hpp"
-#include "common/text.hpp"
 #include "common/tls/authority.hpp"
 #include "tests/integration/support/kdc.hpp"
 #include "tests/integration/support/test_cluster.hpp"

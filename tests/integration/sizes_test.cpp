@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/records.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/fault_cluster.hpp"
 
 namespace ballast::test {

@@ -7,9 +7,9 @@
 #include <cstdlib>
 #include <string>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "common/judge/judge.hpp"
-#include "common/text.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 #include "tests/integration/support/unnoticed.hpp"
 

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 #include <signal.h>
 
-#include "common/files.hpp"
-#include "common/properties.hpp"
+#include "common/base/files.hpp"
+#include "common/base/properties.hpp"
 #include "tests/integration/support/roll_fixture.hpp"
 
 namespace ballast::test {

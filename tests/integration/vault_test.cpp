@@ -6,11 +6,11 @@
 
 #include <future>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/judge/judge.hpp"
-#include "common/node_identity.hpp"
-#include "common/text.hpp"
 #include "tests/integration/support/openbao.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 #include "tests/integration/support/unnoticed.hpp"

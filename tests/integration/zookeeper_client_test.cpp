@@ -11,7 +11,7 @@
 
 #include "agent/facts/cluster_facts.hpp"
 #include "agent/facts/ensemble_facts.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/kafka/rdkafka.hpp"
 #include "tests/integration/support/fault_cluster.hpp"
 

@@ -5,10 +5,10 @@
 
 #include <fstream>
 
-#include "common/bytes.hpp"
-#include "common/clock.hpp"
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 
 namespace ballast::test {

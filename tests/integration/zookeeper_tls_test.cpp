@@ -10,11 +10,11 @@
 #include <set>
 
 #include "agent/relay/zookeeper_login.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/http/client_stream.hpp"
 #include "common/judge/judge.hpp"
-#include "common/ports.hpp"
-#include "common/text.hpp"
 #include "common/zookeeper/four_letter_word.hpp"
 #include "common/zookeeper/jute.hpp"
 #include "tests/integration/support/fault_fixture.hpp"

@@ -6,8 +6,8 @@
 
 #include <span>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/support/broker_starts.hpp"
 
 namespace ballast::test {

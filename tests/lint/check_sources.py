@@ -15,12 +15,13 @@ INCLUDES = [
     (r"common/", r"(agent|coordinator)/", None, "common knows neither agent nor coordinator"),
     (r"agent/", r"coordinator/", None, "agent and coordinator never know each other"),
     (r"coordinator/", r"agent/", None, "agent and coordinator never know each other"),
+    (r"coordinator/(?!cli/)", r"coordinator/cli/", None, "the server must not include the command line"),
     (r"(agent/init/|common/init_protocol/protocol\.)", r"(common/(?!init_protocol/protocol\.)|agent/(?!init/)|boost|fmt|json)", None,
      "init is POSIX and std only"),
-    (r"agent/(?!api/|[^/]+$)", r"agent/api/", None, "only api/ and the program know api/"),
-    (r"(common|agent|coordinator)/", r"boost/beast/", r"common/(http/[^/]+\.cpp|boost_impl\.cpp)$",
+    (r"agent/(?!(api|commands|start|stop|watch)/|[^/]+$)", r"agent/api/", None, "only api/ and the program know api/"),
+    (r"(common|agent|coordinator)/", r"boost/beast/", r"common/(http/[^/]+\.cpp|net/boost_impl\.cpp)$",
      "Beast is slow to compile: only in common/http/*.cpp"),
-    (r"(common|agent|coordinator)/", r"boost/asio/ssl", r"common/((http|tls)/[^/]+\.cpp|boost_impl\.cpp)$",
+    (r"(common|agent|coordinator)/", r"boost/asio/ssl", r"common/((http|tls)/[^/]+\.cpp|net/boost_impl\.cpp)$",
      "TLS streams are slow to compile: only in common/http and common/tls"),
     (r"(common|agent|coordinator)/", r"librdkafka/", r"common/kafka/([^/]+\.cpp|rdkafka\.hpp)$", "behind common/kafka"),
     (r"(common|agent|coordinator)/.*\.hpp$", r"json/json\.h$", None, "use json/forwards.h in headers"),
@@ -32,7 +33,7 @@ INCLUDES = [
 
 # (files, call, except for files, why)
 CALLS = [
-    (r".*\.[ch]pp$", r"\b(steady|system)_clock::now\b", r"(common/clock\.cpp|tests/.*)$",
+    (r".*\.[ch]pp$", r"\b(steady|system)_clock::now\b", r"(common/base/clock\.cpp|tests/.*)$",
      "time comes in through Clock"),
     (r"(common|agent|coordinator)/", r"\bsleep_for\b|\busleep\(", None, "wait on a condition"),
     (r".*\.[ch]pp$", r"\bstd::regex\b", None, "recursive and slow: Boost.Regex"),
@@ -79,9 +80,10 @@ def check(name, text):
 
 PLANTED = [
     ("common/a.cpp", '#include "agent/node/node.hpp"'),
-    ("agent/a.cpp", '#include "coordinator/cli/args.hpp"'),
+    ("agent/a.cpp", '#include "coordinator/cli/frame/args.hpp"'),
     ("coordinator/a.cpp", '#include "agent/node/node.hpp"'),
-    ("agent/init/a.cpp", '#include "common/result.hpp"'),
+    ("coordinator/platform/local/a.cpp", '#include "coordinator/cli/output/terminal.hpp"'),
+    ("agent/init/a.cpp", '#include "common/base/result.hpp"'),
     ("agent/init/a.cpp", '#include "common/init_protocol/init_client.hpp"'),
     ("common/init_protocol/protocol.cpp", "#include <fmt/format.h>"),
     ("agent/node/a.cpp", '#include "agent/api/routes.hpp"'),
@@ -90,7 +92,7 @@ PLANTED = [
     ("agent/a.cpp", "#include <librdkafka/rdkafka.h>"),
     ("agent/a.hpp", "#include <json/json.h>"),
     ("common/document/a.cpp", "#include <yaml-cpp/yaml.h>"),
-    ("agent/verbs.cpp", "#include <CLI/CLI.hpp>"),
+    ("agent/commands/verbs.cpp", "#include <CLI/CLI.hpp>"),
     ("agent/node/a.cpp", "#include <boost/asio/io_context.hpp>"),
     ("agent/a.cpp", "auto now = std::chrono::steady_clock::now();"),
     ("agent/a.cpp", "std::this_thread::sleep_for(x);"),

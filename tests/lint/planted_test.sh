@@ -73,7 +73,7 @@ boost::asio::awaitable<void> asks() {
 }
 CODE
 finds 'co_await asked()' "$here/each_source.py" dropped_results "$root" "$root/build" agent
-plant agent/a.cpp <<<'#include "coordinator/cli/args.hpp"'
+plant agent/a.cpp <<<'#include "coordinator/cli/frame/args.hpp"'
 finds 'never know each other' "$here/check_sources.py" "$root"
 
 plant agent/a.sh <<<$'#!/usr/bin/env bash\necho "$1"'

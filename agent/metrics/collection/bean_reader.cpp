@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast::agent::metrics {
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "agent/jmx/jmx_client.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent::metrics {
 

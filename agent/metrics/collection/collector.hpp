@@ -16,8 +16,8 @@
 #include <vector>
 
 #include "agent/metrics/exposition/family.hpp"
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent::metrics {
 

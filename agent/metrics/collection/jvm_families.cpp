@@ -8,7 +8,7 @@
 #include <optional>
 #include <sstream>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent::metrics {
 

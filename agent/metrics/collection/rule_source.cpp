@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "agent/metrics/collection/embedded_rules.hpp"
-#include "common/files.hpp"
-#include "common/roles.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/roles.hpp"
 
 namespace ballast::agent::metrics {
 

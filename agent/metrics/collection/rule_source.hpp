@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "agent/metrics/rules/configuration.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 
 namespace ballast::agent::metrics {
 

@@ -12,7 +12,7 @@
 #include "agent/jmx/jmx_client.hpp"
 #include "agent/metrics/rules/configuration.hpp"
 #include "agent/metrics/rules/rule_check.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent::metrics {
 

@@ -7,7 +7,7 @@
 #include <limits>
 #include <new>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <limits>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "agent/metrics/exposition/java_number.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

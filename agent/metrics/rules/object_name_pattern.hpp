@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "agent/jmx/object_name.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent::metrics {
 

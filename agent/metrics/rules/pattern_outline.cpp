@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 // The proof of ends_before_value. The input is "domain<..><..>attribute: value". Let the last '>'
 // that the pattern demands at its top level match a '>' of the input; a plain value has none, so

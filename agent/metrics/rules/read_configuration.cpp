@@ -7,7 +7,7 @@
 
 #include "agent/metrics/rules/configuration.hpp"
 #include "agent/metrics/rules/configuration_parts.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

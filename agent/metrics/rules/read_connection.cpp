@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "agent/metrics/rules/configuration_parts.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

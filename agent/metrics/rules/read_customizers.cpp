@@ -4,7 +4,7 @@
 
 #include "agent/metrics/exposition/java_number.hpp"
 #include "agent/metrics/rules/configuration_parts.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

@@ -10,7 +10,7 @@
 #include "agent/metrics/rules/bean_walk.hpp"
 #include "agent/metrics/rules/matched_families.hpp"
 #include "agent/metrics/rules/names.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

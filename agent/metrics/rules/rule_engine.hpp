@@ -14,7 +14,7 @@
 #include "agent/metrics/rules/configuration.hpp"
 #include "agent/metrics/rules/rule_cache.hpp"
 #include "agent/metrics/rules/rule_evaluator.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent::metrics {
 

@@ -7,7 +7,7 @@
 
 #include "agent/metrics/exposition/java_number.hpp"
 #include "agent/metrics/rules/names.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

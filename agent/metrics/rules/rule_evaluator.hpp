@@ -13,7 +13,7 @@
 #include "agent/metrics/rules/bean_walk.hpp"
 #include "agent/metrics/rules/configuration.hpp"
 #include "agent/metrics/rules/rule_match.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::agent::metrics {
 

@@ -9,7 +9,7 @@
 
 #include "agent/metrics/rules/java_pattern.hpp"
 #include "agent/metrics/rules/pattern_outline.hpp"
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::agent::metrics {
 

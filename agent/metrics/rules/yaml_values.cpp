@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "agent/metrics/exposition/java_number.hpp"
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent::metrics {
 namespace {

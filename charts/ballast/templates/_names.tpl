@@ -69,7 +69,7 @@ labels:
 {{- (.Values.kafka.rack).topologyKey | default "" -}}
 {{- end }}
 
-{{/* As in common/ports.hpp. */}}
+{{/* As in common/cluster/ports.hpp. */}}
 {{- define "ballast.ports" -}}
 {{- $ports := dict
   "kafka" (dict "clients" 9092 "replication" 9091 "agent" 7443 "probes" 7080 "metrics" 9404)

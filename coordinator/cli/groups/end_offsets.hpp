@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/kafka/metadata.hpp"
 #include "common/kafka/topic_partitions.hpp"
-#include "common/result.hpp"
-#include "coordinator/cli/brokers/asked_brokers.hpp"
+#include "coordinator/cli/client/asked_brokers.hpp"
 #include "coordinator/cli/groups/group.hpp"
 
 namespace ballast::cli {

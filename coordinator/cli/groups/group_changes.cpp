@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <map>
 
+#include "common/base/text.hpp"
 #include "common/kafka/delete_groups.hpp"
 #include "common/kafka/list_offsets.hpp"
 #include "common/kafka/offset_commit.hpp"
 #include "common/kafka/share_group_offsets.hpp"
-#include "common/text.hpp"
 #include "coordinator/cli/groups/end_offsets.hpp"
 
 namespace ballast::cli {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "common/result.hpp"
-#include "coordinator/cli/brokers/asked_brokers.hpp"
+#include "common/base/result.hpp"
+#include "coordinator/cli/client/asked_brokers.hpp"
 #include "coordinator/cli/groups/group.hpp"
 #include "coordinator/cli/groups/offset_reset.hpp"
 

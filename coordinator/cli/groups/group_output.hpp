@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/cli/args.hpp"
+#include "coordinator/cli/frame/args.hpp"
 #include "coordinator/cli/groups/group.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

@@ -6,7 +6,7 @@
 #include <iterator>
 #include <set>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/cli/groups/end_offsets.hpp"
 #include "coordinator/cli/groups/group_questions.hpp"
 

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "common/result.hpp"
-#include "coordinator/cli/brokers/asked_brokers.hpp"
+#include "common/base/result.hpp"
+#include "coordinator/cli/client/asked_brokers.hpp"
 #include "coordinator/cli/groups/group.hpp"
 
 namespace ballast::cli {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "common/text.hpp"
-#include "coordinator/cli/answer.hpp"
-#include "coordinator/cli/table.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {
 

@@ -8,11 +8,11 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/kafka/offset_commit.hpp"
-#include "common/result.hpp"
-#include "coordinator/cli/args.hpp"
+#include "coordinator/cli/frame/args.hpp"
 #include "coordinator/cli/groups/group.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

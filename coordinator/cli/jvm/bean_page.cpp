@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "common/text.hpp"
-#include "coordinator/cli/display_width.hpp"
-#include "coordinator/cli/table.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <span>
 
-#include "coordinator/cli/values.hpp"
+#include "coordinator/cli/frame/values.hpp"
 
 namespace ballast::cli {
 

@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "common/result.hpp"
-#include "coordinator/cli/args.hpp"
-#include "coordinator/cli/line_pattern.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "common/base/result.hpp"
+#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/logs/line_pattern.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

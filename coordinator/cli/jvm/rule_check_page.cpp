@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <json/json.h>
 
-#include "coordinator/cli/display_width.hpp"
-#include "coordinator/cli/table.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "common/document/document.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

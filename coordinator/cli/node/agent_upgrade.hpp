@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

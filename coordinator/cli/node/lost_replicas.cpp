@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::cli {
 namespace {

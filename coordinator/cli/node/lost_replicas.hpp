@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/kafka/metadata.hpp"
 #include "common/kafka/missing_replicas.hpp"
 #include "common/kafka/topic_partitions.hpp"
-#include "common/result.hpp"
 
 namespace ballast::cli {
 

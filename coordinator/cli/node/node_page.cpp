@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
-#include "common/units.hpp"
-#include "coordinator/cli/display_width.hpp"
-#include "coordinator/cli/status_output.hpp"
-#include "coordinator/cli/table.hpp"
+#include "common/base/units.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/status/status_output.hpp"
 
 namespace ballast::cli {
 namespace {

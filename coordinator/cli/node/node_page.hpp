@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "common/clock.hpp"
-#include "coordinator/cli/cluster_status.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "common/base/clock.hpp"
+#include "coordinator/cli/client/cluster_status.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

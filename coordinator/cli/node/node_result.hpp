@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "coordinator/cli/terminal.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

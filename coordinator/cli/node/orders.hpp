@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
+#include "common/base/clock.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "coordinator/cli/node/order_verdict.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

@@ -3,8 +3,8 @@
 
 #include <functional>
 
+#include "common/base/result.hpp"
 #include "common/kafka/elect_leaders.hpp"
-#include "common/result.hpp"
 
 namespace ballast::cli {
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::cli {
 

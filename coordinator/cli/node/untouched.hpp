@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <vector>
 
-#include "common/node_identity.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "common/cluster/node_identity.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

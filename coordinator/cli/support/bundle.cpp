@@ -6,7 +6,7 @@
 #include <cerrno>
 #include <fstream>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::cli {
 namespace {

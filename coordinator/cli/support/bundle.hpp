@@ -5,10 +5,10 @@
 #include <string>
 #include <string_view>
 
-#include "common/clock.hpp"
-#include "common/result.hpp"
-#include "coordinator/cli/support/archive_writer.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
 #include "coordinator/cli/support/secret_mask.hpp"
+#include "coordinator/state/archive_writer.hpp"
 
 namespace ballast::cli {
 

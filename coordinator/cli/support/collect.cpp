@@ -6,10 +6,10 @@
 #include <algorithm>
 
 #include "common/agent_api/at_once.hpp"
-#include "common/files.hpp"
-#include "common/text.hpp"
-#include "common/version.hpp"
-#include "coordinator/cli/rotated_files.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
+#include "common/base/version.hpp"
+#include "coordinator/cli/logs/rotated_files.hpp"
 #include "coordinator/cli/support/thread_dump.hpp"
 
 namespace ballast::cli {

@@ -8,12 +8,12 @@
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
-#include "coordinator/cli/cluster/processes.hpp"
-#include "coordinator/cli/log_source.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
+#include "coordinator/cli/logs/log_source.hpp"
 #include "coordinator/cli/support/bundle.hpp"
+#include "coordinator/platform/local/processes.hpp"
 
 namespace ballast::cli {
 

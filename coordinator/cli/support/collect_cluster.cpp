@@ -5,11 +5,11 @@
 #include <optional>
 #include <set>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
-#include "common/replication_password.hpp"
-#include "common/text.hpp"
-#include "coordinator/cli/rotated_files.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "coordinator/cli/logs/rotated_files.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/cli/cluster/cluster_folder.hpp"
 #include "coordinator/cli/support/collect.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
 

@@ -7,9 +7,9 @@
 #include <stdexcept>
 #include <utility>
 
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/document/secrets.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
-#include "coordinator/cli/log_line.hpp"
+#include "coordinator/cli/logs/log_line.hpp"
 
 namespace ballast::cli {
 namespace {

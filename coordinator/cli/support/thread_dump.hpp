@@ -6,10 +6,10 @@
 #include <string>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
-#include "coordinator/cli/log_source.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
+#include "coordinator/cli/logs/log_source.hpp"
 
 namespace ballast::cli {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 namespace ballast::cli {
 

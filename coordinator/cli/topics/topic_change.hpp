@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
-#include "common/result.hpp"
-#include "coordinator/cli/args.hpp"
+#include "coordinator/cli/frame/args.hpp"
 #include "coordinator/cli/topics/topic_client.hpp"
 
 namespace ballast::cli {

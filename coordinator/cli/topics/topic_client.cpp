@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/delete_topics.hpp"

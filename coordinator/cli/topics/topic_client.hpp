@@ -11,11 +11,11 @@
 #include <string>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/metadata.hpp"
-#include "common/result.hpp"
-#include "coordinator/cli/brokers/asked_brokers.hpp"
+#include "coordinator/cli/client/asked_brokers.hpp"
 #include "coordinator/cli/topics/refusals.hpp"
 
 namespace ballast::cli {

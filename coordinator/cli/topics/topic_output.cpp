@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "coordinator/cli/answer.hpp"
-#include "coordinator/cli/display_width.hpp"
-#include "coordinator/cli/table.hpp"
+#include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {
 namespace {

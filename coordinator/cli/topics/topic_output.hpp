@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "common/kafka/metadata.hpp"
-#include "coordinator/cli/args.hpp"
-#include "coordinator/cli/terminal.hpp"
+#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/cli/topics/topic_client.hpp"
 
 namespace ballast::cli {

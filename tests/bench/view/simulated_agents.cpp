@@ -8,9 +8,9 @@
 #include <cstdlib>
 #include <memory>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/http/server.hpp"
-#include "common/ports.hpp"
 #include "common/tls/authority.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 

@@ -8,7 +8,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "coordinator/agents/agent_polls.hpp"
 #include "coordinator/agents/metadata_reader.hpp"
 #include "coordinator/coordinator_identity.hpp"

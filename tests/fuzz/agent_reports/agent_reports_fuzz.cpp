@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "common/agent_api/node_report.hpp"
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace ballast;

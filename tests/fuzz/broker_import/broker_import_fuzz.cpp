@@ -4,9 +4,9 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "common/base/properties.hpp"
 #include "common/document/secrets.hpp"
-#include "common/properties.hpp"
-#include "coordinator/cli/import/broker_import.hpp"
+#include "coordinator/cli/config/broker_import.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace ballast;

@@ -4,12 +4,12 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "coordinator/cli/cluster/cluster_id.hpp"
+#include "coordinator/state/cluster_id.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string_view bytes(reinterpret_cast<const char*>(data), size);
-    for (const auto& id : ballast::cli::cluster_ids_in(bytes)) {
-        if (id.empty() || id.size() > ballast::cli::kMostClusterIdData) {
+    for (const auto& id : ballast::cluster_ids_in(bytes)) {
+        if (id.empty() || id.size() > ballast::kMostClusterIdData) {
             std::abort();
         }
     }

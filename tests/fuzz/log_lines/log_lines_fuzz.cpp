@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "agent/logs/log_parser.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace {
 

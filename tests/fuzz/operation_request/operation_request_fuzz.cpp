@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/operations/operation_json.hpp"
 #include "tests/unit/plan/clusters.hpp"

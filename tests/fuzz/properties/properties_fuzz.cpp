@@ -7,9 +7,9 @@
 #include <string_view>
 
 #include "agent/config/zookeeper_config.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/utf8.hpp"
 #include "common/jvm_options/shell_words.hpp"
-#include "common/properties.hpp"
-#include "common/utf8.hpp"
 
 namespace {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "agent/secrets/vault_answers.hpp"
-#include "common/utf8.hpp"
+#include "common/base/utf8.hpp"
 
 namespace {
 

@@ -3,10 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/replication_password.hpp"
-#include "common/text.hpp"
-#include "coordinator/cli/cluster/cluster_folder.hpp"
-#include "coordinator/cli/kafka_tools.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "coordinator/cli/topics/kafka_tools.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 
 namespace ballast::test {
@@ -14,7 +14,7 @@ namespace {
 
 class EveryKafkaTool : public testing::TestWithParam<const char*> {
   protected:
-    cli::ClusterFolder folder_{testing::TempDir() + "ballast-tools-" + std::to_string(::getpid())};
+    ClusterFolder folder_{testing::TempDir() + "ballast-tools-" + std::to_string(::getpid())};
 
     void TearDown() override { std::filesystem::remove_all(folder_.root); }
 

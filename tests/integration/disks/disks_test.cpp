@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <future>
 
-#include "common/files.hpp"
-#include "common/process_identity.hpp"
+#include "common/base/files.hpp"
+#include "common/base/process_identity.hpp"
 #include "tests/integration/support/fault_cluster.hpp"
 #include "tests/integration/support/records.hpp"
 #include "tests/integration/support/test_cluster.hpp"

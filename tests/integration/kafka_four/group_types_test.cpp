@@ -3,7 +3,7 @@
 
 #include <csignal>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/kafka_four/single_broker.hpp"
 
 namespace ballast::test {

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 
 namespace ballast::test {

@@ -1,7 +1,7 @@
 // Upgrades from Kafka 3.9 to 4.4 that are refused or fail, and the ways back from them.
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/kafka_four/single_broker.hpp"
 
 namespace ballast::test {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::test {
 namespace {

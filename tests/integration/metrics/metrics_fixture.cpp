@@ -5,7 +5,7 @@
 #include <memory>
 #include <stdexcept>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::test {
 namespace {

@@ -11,8 +11,8 @@
 #include <iterator>
 #include <sstream>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/metrics/metrics_fixture.hpp"
 
 namespace ballast::test {

@@ -6,8 +6,8 @@
 #include <map>
 #include <memory>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/support/kdc.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 #include "tests/integration/support/token_issuer.hpp"

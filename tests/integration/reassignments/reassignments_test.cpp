@@ -8,11 +8,11 @@
 #include <cstdlib>
 #include <fstream>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/kafka/alter_partition_reassignments.hpp"
 #include "common/kafka/list_partition_reassignments.hpp"
-#include "common/text.hpp"
 #include "tests/integration/support/kafka_admin.hpp"
 #include "tests/integration/support/records.hpp"
 #include "tests/sim/coordinator/kafka_reassignment.hpp"

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 
 namespace ballast::test {

@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 
 namespace ballast::test {

@@ -10,10 +10,10 @@
 #include <fstream>
 #include <utility>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
-#include "common/units.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "tests/integration/support/fault_cluster.hpp"
 
 namespace ballast::test {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "tests/integration/support/records.hpp"
 
 namespace ballast::test {

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/kafka/topic_visibility.hpp"
 
 namespace ballast::test {

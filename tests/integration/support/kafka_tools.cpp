@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/support/command.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 

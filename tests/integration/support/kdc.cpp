@@ -6,7 +6,7 @@
 
 #include <stdexcept>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/command.hpp"
 
 namespace ballast::test {

@@ -7,7 +7,7 @@
 
 #include <iostream>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/integration/support/command.hpp"
 #include "tests/integration/support/kafka_tools.hpp"
 

@@ -11,11 +11,11 @@
 #include <fstream>
 #include <iostream>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/cluster/node_folder.hpp"
 #include "common/http/client.hpp"
-#include "common/json.hpp"
-#include "common/node_folder.hpp"
-#include "common/run_here.hpp"
+#include "common/net/run_here.hpp"
 #include "common/tls/context.hpp"
 #include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/test_cluster.hpp"

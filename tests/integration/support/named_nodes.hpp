@@ -8,9 +8,9 @@
 #include <map>
 #include <string>
 
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/http/message.hpp"
-#include "common/node_identity.hpp"
-#include "common/result.hpp"
 #include "common/tls/authority.hpp"
 
 namespace ballast::test {

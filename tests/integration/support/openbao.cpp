@@ -5,8 +5,8 @@
 
 #include <stdexcept>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "tests/integration/support/command.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 

@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "common/clock.hpp"
-#include "common/json.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/json.hpp"
 #include "common/judge/judge.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
 #include "tests/integration/support/unnoticed.hpp"

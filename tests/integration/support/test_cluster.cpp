@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <iostream>
 
-#include "common/bytes.hpp"
-#include "common/files.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::test {
 namespace {

@@ -4,10 +4,10 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
+#include "common/base/result.hpp"
+#include "common/base/text.hpp"
 #include "common/judge/report.hpp"
-#include "common/result.hpp"
-#include "common/text.hpp"
 #include "tests/integration/support/broker_starts.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 

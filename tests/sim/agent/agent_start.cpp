@@ -1,4 +1,4 @@
-// From "prepare" to an answer, as agent/start_sequence.cpp goes it.
+// From "prepare" to an answer, as agent/start/start_sequence.cpp goes it.
 #include <fmt/format.h>
 
 #include "agent/recovery/conditions.hpp"

@@ -14,7 +14,7 @@
 #include "agent/recovery/exit_facts.hpp"
 #include "agent/recovery/running_facts.hpp"
 #include "agent/recovery/start_facts.hpp"
-#include "common/process_identity.hpp"
+#include "common/base/process_identity.hpp"
 #include "tests/sim/agent/random.hpp"
 #include "tests/sim/agent/timeline.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/operations/operation_json.hpp"
 #include "tests/sim/quorum/quorum_model.hpp"

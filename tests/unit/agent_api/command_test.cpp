@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent_api {
 namespace {

@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <json/json.h>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent_api {
 namespace {

@@ -2,7 +2,7 @@
 #include <json/json.h>
 
 #include "common/agent_api/node_report.hpp"
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent_api {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "agent/api/jmx_json.hpp"
 #include "agent/api/rule_check_json.hpp"
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::agent {
 namespace {

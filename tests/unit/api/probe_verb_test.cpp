@@ -9,9 +9,9 @@
 #include <chrono>
 #include <thread>
 
-#include "agent/args.hpp"
-#include "common/files.hpp"
-#include "common/node_identity.hpp"
+#include "agent/commands/args.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "tests/unit/api/api_fixture.hpp"
 
 namespace ballast::agent {

@@ -4,7 +4,7 @@
 #include <json/json.h>
 #include <signal.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/unit/api/api_fixture.hpp"
 
 namespace ballast::agent {

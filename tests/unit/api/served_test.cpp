@@ -6,7 +6,7 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/unit/api/api_fixture.hpp"
 #include "tests/unit/http/io_fixture.hpp"
 

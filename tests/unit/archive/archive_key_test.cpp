@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "agent/archive/class_path.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 namespace {

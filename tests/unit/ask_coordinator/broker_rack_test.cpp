@@ -1,4 +1,4 @@
-#include "agent/broker_rack.hpp"
+#include "agent/start/broker_rack.hpp"
 
 #include <gmock/gmock.h>
 #include <json/value.h>

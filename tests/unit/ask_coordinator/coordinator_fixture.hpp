@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "common/node_folder.hpp"
-#include "common/ports.hpp"
+#include "common/cluster/node_folder.hpp"
+#include "common/cluster/ports.hpp"
 #include "common/tls/context.hpp"
 #include "tests/unit/http/io_fixture.hpp"
 

@@ -1,4 +1,4 @@
-#include "agent/departure.hpp"
+#include "agent/stop/departure.hpp"
 
 #include <gmock/gmock.h>
 #include <json/value.h>

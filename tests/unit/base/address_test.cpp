@@ -1,10 +1,10 @@
-#include "common/address.hpp"
+#include "common/net/address.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <json/json.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast {
 namespace {

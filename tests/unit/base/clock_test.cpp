@@ -1,4 +1,4 @@
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "common/cluster_nodes.hpp"
+#include "common/cluster/cluster_nodes.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

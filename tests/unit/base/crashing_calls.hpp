@@ -3,7 +3,7 @@
 
 #include <cerrno>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::test {
 

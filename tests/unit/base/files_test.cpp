@@ -1,5 +1,5 @@
 // Durable writes, stopped and failed at every step.
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "common/listener.hpp"
+#include "common/net/listener.hpp"
 
 #include <arpa/inet.h>
 #include <fmt/format.h>

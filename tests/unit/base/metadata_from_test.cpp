@@ -1,4 +1,4 @@
-#include "common/metadata_from.hpp"
+#include "common/cluster/metadata_from.hpp"
 
 #include <gtest/gtest.h>
 

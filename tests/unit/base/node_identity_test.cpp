@@ -1,4 +1,4 @@
-#include "common/node_identity.hpp"
+#include "common/cluster/node_identity.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "common/partition_name.hpp"
+#include "common/cluster/partition_name.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "common/plugins.hpp"
+#include "common/cluster/plugins.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

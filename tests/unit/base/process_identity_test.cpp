@@ -1,4 +1,4 @@
-#include "common/process_identity.hpp"
+#include "common/base/process_identity.hpp"
 
 #include <gtest/gtest.h>
 #include <signal.h>

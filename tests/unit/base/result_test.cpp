@@ -1,4 +1,4 @@
-#include "common/result.hpp"
+#include "common/base/result.hpp"
 
 #include <gtest/gtest.h>
 

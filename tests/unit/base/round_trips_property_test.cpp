@@ -5,9 +5,9 @@
 #include <rapidcheck/gtest.h>
 // clang-format on
 
-#include "common/clock.hpp"
-#include "common/text.hpp"
-#include "common/units.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast {
 namespace {

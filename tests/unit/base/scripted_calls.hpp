@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::test {
 

@@ -1,5 +1,5 @@
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

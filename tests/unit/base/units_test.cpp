@@ -1,4 +1,4 @@
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 
 #include <gtest/gtest.h>
 

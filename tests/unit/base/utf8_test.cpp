@@ -1,4 +1,4 @@
-#include "common/utf8.hpp"
+#include "common/base/utf8.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,48 +1,48 @@
 ballast_test(cli_args_test
   SOURCES args_test.cpp completion_test.cpp guesses_test.cpp help_test.cpp wrong_command_lines_test.cpp
           cli_reference_test.cpp
-  DEPS ballast_cli_args)
+  DEPS ballast_cli)
 target_compile_definitions(cli_args_test PRIVATE BALLAST_REPOSITORY="${PROJECT_SOURCE_DIR}")
 ballast_test(cli_output_test
   SOURCES answer_test.cpp cluster_status_test.cpp display_width_test.cpp events_test.cpp log_line_test.cpp
           logs_test.cpp node_unit_test.cpp offline_logs_test.cpp status_output_test.cpp
           table_test.cpp terminal_test.cpp
-  DEPS ballast_cli_output yaml-cpp jsoncpp_lib)
+  DEPS ballast_cli yaml-cpp jsoncpp_lib)
 ballast_test(cli_node_test
   SOURCES agent_upgrade_test.cpp node_page_test.cpp lost_replicas_test.cpp orders_test.cpp
           unclean_election_test.cpp
-  DEPS ballast_cli_node)
+  DEPS ballast_cli)
 ballast_test(cli_overview_test
   SOURCES overview_pages_test.cpp
-  DEPS ballast_cli_overview jsoncpp_lib)
+  DEPS ballast_cli jsoncpp_lib)
 ballast_test(cli_canary_test
   SOURCES canary_page_test.cpp
-  DEPS ballast_cli_canary)
+  DEPS ballast_cli)
 ballast_test(cli_contexts_test
   SOURCES contexts_test.cpp
-  DEPS ballast_cli_contexts)
+  DEPS ballast_cli)
 ballast_test(cli_groups_test
   SOURCES ../coordinator_agents/fake_cluster.cpp group_reader_test.cpp groups_test.cpp
-  DEPS ballast_cli_groups)
+  DEPS ballast_cli)
 ballast_test(cli_topics_test
   SOURCES ../coordinator_agents/fake_cluster.cpp topics_test.cpp
-  DEPS ballast_cli_topics)
+  DEPS ballast_cli)
 ballast_test(cli_jvm_test
   SOURCES jvm_pages_test.cpp
-  DEPS ballast_cli_jvm)
+  DEPS ballast_cli)
 ballast_test(cli_loggers_test
   SOURCES log_level_words_test.cpp
-  DEPS ballast_cli_loggers)
+  DEPS ballast_cli)
 ballast_test(cli_support_test
   SOURCES secret_mask_test.cpp support_test.cpp
-  DEPS ballast_cli_support)
+  DEPS ballast_cli)
 ballast_test(cli_agents_test
   SOURCES agents_test.cpp
-  DEPS ballast_cli_agents)
+  DEPS ballast_cli)
 ballast_test(cli_commands_test
   SOURCES acl_uses_test.cpp acl_words_test.cpp client_config_test.cpp import_plan_test.cpp served_certificates_test.cpp commands_test.cpp document_edit_test.cpp program_test.cpp quota_words_test.cpp deadline_test.cpp reassignment_file_test.cpp revision_text_test.cpp stale_revision_test.cpp several_nodes_test.cpp
           structured_output_test.cpp
-  DEPS ballast_cli_commands)
+  DEPS ballast_cli)
 add_dependencies(cli_commands_test ballast ballast-agent)
 target_compile_definitions(cli_commands_test PRIVATE
   BALLAST_PROGRAM="$<TARGET_FILE:ballast>")

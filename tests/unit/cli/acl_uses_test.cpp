@@ -1,9 +1,9 @@
-#include "coordinator/cli/acl_uses.hpp"
+#include "coordinator/cli/security/acl_uses.hpp"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
-#include "coordinator/cli/acl_words.hpp"
+#include "coordinator/cli/security/acl_words.hpp"
 
 namespace ballast::cli {
 namespace {

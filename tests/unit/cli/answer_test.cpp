@@ -1,10 +1,10 @@
-#include "coordinator/cli/answer.hpp"
+#include "coordinator/cli/output/answer.hpp"
 
 #include <gtest/gtest.h>
 #include <json/value.h>
 #include <yaml-cpp/yaml.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::cli {
 namespace {

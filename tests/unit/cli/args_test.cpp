@@ -1,4 +1,4 @@
-#include "coordinator/cli/args.hpp"
+#include "coordinator/cli/frame/args.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::cli {
 namespace {

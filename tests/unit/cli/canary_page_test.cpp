@@ -1,4 +1,4 @@
-#include "coordinator/cli/canary/canary_page.hpp"
+#include "coordinator/cli/status/canary_page.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

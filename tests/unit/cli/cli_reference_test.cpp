@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/command_table.hpp"
-#include "coordinator/cli/help.hpp"
+#include "coordinator/cli/frame/command_table.hpp"
+#include "coordinator/cli/frame/help.hpp"
 #include "tests/unit/base/generated_page.hpp"
 
 namespace ballast::cli {

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster_status.hpp"
+#include "coordinator/cli/client/cluster_status.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -16,10 +16,10 @@
 #include <fstream>
 #include <thread>
 
-#include "common/json.hpp"
-#include "coordinator/cli/cluster/certificates.hpp"
-#include "coordinator/cli/cluster/cluster_folder.hpp"
-#include "coordinator/cli/errors.hpp"
+#include "common/base/json.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/pki/certificates.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
 namespace ballast::cli {

@@ -1,4 +1,4 @@
-#include "coordinator/cli/completion.hpp"
+#include "coordinator/cli/frame/completion.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,8 +9,8 @@
 #include <fstream>
 #include <memory>
 
-#include "common/text.hpp"
-#include "coordinator/cli/command_table.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/frame/command_table.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,10 +1,10 @@
-#include "coordinator/cli/contexts/contexts.hpp"
+#include "coordinator/cli/client/contexts.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/files.hpp"
-#include "coordinator/cli/cluster/cluster_folder.hpp"
+#include "common/base/files.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

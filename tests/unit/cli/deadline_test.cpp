@@ -1,4 +1,4 @@
-#include "coordinator/cli/deadline.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "coordinator/cli/document_edit.hpp"
+#include "coordinator/cli/config/document_edit.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "coordinator/cli/event_file_source.hpp"
-#include "coordinator/cli/event_line.hpp"
-#include "coordinator/cli/line_pattern.hpp"
+#include "coordinator/cli/logs/event_file_source.hpp"
+#include "coordinator/cli/logs/event_line.hpp"
+#include "coordinator/cli/logs/line_pattern.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 

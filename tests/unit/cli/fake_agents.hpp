@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
-#include "common/json.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::test {
 

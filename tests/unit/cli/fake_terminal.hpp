@@ -4,7 +4,7 @@
 #include <deque>
 #include <string>
 
-#include "coordinator/cli/terminal.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::test {
 

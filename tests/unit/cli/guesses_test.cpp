@@ -1,10 +1,10 @@
 // What people type who know kubectl, docker and kafka-*.sh.
 #include <gtest/gtest.h>
 
-#include "common/text.hpp"
-#include "coordinator/cli/args.hpp"
-#include "coordinator/cli/help.hpp"
-#include "coordinator/cli/kafka_tools.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/frame/help.hpp"
+#include "coordinator/cli/topics/kafka_tools.hpp"
 
 namespace ballast::cli {
 namespace {

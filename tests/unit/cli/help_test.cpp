@@ -1,12 +1,12 @@
-#include "coordinator/cli/help.hpp"
+#include "coordinator/cli/frame/help.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "common/text.hpp"
-#include "coordinator/cli/args.hpp"
-#include "coordinator/cli/display_width.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/display_width.hpp"
 
 namespace ballast::cli {
 namespace {

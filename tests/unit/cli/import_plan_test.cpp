@@ -1,9 +1,9 @@
-#include "coordinator/cli/import_plan.hpp"
+#include "coordinator/cli/topics/import_plan.hpp"
 
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/acl_words.hpp"
-#include "coordinator/cli/quota_words.hpp"
+#include "coordinator/cli/security/acl_words.hpp"
+#include "coordinator/cli/security/quota_words.hpp"
 
 namespace ballast::cli {
 namespace {

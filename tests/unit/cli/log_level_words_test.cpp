@@ -1,9 +1,9 @@
-#include "coordinator/cli/loggers/log_level_words.hpp"
+#include "coordinator/cli/jvm/log_level_words.hpp"
 
 #include <gmock/gmock.h>
 
-#include "coordinator/cli/loggers/broker_loggers.hpp"
-#include "coordinator/cli/loggers/logger_output.hpp"
+#include "coordinator/cli/jvm/broker_loggers.hpp"
+#include "coordinator/cli/jvm/logger_output.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
 namespace ballast::cli {

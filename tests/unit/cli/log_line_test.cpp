@@ -1,4 +1,4 @@
-#include "coordinator/cli/log_line.hpp"
+#include "coordinator/cli/logs/log_line.hpp"
 
 #include <gtest/gtest.h>
 

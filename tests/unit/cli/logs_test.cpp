@@ -4,8 +4,8 @@
 #include <deque>
 #include <thread>
 
-#include "coordinator/cli/log_inbox.hpp"
-#include "coordinator/cli/node_log_reader.hpp"
+#include "coordinator/cli/logs/log_inbox.hpp"
+#include "coordinator/cli/logs/node_log_reader.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,12 +1,12 @@
-#include "coordinator/cli/node_unit.hpp"
+#include "coordinator/platform/hosts/node_unit.hpp"
 
 #include <gtest/gtest.h>
 
 #include <cstdio>
 #include <cstdlib>
 
-#include "common/files.hpp"
-#include "coordinator/cli/node_choice.hpp"
+#include "common/base/files.hpp"
+#include "coordinator/cli/client/node_choice.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "coordinator/cli/offline_log_source.hpp"
+#include "coordinator/cli/logs/offline_log_source.hpp"
 
 namespace ballast::cli {
 namespace {

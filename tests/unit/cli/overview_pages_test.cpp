@@ -1,9 +1,9 @@
-#include "coordinator/cli/overview/pages.hpp"
+#include "coordinator/cli/status/pages.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/overview/operation_pages.hpp"
+#include "coordinator/cli/operations/operation_pages.hpp"
 #include "tests/unit/cli/page_fixture.hpp"
 
 namespace ballast::cli {

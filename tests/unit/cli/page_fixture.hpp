@@ -6,7 +6,7 @@
 
 #include <string_view>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
 namespace ballast::test {

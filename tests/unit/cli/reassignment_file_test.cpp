@@ -1,4 +1,4 @@
-#include "coordinator/cli/reassignment_file.hpp"
+#include "coordinator/cli/scaling/reassignment_file.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

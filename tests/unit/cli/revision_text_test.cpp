@@ -1,4 +1,4 @@
-#include "coordinator/cli/revision_text.hpp"
+#include "coordinator/cli/config/revision_text.hpp"
 
 #include <gtest/gtest.h>
 

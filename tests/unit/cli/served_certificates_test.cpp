@@ -1,8 +1,8 @@
-#include "coordinator/cli/served_certificates.hpp"
+#include "coordinator/cli/security/served_certificates.hpp"
 
 #include <gmock/gmock.h>
 
-#include "common/ports.hpp"
+#include "common/cluster/ports.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,9 +1,9 @@
-#include "coordinator/cli/several_nodes.hpp"
+#include "coordinator/cli/node/several_nodes.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
 namespace ballast::cli {

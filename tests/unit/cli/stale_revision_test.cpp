@@ -1,4 +1,4 @@
-#include "coordinator/cli/stale_revision.hpp"
+#include "coordinator/cli/config/stale_revision.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

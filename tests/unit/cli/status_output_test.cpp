@@ -1,4 +1,4 @@
-#include "coordinator/cli/status_output.hpp"
+#include "coordinator/cli/status/status_output.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,12 +1,12 @@
-#include "coordinator/cli/structured_output.hpp"
+#include "coordinator/cli/output/structured_output.hpp"
 
 #include <gmock/gmock.h>
 
 #include <algorithm>
 
-#include "common/json.hpp"
-#include "coordinator/cli/args.hpp"
-#include "coordinator/cli/errors.hpp"
+#include "common/base/json.hpp"
+#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/errors.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
 namespace ballast::cli {

@@ -10,12 +10,12 @@
 #include <fstream>
 #include <functional>
 
-#include "common/files.hpp"
-#include "coordinator/cli/support/archive_writer.hpp"
+#include "common/base/files.hpp"
 #include "coordinator/cli/support/bundle.hpp"
 #include "coordinator/cli/support/collect.hpp"
 #include "coordinator/cli/support/collect_cluster.hpp"
 #include "coordinator/cli/support/thread_dump.hpp"
+#include "coordinator/state/archive_writer.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 
 namespace ballast::cli {

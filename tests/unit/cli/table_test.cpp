@@ -1,4 +1,4 @@
-#include "coordinator/cli/table.hpp"
+#include "coordinator/cli/output/table.hpp"
 
 #include <gtest/gtest.h>
 

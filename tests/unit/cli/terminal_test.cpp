@@ -1,4 +1,4 @@
-#include "coordinator/cli/terminal.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
-#include "common/text.hpp"
-#include "coordinator/cli/args.hpp"
-#include "coordinator/cli/help.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/frame/help.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/addresses.hpp"
+#include "coordinator/platform/local/addresses.hpp"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -7,7 +7,7 @@
 
 #include <thread>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

@@ -1,8 +1,8 @@
-#include "coordinator/cli/cluster/birth.hpp"
+#include "coordinator/state/birth.hpp"
 
 #include <gtest/gtest.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/certificates.hpp"
+#include "coordinator/pki/certificates.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,8 +6,8 @@
 #include <map>
 
 #include "common/tls/authority.hpp"
-#include "coordinator/cli/cluster/authorities.hpp"
-#include "coordinator/cli/cluster/certificate_look.hpp"
+#include "coordinator/pki/authorities.hpp"
+#include "coordinator/pki/certificate_look.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

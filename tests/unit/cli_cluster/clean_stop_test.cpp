@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/clean_stop.hpp"
+#include "coordinator/cli/client/clean_stop.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/cluster_folder.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/cluster_id.hpp"
+#include "coordinator/state/cluster_id.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

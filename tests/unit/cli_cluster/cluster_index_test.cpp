@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/cluster_index.hpp"
+#include "coordinator/state/cluster_index.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "coordinator/cli/overview/coordinator_client.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,10 +1,10 @@
-#include "coordinator/cli/cluster/coordinator_process.hpp"
+#include "coordinator/platform/local/coordinator_process.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/stat.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/cli_cluster/fake_init.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/cli/cluster/processes.hpp"
+#include "coordinator/platform/local/processes.hpp"
 
 namespace ballast::test {
 

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/file_lock.hpp"
+#include "coordinator/state/file_lock.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

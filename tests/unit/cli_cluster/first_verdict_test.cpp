@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/first_verdict.hpp"
+#include "coordinator/cli/up/first_verdict.hpp"
 
 #include <gtest/gtest.h>
 

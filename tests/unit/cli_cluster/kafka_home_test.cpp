@@ -1,9 +1,9 @@
-#include "coordinator/cli/cluster/kafka_home.hpp"
+#include "coordinator/platform/local/kafka_home.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

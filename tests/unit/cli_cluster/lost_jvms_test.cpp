@@ -1,11 +1,11 @@
-#include "coordinator/cli/cluster/lost_jvms.hpp"
+#include "coordinator/platform/local/lost_jvms.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/machine.hpp"
+#include "coordinator/cli/up/machine.hpp"
 
 #include <arpa/inet.h>
 #include <gmock/gmock.h>
@@ -6,7 +6,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

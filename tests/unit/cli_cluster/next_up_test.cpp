@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/next_up.hpp"
+#include "coordinator/cli/up/next_up.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,11 +1,11 @@
-#include "coordinator/cli/cluster/node_layout.hpp"
+#include "coordinator/platform/local/node_layout.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <pwd.h>
 #include <unistd.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

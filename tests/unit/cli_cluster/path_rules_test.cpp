@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/path_rules.hpp"
+#include "coordinator/platform/local/path_rules.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

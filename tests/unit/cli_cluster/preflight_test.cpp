@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/preflight.hpp"
+#include "coordinator/cli/up/preflight.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

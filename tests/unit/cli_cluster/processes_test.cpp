@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/processes.hpp"
+#include "coordinator/platform/local/processes.hpp"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -8,8 +8,8 @@
 
 #include <csignal>
 
-#include "common/clock.hpp"
-#include "common/files.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

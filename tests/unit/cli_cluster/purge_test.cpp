@@ -1,9 +1,9 @@
-#include "coordinator/cli/cluster/purge.hpp"
+#include "coordinator/cli/up/purge.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/cluster/node_layout.hpp"
+#include "coordinator/platform/local/node_layout.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

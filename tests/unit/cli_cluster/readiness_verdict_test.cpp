@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/readiness_verdict.hpp"
+#include "coordinator/cli/up/readiness_verdict.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/replication_choice.hpp"
+#include "coordinator/state/replication_choice.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,8 +6,8 @@
 
 #include <set>
 
-#include "common/replication_password.hpp"
-#include "coordinator/cli/cluster/file_lock.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "coordinator/state/file_lock.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

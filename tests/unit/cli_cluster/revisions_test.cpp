@@ -1,10 +1,10 @@
-#include "coordinator/cli/cluster/revisions.hpp"
+#include "coordinator/state/revisions.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/unit/base/crashing_calls.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/start_plan.hpp"
+#include "coordinator/cli/up/start_plan.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

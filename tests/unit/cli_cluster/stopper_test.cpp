@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/stopper.hpp"
+#include "coordinator/cli/up/stopper.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include <boost/asio/io_context.hpp>
 #include <map>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::cli {
 namespace {

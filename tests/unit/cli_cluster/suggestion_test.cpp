@@ -1,8 +1,8 @@
-#include "coordinator/cli/cluster/suggestion.hpp"
+#include "coordinator/cli/output/suggestion.hpp"
 
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/cluster/cluster_folder.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

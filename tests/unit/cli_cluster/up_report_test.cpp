@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/up_report.hpp"
+#include "coordinator/cli/up/up_report.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "coordinator/cli/cluster/variable_changes.hpp"
+#include "coordinator/cli/up/variable_changes.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,10 +1,10 @@
-#include "coordinator/cli/cluster/wanted_cluster.hpp"
-#include "coordinator/cli/cluster/bootstrap.hpp"
+#include "coordinator/cli/up/wanted_cluster.hpp"
+#include "coordinator/cli/client/bootstrap.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/cluster/document_file.hpp"
+#include "coordinator/cli/config/document_file.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

@@ -1,4 +1,4 @@
-#include "coordinator/cli/machines/hosts_file.hpp"
+#include "coordinator/platform/hosts/hosts_file.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,10 +1,10 @@
-#include "coordinator/cli/machines/machine_departures.hpp"
+#include "coordinator/cli/install/machine_departures.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/files.hpp"
-#include "coordinator/cli/machines/machine_units.hpp"
+#include "common/base/files.hpp"
+#include "coordinator/platform/hosts/machine_units.hpp"
 #include "tests/unit/cli_cluster/fake_init.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 

@@ -1,11 +1,11 @@
-#include "coordinator/cli/machines/machine_files.hpp"
+#include "coordinator/platform/hosts/machine_files.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/stat.h>
 
-#include "common/files.hpp"
-#include "coordinator/cli/cluster/placed_cluster.hpp"
+#include "common/base/files.hpp"
+#include "coordinator/platform/placed_cluster.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

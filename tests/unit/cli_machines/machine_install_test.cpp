@@ -1,9 +1,9 @@
-#include "coordinator/cli/machines/machine_install.hpp"
+#include "coordinator/cli/install/machine_install.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {

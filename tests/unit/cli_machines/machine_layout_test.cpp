@@ -1,4 +1,4 @@
-#include "coordinator/cli/machines/machine_layout.hpp"
+#include "coordinator/platform/hosts/machine_layout.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

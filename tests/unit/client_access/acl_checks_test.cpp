@@ -1,9 +1,9 @@
-#include "coordinator/cli/access/acl_checks.hpp"
+#include "coordinator/cli/security/acl_checks.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/args.hpp"
+#include "coordinator/cli/frame/args.hpp"
 
 namespace ballast::cli {
 namespace {

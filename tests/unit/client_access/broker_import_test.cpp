@@ -1,11 +1,11 @@
-#include "coordinator/cli/import/broker_import.hpp"
+#include "coordinator/cli/config/broker_import.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
 #include "common/document/listeners.hpp"
-#include "common/properties.hpp"
-#include "common/text.hpp"
 
 namespace ballast::cli {
 namespace {

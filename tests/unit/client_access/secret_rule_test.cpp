@@ -4,10 +4,10 @@
 #include <gtest/gtest.h>
 #include <json/value.h>
 
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/document/secrets.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
-#include "coordinator/cli/log_line.hpp"
+#include "coordinator/cli/logs/log_line.hpp"
 #include "coordinator/cli/support/secret_mask.hpp"
 
 namespace ballast::cli {

@@ -1,8 +1,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/text.hpp"
-#include "coordinator/cli/kafka_tools.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/topics/kafka_tools.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "coordinator/cli/access/user_accounts.hpp"
+#include "coordinator/cli/security/user_accounts.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <map>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::cli {
 namespace {

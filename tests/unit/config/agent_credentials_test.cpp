@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 
 #include "agent/secrets/kept_secrets.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/config/support.hpp"
 
 namespace ballast::agent {

@@ -5,8 +5,8 @@
 
 #include <string>
 
+#include "common/base/files.hpp"
 #include "common/document/document.hpp"
-#include "common/files.hpp"
 
 namespace ballast::test {
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <limits>
 
-#include "common/text.hpp"
-#include "common/units.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "tests/unit/config/golden.hpp"
 #include "tests/unit/config/support.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "common/base64.hpp"
+#include "common/base/base64.hpp"
 
 namespace ballast::agent {
 namespace {

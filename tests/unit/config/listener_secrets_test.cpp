@@ -2,8 +2,8 @@
 
 #include <gmock/gmock.h>
 
-#include "common/base64.hpp"
-#include "common/files.hpp"
+#include "common/base/base64.hpp"
+#include "common/base/files.hpp"
 #include "common/tls/authority.hpp"
 #include "tests/unit/config/support.hpp"
 

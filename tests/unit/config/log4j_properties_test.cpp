@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/properties.hpp"
+#include "common/base/properties.hpp"
 #include "tests/unit/config/golden.hpp"
 #include "tests/unit/config/support.hpp"
 

@@ -8,8 +8,8 @@
 
 #include <optional>
 
-#include "common/properties.hpp"
-#include "common/text.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
 #include "tests/unit/config/support.hpp"
 
 namespace ballast::agent {

@@ -7,9 +7,9 @@
 
 #include <algorithm>
 
-#include "common/properties.hpp"
-#include "common/text.hpp"
-#include "common/utf8.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::agent {
 namespace {

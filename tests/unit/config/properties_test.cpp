@@ -1,4 +1,4 @@
-#include "common/properties.hpp"
+#include "common/base/properties.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "common/base/properties.hpp"
 #include "common/document/owned_keys.hpp"
-#include "common/properties.hpp"
 #include "tests/unit/config/golden.hpp"
 #include "tests/unit/config/support.hpp"
 

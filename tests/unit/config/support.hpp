@@ -9,9 +9,9 @@
 #include <string>
 
 #include "agent/config/node_paths.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
-#include "common/files.hpp"
-#include "common/node_identity.hpp"
 
 namespace ballast::test {
 

@@ -8,8 +8,8 @@
 #include <map>
 
 #include "agent/secrets/listener_secrets.hpp"
-#include "common/base64.hpp"
-#include "common/files.hpp"
+#include "common/base/base64.hpp"
+#include "common/base/files.hpp"
 #include "common/tls/handles.hpp"
 #include "tests/unit/config/support.hpp"
 

@@ -4,8 +4,8 @@
 #include <json/value.h>
 #include <stdlib.h>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::coordinator {
 namespace {

@@ -12,7 +12,7 @@
 #include <functional>
 #include <thread>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/tls/authority.hpp"
 
 namespace ballast::test {

@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "common/agent_api/agent.hpp"
-#include "common/clock.hpp"
+#include "common/base/clock.hpp"
 
 namespace ballast::test {
 

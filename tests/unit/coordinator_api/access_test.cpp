@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 #include "coordinator/api/session_file.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 

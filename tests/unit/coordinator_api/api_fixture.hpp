@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "common/files.hpp"
-#include "common/json.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/api/routes.hpp"
 #include "tests/unit/operations/memory_journal.hpp"
 #include "tests/unit/plan/clusters.hpp"

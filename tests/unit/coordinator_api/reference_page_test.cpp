@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "tests/unit/base/generated_page.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <sys/stat.h>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 
 namespace ballast::coordinator::test {

@@ -2,9 +2,9 @@
 
 #include "agent/facts/log_dir.hpp"
 #include "agent/recovery/all_conditions.hpp"
-#include "common/partition_name.hpp"
-#include "common/properties.hpp"
-#include "common/replication_password.hpp"
+#include "common/base/properties.hpp"
+#include "common/cluster/partition_name.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "tests/unit/preparation/support.hpp"
 
 namespace ballast::agent {

@@ -5,9 +5,9 @@
 #include <boost/asio/io_context.hpp>
 #include <set>
 
-#include "coordinator/cli/cluster/node_layout.hpp"
-#include "coordinator/cli/cluster/stopper.hpp"
+#include "coordinator/cli/up/stopper.hpp"
 #include "coordinator/plan/departures.hpp"
+#include "coordinator/platform/local/node_layout.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::cli {

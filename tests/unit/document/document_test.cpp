@@ -3,10 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/address.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/protocol_version.hpp"
+#include "common/net/address.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::document {

@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
+#include "common/base/units.hpp"
 #include "common/document/document.hpp"
-#include "common/units.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::document {

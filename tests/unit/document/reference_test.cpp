@@ -5,10 +5,10 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/text.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/document/owned_keys.hpp"
 #include "common/document/schema.hpp"
-#include "common/roles.hpp"
-#include "common/text.hpp"
 #include "tests/unit/base/generated_page.hpp"
 
 namespace ballast::document {

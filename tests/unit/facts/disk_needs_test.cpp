@@ -1,5 +1,5 @@
 #include "agent/facts/disk_needs.hpp"
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 #include <sys/stat.h>
 
 #include "agent/facts/disk_space.hpp"
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "tests/unit/base/scripted_calls.hpp"
 #include "tests/unit/facts/support.hpp"
 

@@ -1,7 +1,7 @@
 #include "agent/facts/machine_facts.hpp"
 
 #include "agent/facts/full_disk.hpp"
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "tests/unit/facts/support.hpp"
 
 namespace ballast::agent {

@@ -20,7 +20,7 @@
 #include <vector>
 
 #include "agent/facts/descriptor.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/config/support.hpp"
 
 namespace ballast::test {

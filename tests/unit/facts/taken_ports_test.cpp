@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "agent/facts/socket_owner.hpp"
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 #include "tests/unit/facts/support.hpp"
 
 namespace ballast::agent {

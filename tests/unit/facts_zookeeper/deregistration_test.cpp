@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
-#include "common/process_identity.hpp"
+#include "common/base/process_identity.hpp"
 #include "tests/unit/zookeeper/fake_zookeeper.hpp"
 
 namespace ballast::agent {

@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "agent/logs/log_parser.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 namespace {

@@ -1,4 +1,4 @@
-#include "common/blocking.hpp"
+#include "common/net/blocking.hpp"
 
 #include <gtest/gtest.h>
 

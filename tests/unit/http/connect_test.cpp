@@ -1,5 +1,5 @@
 // Names that are looked up at each connection, by a hosts file and a name server of this test.
-#include "common/connect.hpp"
+#include "common/net/connect.hpp"
 
 #include <gmock/gmock.h>
 #include <sched.h>
@@ -8,7 +8,7 @@
 #include <boost/asio/ip/udp.hpp>
 #include <fstream>
 
-#include "common/look_up.hpp"
+#include "common/net/look_up.hpp"
 #include "tests/unit/http/io_fixture.hpp"
 
 namespace ballast::test {

@@ -9,7 +9,7 @@
 #include <filesystem>
 #include <string>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/http/client.hpp"
 #include "common/http/server.hpp"
 #include "common/tls/authority.hpp"

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/unit/inventory/full_inventory.hpp"
 
 namespace ballast::coordinator {

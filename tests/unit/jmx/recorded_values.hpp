@@ -7,7 +7,7 @@
 #include <sstream>
 #include <string>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent::jmx::test {
 

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent::jmx::test {
 

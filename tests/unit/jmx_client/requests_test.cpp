@@ -7,7 +7,7 @@
 
 #include <vector>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 
 namespace ballast::agent::jmx {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "agent/jmx/java_reader.hpp"
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 #include "tests/unit/jmx_client/java_bytes.hpp"
 
 namespace ballast::agent::jmx {

@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "common/base/text.hpp"
 #include "common/jvm_options/shell_words.hpp"
-#include "common/text.hpp"
 
 namespace ballast {
 namespace {

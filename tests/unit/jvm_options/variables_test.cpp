@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast {
 namespace {

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::test {
 

@@ -3,7 +3,7 @@
 // "orders" with two partitions and "returns" with one, and repartitions them).
 #include <gmock/gmock.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/kafka/describe_new_groups.hpp"
 #include "common/kafka/share_group_offsets.hpp"
 #include "coordinator/agents/relay_channel.hpp"

@@ -2,8 +2,8 @@
 
 #include <gmock/gmock.h>
 
-#include "common/files.hpp"
-#include "common/partition_name.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/partition_name.hpp"
 #include "tests/unit/config/support.hpp"
 
 namespace ballast::kafka {

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "agent/config/server_properties.hpp"
-#include "common/properties.hpp"
+#include "common/base/properties.hpp"
 #include "tests/unit/config/support.hpp"
 
 namespace ballast::test::listener_security {

@@ -1,7 +1,7 @@
 // A pod and the coordinator read the chart's configuration separately, and have to agree.
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/join.hpp"
-#include "common/replication_password.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "tests/unit/listener_security/configurations.hpp"
 
 namespace ballast::test::listener_security {

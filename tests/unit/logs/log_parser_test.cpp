@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "tests/unit/logs/log_test_support.hpp"
 
 namespace ballast::agent {

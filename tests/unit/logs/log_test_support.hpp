@@ -7,7 +7,7 @@
 #include <string>
 
 #include "agent/logs/log_entry.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::test {
 

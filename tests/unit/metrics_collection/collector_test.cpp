@@ -13,7 +13,7 @@
 #include "agent/metrics/collection/bean_reader.hpp"
 #include "agent/metrics/collection/rule_source.hpp"
 #include "agent/metrics/collection/rule_trial.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/jmx_client/beans_jvm.hpp"
 #include "tests/unit/jmx_client/run.hpp"
 #include "tests/unit/jmx_client/temporary_folder.hpp"

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/jmx_client/temporary_folder.hpp"
 
 namespace ballast::agent::metrics {

@@ -9,7 +9,7 @@
 
 #include "agent/metrics/exposition/java_number.hpp"
 #include "agent/metrics/exposition/text_writer.hpp"
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::test {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 #include "tests/unit/base/crashing_calls.hpp"
 
 namespace ballast::agent {

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/unit/operations/memory_journal.hpp"
 
 namespace ballast::coordinator {

@@ -7,8 +7,8 @@
 
 #include <map>
 
-#include "common/json.hpp"
-#include "common/units.hpp"
+#include "common/base/json.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/operation_book.hpp"

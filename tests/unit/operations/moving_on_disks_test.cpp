@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/operation_book.hpp"

@@ -5,8 +5,8 @@
 #include <gmock/gmock.h>
 #include <json/value.h>
 
-#include "common/json.hpp"
-#include "common/units.hpp"
+#include "common/base/json.hpp"
+#include "common/base/units.hpp"
 #include "tests/unit/operations/moving_cluster.hpp"
 
 namespace ballast::coordinator::test {

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <json/value.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/operations/operation_json.hpp"
 #include "tests/unit/plan/clusters.hpp"
 

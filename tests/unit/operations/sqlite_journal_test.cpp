@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "tests/unit/plan/clusters.hpp"
 

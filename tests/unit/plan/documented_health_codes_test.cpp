@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/plan/ensemble.hpp"
 
 namespace ballast::coordinator {
@@ -63,7 +63,7 @@ std::set<std::string> reported_health_codes() {
     collect_health_codes("coordinator/operations/stalls.cpp", CodeLiterals::assigned_to_code,
                          codes);
     const std::filesystem::path root = BALLAST_SOURCES;
-    for (const auto* directory : {"coordinator/platform", "coordinator/upkeep"}) {
+    for (const auto* directory : {"coordinator/platform/kubernetes", "coordinator/upkeep"}) {
         for (const auto& file : std::filesystem::directory_iterator(root / directory)) {
             collect_health_codes(file.path(), CodeLiterals::assigned_to_code, codes);
         }

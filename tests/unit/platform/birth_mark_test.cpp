@@ -1,4 +1,4 @@
-#include "coordinator/platform/birth_mark.hpp"
+#include "coordinator/platform/kubernetes/birth_mark.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "coordinator/platform/chart_wish.hpp"
+#include "coordinator/platform/kubernetes/chart_wish.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,11 +1,11 @@
-#include "coordinator/platform/cluster_secrets.hpp"
+#include "coordinator/platform/kubernetes/cluster_secrets.hpp"
 
 #include <gmock/gmock.h>
 
 #include <atomic>
 
-#include "common/replication_password.hpp"
-#include "coordinator/cli/cluster/certificate_look.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "coordinator/pki/certificate_look.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 
@@ -23,7 +23,7 @@ class ClusterSecrets : public ::testing::Test {
     // Of one coordinator after the other: each pod begins with an empty folder.
     struct Pod {
         TemporaryFolder root;
-        cli::ClusterFolder folder{root.path() / "demo"};
+        ClusterFolder folder{root.path() / "demo"};
     };
 
     FakeKubernetes server_;
@@ -45,8 +45,8 @@ class ClusterSecrets : public ::testing::Test {
              {std::pair{"ca", "operator"}, std::pair{"ca", "coordinator"},
               std::pair{"nodes", "demo-kafka-0"}, std::pair{"nodes", "demo-zookeeper-1"}}) {
             const auto look =
-                cli::look_at_certificate(key(secret, std::string(name) + ".crt"),
-                                         key(secret, std::string(name) + ".key"), authority);
+                look_at_certificate(key(secret, std::string(name) + ".crt"),
+                                    key(secret, std::string(name) + ".key"), authority);
             ASSERT_TRUE(look) << name;
             EXPECT_TRUE(look->has_its_key && look->is_of_authority) << name;
         }

@@ -1,9 +1,9 @@
-#include "coordinator/platform/config_map_inventories.hpp"
+#include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 
 #include <gmock/gmock.h>
 
-#include "common/files.hpp"
-#include "coordinator/platform/local_platform.hpp"
+#include "common/base/files.hpp"
+#include "coordinator/platform/local/local_platform.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 

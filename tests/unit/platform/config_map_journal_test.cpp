@@ -1,8 +1,8 @@
-#include "coordinator/platform/config_map_journal.hpp"
+#include "coordinator/platform/kubernetes/config_map_journal.hpp"
 
 #include <gmock/gmock.h>
 
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 
 namespace ballast::coordinator {

@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 #include <openssl/evp.h>
 
-#include "common/base64.hpp"
+#include "common/base/base64.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
-#include "common/json.hpp"
-#include "common/text.hpp"
 
 namespace ballast::test {
 

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "common/http/server.hpp"
-#include "coordinator/platform/kubernetes_api.hpp"
+#include "coordinator/platform/kubernetes/kubernetes_api.hpp"
 #include "tests/unit/http/io_fixture.hpp"
 
 namespace ballast::test {

@@ -1,8 +1,8 @@
-#include "coordinator/platform/kubernetes_api.hpp"
+#include "coordinator/platform/kubernetes/kubernetes_api.hpp"
 
 #include <gmock/gmock.h>
 
-#include "common/run_here.hpp"
+#include "common/net/run_here.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 

@@ -1,4 +1,4 @@
-#include "coordinator/platform/kubernetes_platform.hpp"
+#include "coordinator/platform/kubernetes/kubernetes_platform.hpp"
 
 #include <gmock/gmock.h>
 
@@ -7,11 +7,11 @@
 #include <boost/asio/io_context.hpp>
 #include <set>
 
-#include "common/text.hpp"
-#include "coordinator/cli/cluster/helm_release.hpp"
-#include "coordinator/cli/overview/coordinator_client.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/coordinator_identity.hpp"
-#include "coordinator/platform/birth_mark.hpp"
+#include "coordinator/platform/kubernetes/birth_mark.hpp"
+#include "coordinator/state/helm_release.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 
@@ -39,7 +39,7 @@ class KubernetesPlatformTest : public ::testing::Test {
   protected:
     test::FakeKubernetes server_;
     test::TemporaryFolder root_;
-    cli::ClusterFolder folder_{root_.path() / "demo"};
+    ClusterFolder folder_{root_.path() / "demo"};
     std::string rack_label_;
     Json::Value chart_;
     std::string document_;
@@ -148,7 +148,7 @@ TEST_F(KubernetesPlatformTest, GoesOnWithWhatTheClusterHasWhateverTheChartSays) 
     EXPECT_THAT(first_words(), ElementsAre(AllOf(HasSubstr("DOCUMENT_NOT_APPLIED"),
                                                  HasSubstr("zookeeper.replicas: 1 -> 3"))));
     EXPECT_THAT(applied_, ElementsAre(AllOf(StartsWith("chart-"), HasSubstr("replicas: 3"))));
-    EXPECT_EQ(cli::read_cluster_document(folder_)->zookeeper.replicas, 1);
+    EXPECT_EQ(read_cluster_document(folder_)->zookeeper.replicas, 1);
     write("cluster.yaml", "name: demo\nkafka:\n  replica: 3\n");
     EXPECT_THAT(first_words(),
                 ElementsAre(AllOf(HasSubstr("DOCUMENT_INVALID"), HasSubstr("did you mean"))));
@@ -163,8 +163,8 @@ TEST_F(KubernetesPlatformTest, TakesAndFillsNewBrokers) {
     EXPECT_THAT(offered_, HasSubstr("replicas: 3"));
     EXPECT_THAT(first_words(), IsEmpty()) << "they do not serve yet";
     EXPECT_THAT(applied_, IsEmpty());
-    EXPECT_EQ(cli::read_cluster_document(folder_)->kafka.replicas, 3);
-    EXPECT_EQ(cli::read_nodes(folder_)->size(), 4U);
+    EXPECT_EQ(read_cluster_document(folder_)->kafka.replicas, 3);
+    EXPECT_EQ(read_nodes(folder_)->size(), 4U);
     EXPECT_NE(server_.secret("demo-nodes", "demo-kafka-2.crt"), "");
 
     for (const int id : {0, 1, 2}) {
@@ -204,7 +204,7 @@ TEST_F(KubernetesPlatformTest, LetsBrokersGoOnceOthersHaveTheirReplicas) {
     EXPECT_THAT(offered_, HasSubstr("replicas: 1"));
     EXPECT_EQ(server_.object("statefulsets/demo-kafka")["spec"]["replicas"], 1);
     EXPECT_THAT(first_words(), IsEmpty());
-    EXPECT_EQ(cli::read_nodes(folder_)->size(), 2U);
+    EXPECT_EQ(read_nodes(folder_)->size(), 2U);
 }
 
 TEST_F(KubernetesPlatformTest, TakesTheChartsDocumentWhereTheMarkHasNone) {
@@ -214,7 +214,7 @@ TEST_F(KubernetesPlatformTest, TakesTheChartsDocumentWhereTheMarkHasNone) {
     server_.put("configmaps/demo-born", mark);
     EXPECT_THAT(first_words(), IsEmpty());
     EXPECT_EQ(server_.object("configmaps/demo-born")["data"]["cluster.yaml"].asString(),
-              document::to_yaml(*cli::read_cluster_document(folder_)));
+              document::to_yaml(*read_cluster_document(folder_)));
 }
 
 // The next coordinator, and each pod that is made anew, has what was applied last.
@@ -231,7 +231,7 @@ TEST_F(KubernetesPlatformTest, KeepsWhatWasAppliedBesideTheMark) {
     const auto next = platform();
     ASSERT_TRUE(next->prepare());
     EXPECT_EQ(document::to_yaml(*next->document()), text);
-    EXPECT_EQ(document::to_yaml(*cli::read_cluster_document(folder_)), text);
+    EXPECT_EQ(document::to_yaml(*read_cluster_document(folder_)), text);
 }
 
 TEST_F(KubernetesPlatformTest, LetsAPersonApplyWhatTheChartWantsAlone) {
@@ -304,9 +304,9 @@ TEST_F(KubernetesPlatformTest, NamesTheRightThatIsMissing) {
 TEST_F(KubernetesPlatformTest, MakesTheFolderThatCommandsKnow) {
     const auto done = prepare();
     ASSERT_TRUE(done) << done.error().message;
-    EXPECT_EQ(cli::read_record(folder_)->name, "demo");
-    EXPECT_EQ(cli::read_cluster_document(folder_)->kafka.replicas, 1);
-    const auto nodes = cli::read_nodes(folder_);
+    EXPECT_EQ(read_record(folder_)->name, "demo");
+    EXPECT_EQ(read_cluster_document(folder_)->kafka.replicas, 1);
+    const auto nodes = read_nodes(folder_);
     ASSERT_EQ(nodes->size(), 2U);
     EXPECT_EQ(nodes->at(1).address, "demo-kafka-0.demo-kafka.svc");
     const auto identity =
@@ -318,24 +318,24 @@ TEST_F(KubernetesPlatformTest, MakesTheFolderThatCommandsKnow) {
     ASSERT_TRUE(coordinator) << coordinator.error().message;
     EXPECT_EQ(coordinator->endpoint.address, "127.0.0.1");
 
-    const auto created = cli::read_record(folder_)->created;
+    const auto created = read_record(folder_)->created;
     ASSERT_TRUE(prepare()) << "after a restart of the container";
-    EXPECT_EQ(cli::read_record(folder_)->created, created);
+    EXPECT_EQ(read_record(folder_)->created, created);
 }
 
 TEST_F(KubernetesPlatformTest, LeavesUpAndDownToHelm) {
     ASSERT_TRUE(prepare());
-    const std::pair<cli::LocalCommand, const char*> rows[] = {
-        {cli::LocalCommand::up, "`helm upgrade demo CHART -n default`"},
-        {cli::LocalCommand::down, "`helm uninstall demo -n default`"},
-        {cli::LocalCommand::purge, "`kubectl delete pvc -n default -l "}};
+    const std::pair<LocalCommand, const char*> rows[] = {
+        {LocalCommand::up, "`helm upgrade demo CHART -n default`"},
+        {LocalCommand::down, "`helm uninstall demo -n default`"},
+        {LocalCommand::purge, "`kubectl delete pvc -n default -l "}};
     for (const auto& [command, words] : rows) {
-        const auto local = cli::check_is_local(folder_, command);
+        const auto local = check_is_local(folder_, command);
         ASSERT_FALSE(local);
         EXPECT_EQ(local.error().kind, ErrorKind::refused);
         EXPECT_THAT(local.error().message, HasSubstr(words));
     }
-    EXPECT_TRUE(cli::check_is_local({root_.path() / "other"}, cli::LocalCommand::purge));
+    EXPECT_TRUE(check_is_local({root_.path() / "other"}, LocalCommand::purge));
 }
 
 TEST_F(KubernetesPlatformTest, SaysWhichFileIsWrong) {

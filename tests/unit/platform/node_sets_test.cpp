@@ -1,4 +1,4 @@
-#include "coordinator/platform/node_sets.hpp"
+#include "coordinator/platform/kubernetes/node_sets.hpp"
 
 #include <gmock/gmock.h>
 #include <json/value.h>

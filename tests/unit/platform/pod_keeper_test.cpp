@@ -1,8 +1,8 @@
-#include "coordinator/platform/pod_keeper.hpp"
+#include "coordinator/platform/kubernetes/pod_keeper.hpp"
 
 #include <gmock/gmock.h>
 
-#include "common/run_here.hpp"
+#include "common/net/run_here.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 
 namespace ballast::coordinator {

@@ -1,9 +1,9 @@
-#include "coordinator/platform/quorum_number.hpp"
+#include "coordinator/platform/kubernetes/quorum_number.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/roles.hpp"
+#include "common/cluster/roles.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {

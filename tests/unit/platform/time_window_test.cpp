@@ -1,4 +1,4 @@
-#include "coordinator/platform/time_window.hpp"
+#include "coordinator/platform/kubernetes/time_window.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

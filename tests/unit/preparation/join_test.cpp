@@ -6,7 +6,7 @@
 #include "agent/node/controller_retirement.hpp"
 #include "agent/node/machine_rack.hpp"
 #include "agent/node/preparation.hpp"
-#include "common/replication_password.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "tests/unit/base/scripted_calls.hpp"
 #include "tests/unit/preparation/support.hpp"
 

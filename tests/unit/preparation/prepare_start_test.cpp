@@ -1,8 +1,8 @@
 #include "agent/archive/archive_key.hpp"
 #include "agent/archive/class_path.hpp"
 #include "agent/node/machine_rack.hpp"
-#include "common/properties.hpp"
-#include "common/replication_password.hpp"
+#include "common/base/properties.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "tests/unit/preparation/support.hpp"
 
 namespace ballast::agent {

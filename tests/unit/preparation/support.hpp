@@ -13,7 +13,7 @@
 
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "tests/unit/config/support.hpp"
 
 namespace ballast::test {

@@ -11,7 +11,7 @@
 #include <fstream>
 #include <thread>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::agent {
 namespace {

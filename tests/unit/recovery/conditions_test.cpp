@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "tests/unit/recovery/facts.hpp"
 
 namespace ballast::agent {

@@ -3,7 +3,7 @@
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/conditions.hpp"
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "tests/unit/recovery/facts.hpp"
 
 namespace ballast::agent {

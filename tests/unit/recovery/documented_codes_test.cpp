@@ -3,8 +3,8 @@
 #include <filesystem>
 #include <set>
 
-#include "common/files.hpp"
-#include "common/text.hpp"
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
 
 namespace ballast::agent {
 namespace {

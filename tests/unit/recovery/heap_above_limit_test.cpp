@@ -4,7 +4,7 @@
 #include <limits>
 
 #include "agent/recovery/all_conditions.hpp"
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "tests/unit/recovery/facts.hpp"
 
 namespace ballast::agent {

@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "agent/recovery/conditions.hpp"
-#include "common/units.hpp"
+#include "common/base/units.hpp"
 #include "tests/unit/recovery/facts.hpp"
 
 namespace ballast::agent {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "agent/logs/log_parser.hpp"
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::test {
 

@@ -16,7 +16,7 @@
 #include <optional>
 #include <string>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/kafka/wire.hpp"
 #include "tests/unit/kafka/fixture.hpp"
 

@@ -4,7 +4,7 @@
 #include <json/json.h>
 
 #include "common/agent_api/node_report.hpp"
-#include "common/json.hpp"
+#include "common/base/json.hpp"
 #include "tests/unit/relay/agent_listener.hpp"
 
 namespace ballast::agent {

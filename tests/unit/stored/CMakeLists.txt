@@ -1,5 +1,5 @@
 ballast_test(stored_test SOURCES migrating_test.cpp records_test.cpp stored_test.cpp
-  DEPS ballast_agent_preparation ballast_cli_cluster ballast_coordinator_identity
+  DEPS ballast_agent_preparation ballast_cli ballast_coordinator_identity
     ballast_coordinator_store ballast_coordinator_upkeep_rules)
 target_compile_definitions(stored_test
   PRIVATE BALLAST_RELEASED="${CMAKE_CURRENT_SOURCE_DIR}/released"

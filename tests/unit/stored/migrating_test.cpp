@@ -6,9 +6,9 @@
 #include <filesystem>
 
 #include "agent/node/accepted_document.hpp"
-#include "common/cluster_nodes.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/cluster_nodes.hpp"
 #include "common/document/migration.hpp"
-#include "common/files.hpp"
 #include "coordinator/store/sqlite_journal.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 

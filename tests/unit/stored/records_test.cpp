@@ -5,8 +5,8 @@
 #include <filesystem>
 
 #include "agent/node/log_dir_record.hpp"
+#include "common/base/files.hpp"
 #include "common/document/principals.hpp"
-#include "common/files.hpp"
 #include "coordinator/upkeep/settings_record.hpp"
 
 namespace ballast {

@@ -8,9 +8,9 @@
 
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/journal.hpp"
-#include "common/files.hpp"
-#include "coordinator/cli/cluster/cluster_folder.hpp"
+#include "common/base/files.hpp"
 #include "coordinator/coordinator_identity.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/store/sqlite_journal.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
@@ -29,31 +29,31 @@ class Stored : public testing::Test {
     }
 
     test::TemporaryFolder temporary_;
-    cli::ClusterFolder folder_{temporary_.path() / "stored"};
+    ClusterFolder folder_{temporary_.path() / "stored"};
 };
 
 TEST_F(Stored, TheClusterOpensAndIsWrittenAsBefore) {
-    const auto record = cli::read_record(folder_);
+    const auto record = read_record(folder_);
     ASSERT_TRUE(record) << record.error().message;
     EXPECT_EQ(record->name, "stored");
     EXPECT_TRUE(record->born);
     const auto before = text(folder_.record());
-    ASSERT_TRUE(cli::write_record(folder_, *record));
+    ASSERT_TRUE(write_record(folder_, *record));
     EXPECT_EQ(text(folder_.record()), before);
-    const auto document = cli::read_cluster_document(folder_);
+    const auto document = read_cluster_document(folder_);
     ASSERT_TRUE(document) << document.error().message;
     EXPECT_EQ(document->kafka.replicas, 1);
 }
 
 TEST_F(Stored, TheNodesOpenAndAreWrittenAsBefore) {
-    const auto nodes = cli::read_nodes(folder_);
+    const auto nodes = read_nodes(folder_);
     ASSERT_TRUE(nodes) << nodes.error().message;
     ASSERT_EQ(nodes->size(), 2U);
     for (const auto& node : *nodes) {
         const NodeFolder folders = folder_.node(node.name);
         const auto before = text(folders.root / "node.json");
         std::filesystem::remove(folders.root / "node.json");
-        ASSERT_TRUE(cli::write_node(folder_, node));
+        ASSERT_TRUE(write_node(folder_, node));
         EXPECT_EQ(text(folders.root / "node.json"), before);
         const auto document = agent::load_accepted(folders);
         EXPECT_TRUE(document) << document.error().message;
@@ -72,7 +72,7 @@ TEST_F(Stored, DocumentsWithWhatIsRefusedSinceOpenAndAreTakenAgain) {
     }
     const auto of_node = agent::load_accepted(folder_.node("kafka-0"));
     ASSERT_TRUE(of_node) << of_node.error().message;
-    EXPECT_TRUE(cli::read_cluster_document(folder_));
+    EXPECT_TRUE(read_cluster_document(folder_));
     // As `ballast up` hands it to a node that is down, and to a new one.
     for (const char* node : {"kafka-0", "kafka-1"}) {
         const auto again = agent::accept_document(folder_.node(node), folder_.document());

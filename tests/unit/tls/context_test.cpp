@@ -5,7 +5,7 @@
 
 #include <boost/asio/ssl/context.hpp>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/tls/authority.hpp"
 
 namespace ballast::test {

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <openssl/pem.h>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 #include "common/tls/authority.hpp"
 #include "common/tls/handles.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"

@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-#include "common/bytes.hpp"
+#include "common/base/bytes.hpp"
 #include "tests/unit/base/scripted_calls.hpp"
 
 namespace ballast::agent {

@@ -1,7 +1,7 @@
 // A server as a web.yml says, over real sockets.
 #include <gmock/gmock.h>
 
-#include "common/text.hpp"
+#include "common/base/text.hpp"
 #include "common/web_config/guarded_server.hpp"
 #include "tests/unit/http/io_fixture.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "common/files.hpp"
+#include "common/base/files.hpp"
 
 namespace ballast::zookeeper {
 namespace {

@@ -1,0 +1,128 @@
+#include "agent/watch/jvm_watch.hpp"
+
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <utility>
+
+#include "agent/health/readiness.hpp"
+#include "agent/relay/zookeeper_relay.hpp"
+#include "common/net/address.hpp"
+
+namespace ballast::agent {
+
+namespace net = boost::asio;
+
+namespace {
+
+constexpr std::chrono::milliseconds kLimit{2000};  // of one question
+constexpr std::chrono::seconds kPeriod{5};
+constexpr std::chrono::seconds kMigrationPeriod{1};  // its gates wait for these figures
+// The first JMX connection costs a JVM 100 ms of its CPU time: not while it starts.
+constexpr std::chrono::seconds kFirst{10};
+
+// Asks one JVM; used by one coroutine at a time.
+class Asker {
+  public:
+    Asker(const JvmWatch::Parts& parts, pid_t jvm)
+        : clock_(parts.clock),
+          target_(probe_target(parts.identity)),
+          client_(parts.thread.get_executor(), jmx::LocalJvm{jvm}) {}
+
+    static net::awaitable<JvmFigures> look(std::shared_ptr<Asker> self) {
+        JvmFigures figures;
+        if (self->target_.role == Role::zookeeper) {
+            if (auto status = co_await ask_zookeeper(own_address(self->target_.address),
+                                                     self->target_.port, kLimit)) {
+                figures.zookeeper = *std::move(status);
+            }
+        } else if (self->target_.role == Role::controller) {
+            if (const auto readings = co_await self->client_.read(controller_requests(), kLimit)) {
+                figures.controller = controller_figures(*readings);
+            }
+        } else if (const auto readings = co_await self->client_.read(broker_requests(), kLimit)) {
+            figures.broker = broker_figures(*readings);
+        }
+        auto collectors = co_await self->client_.query_names(kGarbageCollectors, kLimit);
+        if (!collectors) {
+            co_return figures;
+        }
+        if (const auto readings =
+                co_await self->client_.read(gc_requests(*std::move(collectors)), kLimit)) {
+            figures.gc = self->gc_.add(self->clock_.steady(), gc_total(*readings));
+        }
+        co_return figures;
+    }
+
+  private:
+    const Clock& clock_;
+    ProbeTarget target_;
+    jmx::JmxClient client_;
+    GcWindow gc_;
+};
+
+}  // namespace
+
+struct JvmWatch::State : std::enable_shared_from_this<State> {
+    Parts parts;
+    net::steady_timer timer;
+    std::shared_ptr<Asker> asker;  // null: no JVM runs
+    JvmFigures figures;
+
+    explicit State(Parts given) : parts(std::move(given)), timer(parts.loop) {}
+
+    std::chrono::seconds period() const {
+        const auto state = figures.controller.value_or(ControllerFigures{}).migration;
+        return state == "PRE_MIGRATION" || state == "MIGRATION" ? kMigrationPeriod : kPeriod;
+    }
+
+    void wait(std::chrono::seconds pause) {
+        timer.expires_after(pause);
+        timer.async_wait([self = shared_from_this()](boost::system::error_code error) {
+            if (!error && self->asker) {
+                self->look();
+            }
+        });
+    }
+
+    void look() {
+        net::co_spawn(parts.thread, Asker::look(asker),
+                      [self = shared_from_this(), of = asker](const std::exception_ptr& failure,
+                                                              JvmFigures found) mutable {
+                          if (failure) {
+                              found = {};
+                          }
+                          net::post(self->parts.loop,
+                                    [self, of = std::move(of), found = std::move(found)]() mutable {
+                                        if (self->asker == of) {
+                                            self->figures = std::move(found);
+                                            self->wait(self->period());
+                                        }
+                                    });
+                      });
+    }
+};
+
+JvmWatch::JvmWatch(Parts parts) : state_(std::make_shared<State>(std::move(parts))) {}
+
+JvmWatch::~JvmWatch() {
+    stop();
+}
+
+void JvmWatch::start(pid_t jvm) {
+    state_->figures = {};
+    state_->asker = std::make_shared<Asker>(state_->parts, jvm);
+    state_->wait(kFirst);
+}
+
+void JvmWatch::stop() {
+    state_->figures = {};
+    state_->asker.reset();
+    state_->timer.cancel();
+}
+
+const JvmFigures& JvmWatch::figures() const {
+    return state_->figures;
+}
+
+}  // namespace ballast::agent

@@ -1,0 +1,42 @@
+// The look into a running JVM every few seconds: what it says of its own work.
+#pragma once
+
+#include <sys/types.h>
+
+#include <boost/asio/any_io_executor.hpp>
+#include <boost/asio/thread_pool.hpp>
+#include <memory>
+
+#include "agent/health/jvm_figures.hpp"
+#include "common/base/clock.hpp"
+#include "common/cluster/node_identity.hpp"
+
+namespace ballast::agent {
+
+// Event loop only. It asks on `thread`, one look at a time, each within its limit: a JVM that hangs
+// holds up nobody, and its figures are not known then.
+class JvmWatch {
+  public:
+    struct Parts {
+        boost::asio::any_io_executor loop;
+        boost::asio::thread_pool& thread;
+        const Clock& clock;
+        NodeIdentity identity;
+    };
+
+    explicit JvmWatch(Parts parts);
+    ~JvmWatch();
+    JvmWatch(const JvmWatch&) = delete;
+    JvmWatch& operator=(const JvmWatch&) = delete;
+
+    void start(pid_t jvm);
+    void stop();
+
+    const JvmFigures& figures() const;
+
+  private:
+    struct State;
+    std::shared_ptr<State> state_;
+};
+
+}  // namespace ballast::agent

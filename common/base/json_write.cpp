@@ -1,0 +1,19 @@
+#include <json/json.h>
+
+#include "common/base/json.hpp"
+#include "common/base/utf8.hpp"
+
+namespace ballast {
+
+std::string to_json(const Json::Value& value, bool pretty) {
+    Json::StreamWriterBuilder builder;
+    builder["indentation"] = pretty ? "  " : "";
+    builder["emitUTF8"] = true;
+    auto text = Json::writeString(builder, value);
+    if (!is_valid_utf8(text)) {  // a string came from a damaged file
+        text = valid_utf8(text);
+    }
+    return text;
+}
+
+}  // namespace ballast

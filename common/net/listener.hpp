@@ -1,0 +1,33 @@
+// Whose the listener on a TCP port is: before a secret is sent there. Only who listens counts: the
+// other end of a new connection is shown as root's until its program has accepted it.
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "common/base/result.hpp"
+
+namespace ballast {
+
+struct Listener {
+    uid_t uid = 0;
+    std::uint64_t inode = 0;  // of its socket, as in /proc/PID/fd
+    bool operator==(const Listener&) const = default;
+    // Root could do all that its owner can.
+    bool belongs_to(uid_t owner) const { return uid == owner || uid == 0; }
+};
+
+// Who gets a connection to this numeric address and port, by the texts of /proc/net/tcp and
+// /proc/net/tcp6 (proc(5)): a listener on the address itself before one on all, IPv4 before IPv6's
+// form of it, as the kernel chooses. Pure. Empty: nobody listens, or the address is none.
+std::optional<Listener> find_listener(std::string_view tcp, std::string_view tcp6,
+                                      const std::string& address, std::uint16_t port);
+
+// In the network namespace of this process. Errors: io (the tables cannot be read).
+Result<std::optional<Listener>> listener_at(const std::string& address, std::uint16_t port);
+
+}  // namespace ballast

@@ -1,9 +1,0 @@
-#include "common/version.hpp"
-
-namespace ballast {
-
-std::string_view version() {
-    return BALLAST_VERSION;
-}
-
-}  // namespace ballast

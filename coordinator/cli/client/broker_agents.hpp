@@ -1,0 +1,15 @@
+// The agents of a cluster's brokers, by whom Kafka is asked.
+#pragma once
+
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "coordinator/cli/client/asked_brokers.hpp"
+#include "coordinator/cli/commands.hpp"
+
+namespace ballast::cli {
+
+// Errors: as find_nodes() and operator_context().
+Result<std::vector<BrokerAgent>> broker_agents(const ClusterChoice& choice);
+
+}  // namespace ballast::cli

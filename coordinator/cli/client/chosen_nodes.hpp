@@ -1,0 +1,30 @@
+// The nodes that a command line names, with their cluster.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+
+namespace ballast::cli {
+
+struct ChosenNodes {
+    ClusterFolder folder;
+    std::vector<NodeIdentity> nodes;  // in the cluster's order; all where no name is given
+};
+
+// Errors: as find_cluster(), read_nodes() and choose_nodes().
+Result<ChosenNodes> find_nodes(const ClusterChoice& choice, const std::vector<std::string>& names);
+
+// Errors: also invalid, where a name is of another role than "kafka", "zookeeper" or "all" says.
+Result<ChosenNodes> find_nodes_of(const ClusterChoice& choice,
+                                  const std::vector<std::string>& names, const std::string& role);
+
+// `bootstrap` as people give it to Kafka's tools; empty: not given. This machine, or one of the
+// cluster's brokers, is right. Errors: invalid for others.
+Result<void> check_bootstrap(const std::string& bootstrap, const ClusterChoice& choice);
+
+}  // namespace ballast::cli

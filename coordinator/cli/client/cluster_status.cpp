@@ -1,0 +1,101 @@
+#include "coordinator/cli/client/cluster_status.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/agent_api/at_once.hpp"
+#include "coordinator/cli/client/bootstrap.hpp"
+
+namespace ballast::cli {
+namespace {
+
+NodeStatus unknown(const NodeIdentity& node, std::string code, std::string reason) {
+    NodeStatus row;
+    row.name = node.name;
+    row.role = node.role;
+    row.id = node.id;
+    row.state = "UNKNOWN";
+    row.code = std::move(code);
+    row.reason = std::move(reason);
+    row.address = node.address;
+    return row;
+}
+
+NodeStatus to_status(const NodeIdentity& node, const agent_api::NodeReport& report) {
+    NodeStatus row{.name = node.name,
+                   .role = node.role,
+                   .id = node.id,
+                   .state = report.state,
+                   .ready = report.ready,
+                   .code = report.code,
+                   .reason = report.reason,
+                   .since = report.since == WallTime{} ? "" : to_rfc3339(report.since),
+                   .pid = report.pid,
+                   .agent_pid = report.agent_pid,
+                   .address = node.address,
+                   .restarts = static_cast<std::int64_t>(report.restarts),
+                   .heap_bytes = report.heap_bytes,
+                   .rss_bytes = report.rss_bytes,
+                   .config_revision = report.config_revision,
+                   .warnings = report.conditions};
+    // A node on its way has words of its own.
+    if (row.ready && row.code.empty() && !row.warnings.empty()) {
+        row.code = row.warnings.front().finding.code;
+        row.reason = row.warnings.front().finding.reason;
+    }
+    return row;
+}
+
+}  // namespace
+
+NodeStatus node_status(const NodeIdentity& node, const Result<agent_api::NodeReport>& report,
+                       const InitSighting& init) {
+    if (!report && report.error().kind == ErrorKind::invalid) {
+        return unknown(node, "BAD_ANSWER",
+                       "its agent sent an invalid response: " + report.error().message);
+    }
+    if (!report && !init.lives && init.lost_jvm != 0) {
+        auto row = unknown(node, "INIT_LOST",
+                           fmt::format("its ballast-init was killed, and its JVM (process {}) is "
+                                       "running unsupervised; run `ballast up` to fix this",
+                                       init.lost_jvm));
+        row.pid = init.lost_jvm;
+        return row;
+    }
+    if (!report && !init.lives && !init.stopped.empty()) {
+        auto row =
+            unknown(node, "NODE_DOWN", "stopped by `ballast down`; run `ballast up` to start it");
+        row.state = "STOPPED";
+        row.since = init.stopped;
+        return row;
+    }
+    if (!report && !init.lives) {
+        return unknown(node, "NODE_DOWN", "its ballast-init is not running");
+    }
+    if (!report) {
+        return unknown(node, "AGENT_UNREACHABLE",
+                       "its agent is not responding: " + report.error().message);
+    }
+    return to_status(node, *report);
+}
+
+ClusterStatus cluster_status(const std::string& cluster, const std::vector<NodeIdentity>& nodes,
+                             const agent_api::Agents& agents, const InitProbe& inits) {
+    ClusterStatus status{.cluster = cluster, .bootstrap = bootstrap_of(nodes), .nodes = {}};
+    const auto reports = agent_api::ask_nodes(agents, nodes);
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        const auto init = reports[i] ? InitSighting{.lives = true} : inits.look(nodes[i]);
+        status.nodes.push_back(node_status(nodes[i], reports[i], init));
+    }
+    return status;
+}
+
+int exit_code(const ClusterStatus& status) {
+    if (std::ranges::none_of(status.nodes, &NodeStatus::known)) {
+        return 3;
+    }
+    return std::ranges::all_of(status.nodes, &NodeStatus::ready) ? 0 : 1;
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,161 @@
+#include "coordinator/cli/client/coordinator_client.hpp"
+
+#include <fmt/format.h>
+#include <sys/stat.h>
+
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/io_context.hpp>
+#include <cerrno>
+#include <utility>
+
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/ports.hpp"
+#include "common/http/envelope.hpp"
+#include "common/net/address.hpp"
+#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/cli/client/clean_stop.hpp"
+#include "coordinator/state/helm_release.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// Of the first line of ROLE:TOKEN.
+Result<std::string> read_token(const std::filesystem::path& file) {
+    TRY(const auto text, read_file(file));
+    const auto line = trim(std::string_view(text).substr(0, text.find('\n')));
+    const auto colon = line.find(':');
+    if (colon == std::string_view::npos || colon + 1 == line.size()) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("{}: the first line must be ROLE:TOKEN", file.string()));
+    }
+    return std::string(line.substr(colon + 1));
+}
+
+Error explain(Error error, const Coordinator& coordinator) {
+    const bool silent = error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timed_out;
+    if (silent && error.code != kStrangerListens) {
+        error.kind = ErrorKind::unreachable;
+        error.message = fmt::format(
+            "the coordinator of {0} does not answer ({1}); {2}", coordinator.cluster, error.message,
+            coordinator.context
+                ? fmt::format("on its host, run `systemctl status ballast-{}-coordinator`",
+                              coordinator.cluster)
+                : fmt::format("`ballast up --name {}` starts it", coordinator.cluster));
+    }
+    return error;
+}
+
+}  // namespace
+
+std::string url_of(const Coordinator& coordinator) {
+    return (coordinator.context ? "https://" : "http://") +
+           with_port(coordinator.endpoint.address, coordinator.endpoint.port);
+}
+
+bool was_not_asked(const Error& error) {
+    return error.code == "CONNECTION_REFUSED" || error.code == kClusterStopped ||
+           error.code == kStrangerListens;
+}
+
+Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
+    const auto file = folder.coordinator_identity();
+    const auto text = read_file(file);
+    if (!text && text.error().kind == ErrorKind::not_found) {
+        return fail(ErrorKind::not_found,
+                    "the cluster has no coordinator yet; `ballast up` creates and starts it");
+    }
+    if (!text) {
+        return std::unexpected(text.error());
+    }
+    Coordinator coordinator;
+    std::string address;
+    const auto read = [&]() -> Result<void> {
+        TRY(const auto identity, parse_json(*text));
+        const JsonView view(identity);
+        TRY(coordinator.cluster, view.string("cluster"));
+        TRY(address, view.string("address"));
+        coordinator.endpoint.address = loopback_of(address);
+        return {};
+    };
+    if (auto done = read(); !done) {
+        return std::unexpected(in_context(std::move(done).error(), file.string()));
+    }
+    coordinator.endpoint.port = ports::kCoordinator;
+    if (is_on_machines(folder)) {
+        coordinator.endpoint = {.address = address, .port = ports::kCoordinatorTls};
+        TRY(coordinator.context, operator_context(folder));
+    }
+    // The coordinator takes no token file but its own user's, or root's.
+    const auto token = folder.coordinator_token();
+    TRY(coordinator.token, read_token(token));
+    struct stat status{};
+    if (::stat(token.c_str(), &status) != 0) {
+        return std::unexpected(system_error("cannot access " + token.string(), errno));
+    }
+    coordinator.owner = status.st_uid;
+    coordinator.stopped = clean_stop_of(folder);
+    return coordinator;
+}
+
+Result<void> check_listener(const Coordinator& coordinator,
+                            const std::optional<Listener>& listener) {
+    if (!listener) {
+        return fail(ErrorKind::unreachable, "no process is listening on its port");
+    }
+    if (listener->belongs_to(coordinator.owner)) {
+        return {};
+    }
+    return fail(
+        ErrorKind::unreachable,
+        fmt::format("a process of user {} is listening on {}:{}, the address of the coordinator of "
+                    "{}, so no request was sent. Find the process with `ss -ltnp` as root and stop "
+                    "it, then run `ballast up --name {}` to start the coordinator",
+                    listener->uid, coordinator.endpoint.address, coordinator.endpoint.port,
+                    coordinator.cluster, coordinator.cluster),
+        kStrangerListens);
+}
+
+// A certificate says who a coordinator elsewhere is; here its listener's owner does.
+Result<void> check_is_there(const Coordinator& coordinator) {
+    if (coordinator.context) {
+        return {};
+    }
+    const auto listener = listener_at(coordinator.endpoint.address, coordinator.endpoint.port);
+    if (listener && !*listener && !coordinator.stopped.empty()) {
+        return fail(ErrorKind::unreachable, stopped_words(coordinator.cluster, coordinator.stopped),
+                    kClusterStopped);
+    }
+    return listener ? check_listener(coordinator, *listener) : std::unexpected(listener.error());
+}
+
+Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::ClientRequest request,
+                                    std::chrono::milliseconds limit) {
+    if (const auto checked = check_is_there(coordinator); !checked) {
+        if (checked.error().code == kClusterStopped) {
+            return std::unexpected(checked.error());
+        }
+        return std::unexpected(explain(checked.error(), coordinator));
+    }
+    request.headers.emplace_back("Authorization", "Bearer " + coordinator.token);
+    boost::asio::io_context io{1};
+    Result<http::Response> response = fail(ErrorKind::internal, "the request was not made");
+    boost::asio::co_spawn(
+        io, http::request(coordinator.endpoint, coordinator.context, std::move(request), limit),
+        [&](const std::exception_ptr& thrown, Result<http::Response> answer) {
+            if (!thrown) {
+                response = std::move(answer);
+            }
+        });
+    io.run();
+    if (!response) {
+        return std::unexpected(explain(std::move(response).error(), coordinator));
+    }
+    if (response->status >= 400) {
+        return std::unexpected(http::to_error(*response));
+    }
+    return parse_json(response->body);
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,88 @@
+#include "coordinator/cli/client/coordinator_questions.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "coordinator/cli/output/answer.hpp"
+#include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/helm_release.hpp"
+
+namespace ballast::cli {
+
+Result<Coordinator> coordinator_of(const ClusterChoice& choice) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    return find_coordinator(folder);
+}
+
+Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request) {
+    TRY(const auto coordinator, coordinator_of(choice));
+    return ask_coordinator(coordinator, std::move(request));
+}
+
+void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal) {
+    terminal.write(format == OutputFormat::json   ? to_answer(answer).json()
+                   : format == OutputFormat::yaml ? to_answer(answer).yaml()
+                                                  : terminal.suggested(page(answer, terminal)));
+}
+
+void add_to_result(const Json::Value& members, Terminal& terminal) {
+    for (const auto& name : members.getMemberNames()) {
+        terminal.result()[name] = members[name];
+    }
+}
+
+void start_operation_result(bool dry_run, Terminal& terminal) {
+    terminal.result()["dry_run"] = dry_run;
+    terminal.result()["operation"] = Json::Value();
+}
+
+Json::Value plan_request(const PlanRollOptions& options) {
+    Json::Value request;
+    request["kind"] = "roll";
+    request["role"] = options.role;
+    request["nodes"] = Json::arrayValue;
+    for (const auto& node : options.nodes) {
+        request["nodes"].append(node);
+    }
+    request["max_parallel"] =
+        options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
+    request["spare"] = options.spare;
+    request["allow_unavailable"] = options.allow_unavailable;
+    return request;
+}
+
+Result<NumberedDocument> present_document(const Coordinator& coordinator) {
+    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/document"}));
+    auto present = document::read_accepted(answer["text"].asString(), "the cluster configuration");
+    return present ? Result<NumberedDocument>({*std::move(present), answer["number"].asInt()})
+                   : fail(ErrorKind::invalid, document::to_lines(present.error()));
+}
+
+Result<document::Document> document_in_force(const ClusterChoice& choice) {
+    TRY(const auto coordinator, coordinator_of(choice));
+    TRY(auto present, present_document(coordinator));
+    return std::move(present.document);
+}
+
+Result<Json::Value> get_revision(const Coordinator& coordinator, int number) {
+    return ask_coordinator(coordinator, {.target = fmt::format("/v1/revisions/{}", number)});
+}
+
+Result<document::Document> read_revision(const Json::Value& revision) {
+    auto document = document::read_accepted(revision["text"].asString(), "revision");
+    return document ? Result<document::Document>(*std::move(document))
+                    : fail(ErrorKind::invalid, document::to_lines(document.error()));
+}
+
+Result<document::Document> latest_known_document(const ClusterChoice& choice,
+                                                 const ClusterFolder& folder) {
+    if (is_on_machines(folder)) {
+        if (auto current = document_in_force(choice)) {
+            return current;
+        }
+    }
+    return read_cluster_document(folder);
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,53 @@
+// What commands that ask the coordinator share.
+#pragma once
+
+#include <json/value.h>
+
+#include <string>
+
+#include "common/base/result.hpp"
+#include "common/document/document.hpp"
+#include "common/http/client.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+
+namespace ballast::cli {
+
+using Page = std::string (*)(const Json::Value&, const Terminal&);
+
+// Errors: as find_cluster() and find_coordinator().
+Result<Coordinator> coordinator_of(const ClusterChoice& choice);
+// Errors: also those of ask_coordinator().
+Result<Json::Value> ask(const ClusterChoice& choice, http::ClientRequest request);
+
+// A document, and the revision that it is or was made of; 0 where nobody counts them.
+struct NumberedDocument {
+    document::Document document;
+    int of = 0;
+};
+// By which the cluster runs. Errors: as ask(); invalid.
+Result<NumberedDocument> present_document(const Coordinator& coordinator);
+Result<document::Document> document_in_force(const ClusterChoice& choice);
+
+// GET /v1/revisions/NUMBER, and the configuration in that answer.
+Result<Json::Value> get_revision(const Coordinator& coordinator, int number);
+Result<document::Document> read_revision(const Json::Value& revision);
+
+// On machines, `apply` does not update the operator's copy of the configuration, so that copy is
+// only used if the coordinator does not answer.
+Result<document::Document> latest_known_document(const ClusterChoice& choice,
+                                                 const ClusterFolder& folder);
+
+// As JSON, as YAML, or as the page makes it.
+void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& terminal);
+
+// Copies the members of an object into the result that `-o json` prints at the end.
+void add_to_result(const Json::Value& members, Terminal& terminal);
+// Gives that result the members that every command has which may start an operation.
+void start_operation_result(bool dry_run, Terminal& terminal);
+
+// The body of POST /v1/plan, which is also the greater part of that of POST /v1/operations.
+Json::Value plan_request(const PlanRollOptions& options);
+
+}  // namespace ballast::cli

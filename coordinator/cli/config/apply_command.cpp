@@ -1,0 +1,434 @@
+// `ballast diff` and `ballast apply`: another document for a cluster that runs.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/document/members.hpp"
+#include "common/document/protocol_version.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/config/document_edit.hpp"
+#include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/cli/config/feature_command.hpp"
+#include "coordinator/cli/config/principal_notes.hpp"
+#include "coordinator/cli/config/revision_text.hpp"
+#include "coordinator/cli/config/stale_revision.hpp"
+#include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/scaling/scale_by_document.hpp"
+#include "coordinator/cli/scaling/scale_command.hpp"
+#include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/helm_release.hpp"
+
+namespace ballast::cli {
+namespace {
+
+void tell_warnings(const std::vector<document::Problem>& warnings, Terminal& terminal) {
+    for (const auto& warning : warnings) {
+        terminal.write_error("warning: " + printable(document::to_string(warning)) + "\n");
+    }
+}
+
+// Of a cluster on machines of its own hosts.yaml says the racks, and cluster.yaml need not.
+bool hosts_say_racks(const ClusterChoice& choice) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    return folder && is_on_machines(*folder);
+}
+
+// What is meant: the file's document, or the cluster's own, with what was set on top.
+Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const ClusterChoice& cluster,
+                                         const NumberedDocument& present, Terminal& terminal) {
+    auto wanted = present;
+    if (!choice.file.empty()) {
+        TRY(const auto file, open_document(choice.file));
+        TRY(auto reading, read_document(file, &present.document));
+        tell_warnings(reading.warnings, terminal);
+        wanted.document = std::move(reading.document);
+        if (wanted.document.name.empty()) {
+            wanted.document.name = present.document.name;
+        }
+        if (wanted.document.kafka.racks.empty() && hosts_say_racks(cluster)) {
+            wanted.document.kafka.racks = present.document.kafka.racks;
+        }
+        const int named = revision_named_in(file.text);
+        wanted.of = named != 0 ? named : present.of;
+    }
+    if (!choice.set.empty()) {
+        TRY(auto changed, with_values(wanted.document, choice.set));
+        tell_warnings(changed.warnings, terminal);
+        wanted.document = std::move(changed.document);
+    }
+    wanted.of = choice.against != 0 ? choice.against : wanted.of;
+    return wanted;
+}
+
+std::string consequences(const Json::Value& change) {
+    std::vector<std::string> listeners;
+    for (const auto& name : change["cuts_off"]) {
+        listeners.push_back(name.asString());
+    }
+    return fmt::format(
+        "{}{}{}", change["may_lose_records"].asBool() ? "  (records may be lost)" : "",
+        change["less_secure"].asBool() ? "  (less secure)" : "",
+        listeners.empty()
+            ? ""
+            : fmt::format(
+                  "  (clients of listener {} will be disconnected until they use its new settings)",
+                  join(listeners, ", ")));
+}
+
+std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
+    if (diff["changes"].empty()) {
+        return "no changes\n";
+    }
+    Table table({{"CHANGE"}, {"RESTARTS"}});
+    for (const auto& change : diff["changes"]) {
+        const auto restarts = change["restarts"].asString();
+        table.add({{change["what"].asString() + consequences(change)},
+                   {restarts == "kafka"        ? "brokers"
+                    : restarts == "zookeeper"  ? "ZooKeeper servers"
+                    : restarts == "controller" ? "controllers"
+                    : restarts == "all"        ? "all nodes"
+                    : restarts == "none"       ? "none"
+                                               : "refused"}});
+    }
+    auto page = table.render(terminal);
+    if (!diff["steps"].empty()) {
+        page += fmt::format("the change takes {} steps, each with a rolling restart:\n",
+                            diff["steps"].size());
+    }
+    for (Json::ArrayIndex i = 0; i < diff["steps"].size(); ++i) {
+        page += fmt::format("  {}. {}\n", i + 1, diff["steps"][i].asString());
+    }
+    for (const auto& note : diff["notes"]) {
+        page += fmt::format("note: {}\n", note.asString());
+    }
+    for (const auto& missing : diff["not_installed"]) {
+        page += fmt::format("not installed: {}\n", missing.asString());
+    }
+    for (const auto& refused : diff["refused"]) {
+        page += fmt::format("refused: {}\n", refused.asString());
+    }
+    return page;
+}
+
+std::string drift_page(const Json::Value& drift, const Terminal& terminal) {
+    if (drift["settings"].empty()) {
+        return "no drift: the brokers run with the cluster configuration\n";
+    }
+    Table table({{"BROKERS"}, {"SETTING"}, {"EFFECTIVE"}, {"CONFIGURED"}});
+    for (const auto& setting : drift["settings"]) {
+        const auto node = setting["node"].asString();
+        const auto document = setting["document"].asString();
+        table.add({{node.empty() ? "all" : node},
+                   {setting["name"].asString()},
+                   {setting["value"].asString()},
+                   {document.empty() ? "(default)" : document}});
+    }
+    return table.render(terminal);
+}
+
+// Every revision from `base` to the current one, oldest first.
+Result<std::vector<document::Document>> history_since(int base, const NumberedDocument& present,
+                                                      const Coordinator& coordinator) {
+    constexpr int kMostCompared = 20;
+    if (base > present.of) {
+        return fail(ErrorKind::not_found, fmt::format("there is no revision {}", base));
+    }
+    if (present.of - base > kMostCompared) {
+        return fail(ErrorKind::refused,
+                    fmt::format("there are more than {} newer revisions", kMostCompared));
+    }
+    std::vector<document::Document> history;
+    for (int number = base; number < present.of; ++number) {
+        TRY(const auto revision, get_revision(coordinator, number));
+        TRY(auto older, read_revision(revision));
+        history.push_back(std::move(older));
+    }
+    history.push_back(present.document);
+    return history;
+}
+
+// Why a configuration that is based on an older revision must not be applied as it is. Empty if it
+// is based on the current one, or already has every change since its own. `--against` makes no such
+// allowance.
+std::string why_stale(const DocumentChoice& choice, const Coordinator& coordinator,
+                      const NumberedDocument& wanted, const NumberedDocument& present) {
+    if (wanted.of == present.of || present.of == 0) {
+        return {};
+    }
+    const auto history = history_since(wanted.of, present, coordinator);
+    const auto overwritten =
+        history ? overwritten_changes(*history, wanted.document) : std::vector<std::string>();
+    if (history && overwritten.empty() && choice.against == 0) {
+        return {};
+    }
+    auto words = choice.against != 0
+                     ? fmt::format("--against names revision {}", wanted.of)
+                     : fmt::format("{} is based on revision {} (see its first line)",
+                                   shown_name(choice.file), wanted.of);
+    words += fmt::format(", but the current revision is {}", present.of);
+    if (const auto current = get_revision(coordinator, present.of)) {
+        words += fmt::format(" (applied at {} by {}: {})", (*current)["at"].asString(),
+                             (*current)["by"].asString(), (*current)["reason"].asString());
+    }
+    if (!history) {
+        words += ". The changes since then were not compared: " + history.error().message;
+    } else if (!overwritten.empty()) {
+        words += ". Applying it would overwrite these newer changes: " + join(overwritten, "; ");
+    }
+    return words;
+}
+
+struct Question {
+    Coordinator coordinator;
+    Json::Value document;  // the members that name it: `document`, `against`
+    Json::Value diff;
+    std::optional<ScaleOptions> scale;
+    std::string stale;  // see why_stale()
+};
+
+Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterChoice& choice,
+                                  Terminal& terminal) {
+    Question question;
+    TRY(question.coordinator, coordinator_of(choice));
+    TRY(const auto present, present_document(question.coordinator));
+    TRY(const auto wanted, wanted_document(document, choice, present, terminal));
+    question.document["document"] = document::to_yaml(wanted.document);
+    // The coordinator still refuses if another revision is applied from here on.
+    if (const int against = present.of != 0 ? present.of : wanted.of; against != 0) {
+        question.document["against"] = against;
+    }
+    TRY(question.diff, ask_coordinator(question.coordinator, {.method = "POST",
+                                                              .target = "/v1/diff",
+                                                              .body = to_json(question.document)}));
+    if (!question.diff["changes"].empty()) {
+        question.stale = why_stale(document, question.coordinator, wanted, present);
+    }
+    add_principal_notes(question.diff, present.document, wanted.document, choice);
+    question.scale = scale_meant(question.diff, wanted.document);
+    if (question.scale) {
+        question.diff =
+            judged_as_scale(question.diff, *question.scale, check_scale(*question.scale, choice));
+    }
+    return question;
+}
+
+int report_stale(const Question& question, const DocumentChoice& document, Terminal& terminal) {
+    // The values of --set may be secrets, so they are not repeated.
+    const bool is_one_file = document.set.empty() && !document.file.empty() && document.file != "-";
+    return report_error(
+        terminal,
+        {ErrorKind::refused,
+         fmt::format("{}. Merge the newer changes first (`ballast revisions show` prints the "
+                     "current configuration). Then repeat this command with `--against {}`, which "
+                     "overwrites whatever you did not merge",
+                     question.stale, question.document["against"].asInt()),
+         "CHANGED_MEANWHILE"},
+        is_one_file ? "ballast diff " + document.file.string() : "ballast revisions show");
+}
+
+// A file from before the cluster grew asks for fewer, too.
+int scale_as_applied(ScaleOptions scale, const ApplyOptions& options, const ClusterChoice& choice,
+                     Terminal& terminal) {
+    const auto present = document_in_force(choice);
+    if (!present) {
+        return report_error(terminal, present.error());
+    }
+    const auto role = parse_role(scale.role).value_or(Role::controller);
+    if (scale.count < replicas_of(*present, role) && !options.yes &&
+        !terminal.confirm("This change removes nodes from the cluster.", "yes")) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused, "the change was not confirmed, so nothing was changed", {}},
+            "type yes at the prompt, or add --yes");
+    }
+    scale.wait = options.wait;
+    scale.deadline = options.deadline;
+    return run_scale(scale, choice, terminal);
+}
+
+// Of the newest revision that had another one.
+Result<std::string> version_before(const Coordinator& coordinator) {
+    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/revisions"}));
+    const auto& revisions = answer["revisions"];
+    for (const auto& revision : revisions) {
+        auto version = revision["kafka_version"].asString();
+        if (!version.empty() && version != revisions[0]["kafka_version"].asString()) {
+            return version;
+        }
+    }
+    return fail(ErrorKind::refused,
+                "cannot revert the upgrade: no retained revision has another Kafka version; see "
+                "`ballast revisions`");
+}
+
+Result<std::string> upgrade_assignment(const UpgradeOptions& options, const ClusterChoice& choice) {
+    if (options.step == UpgradeOptions::Step::change) {
+        return "kafka.version=" + options.to;
+    }
+    TRY(const auto coordinator, coordinator_of(choice));
+    if (options.step == UpgradeOptions::Step::revert) {
+        TRY(const auto version, version_before(coordinator));
+        return "kafka.version=" + version;
+    }
+    TRY(const auto present, present_document(coordinator));
+    const auto version = document::minor_version(present.document.kafka.version);
+    if (options.eligible_leaders) {
+        return fail(ErrorKind::refused,
+                    "--eligible-leaders requires KRaft mode, and this cluster uses ZooKeeper");
+    }
+    return fmt::format("kafka.config.{}={}", document::kProtocolKey, version);
+}
+
+// A rolling restart needs a broker that serves. Without one, a cluster on this machine changes its
+// version by `down` and `up`. Empty where that does not apply.
+std::string offline_version_change(const Error& error, const Json::Value& diff,
+                                   const ClusterChoice& choice) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    if (error.code != kNotKnown || !folder || !check_is_local(*folder, LocalCommand::up)) {
+        return {};
+    }
+    for (const auto& change : diff["changes"]) {
+        if (const auto what = change["what"].asString(); what.starts_with("kafka.version:")) {
+            return "if no broker can start, run `ballast down`, then `ballast up --kafka " +
+                   what.substr(what.rfind(' ') + 1) + "`";
+        }
+    }
+    return {};
+}
+
+int exit_code_of(const Json::Value& diff) {
+    return !diff["refused"].empty() ? kExitRefused : diff["changes"].empty() ? kExitDone : kExitNo;
+}
+
+}  // namespace
+
+int run_diff(const DiffOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    const auto question = ask_what_differs(options.document, choice, terminal);
+    if (!question) {
+        return report_error(terminal, question.error());
+    }
+    if (!question->stale.empty()) {
+        print_warning(terminal, question->stale);
+    }
+    print(question->diff, options.output, diff_page, terminal);
+    return question->stale.empty() ? exit_code_of(question->diff) : kExitRefused;
+}
+
+int run_drift(const DriftOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    const auto drift = ask(choice, {.target = "/v1/drift"});
+    if (!drift) {
+        return report_error(terminal, drift.error());
+    }
+    print(*drift, options.output, drift_page, terminal);
+    return (*drift)["settings"].empty() ? kExitDone : kExitNo;
+}
+
+int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    start_operation_result(options.dry_run, terminal);
+    const auto question = ask_what_differs(options.document, choice, terminal);
+    if (!question) {
+        return report_error(terminal, question.error());
+    }
+    add_to_result(question->diff, terminal);
+    if (!question->stale.empty()) {
+        return report_stale(*question, options.document, terminal);
+    }
+    terminal.write(diff_page(question->diff, terminal));
+    if (const auto& refused = question->diff["refused"]; !refused.empty()) {
+        terminal.failure() = {.message = refused[0].asString(), .code = {}, .next = {}};
+    }
+    if (const int code = exit_code_of(question->diff); code != kExitNo) {
+        return code;
+    }
+    if (!question->diff["not_installed"].empty()) {
+        return report_error(terminal, {ErrorKind::not_found,
+                                       "nothing was changed: that Kafka version is not installed; "
+                                       "install it for the nodes listed above",
+                                       {}});
+    }
+    if (options.dry_run) {
+        return kExitDone;
+    }
+    if (question->scale) {
+        return scale_as_applied(*question->scale, options, choice, terminal);
+    }
+    const auto any = [&](const char* consequence) {
+        return std::ranges::any_of(question->diff["changes"], [&](const Json::Value& change) {
+            return change[consequence].asBool();
+        });
+    };
+    if (any("less_secure") && !options.allow_less_security) {
+        return report_error(terminal,
+                            {ErrorKind::refused,
+                             "nothing was changed: this change weakens security, because it gives "
+                             "clients access that they do not have now",
+                             {}},
+                            "if that is intended, run ballast apply with --allow-less-security");
+    }
+    const bool may_lose = any("may_lose_records");
+    if (may_lose && !options.yes &&
+        !terminal.confirm("This change can cause records to be lost.", "yes")) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused, "the change was not confirmed, so nothing was changed", {}},
+            "type yes at the prompt, or add --yes");
+    }
+    auto request = question->document;
+    request["accept_loss"] = may_lose;
+    if (options.allow_less_security) {  // an older coordinator does not know it
+        request["accept_less_security"] = true;
+    }
+    request["kind"] = "apply";
+    request["reason"] = options.reason;
+    request["allow_unavailable"] = options.allow_unavailable;
+    request["supersede"] = options.supersede;
+    const auto operation = begin_operation(question->coordinator, request, terminal);
+    if (!operation) {
+        const auto advice = offline_version_change(operation.error(), question->diff, choice);
+        return advice.empty() ? report_not_begun(operation.error(), terminal)
+                              : report_error(terminal, operation.error(), advice);
+    }
+    return follow_operation(question->coordinator, *operation, options.wait, OutputFormat::text,
+                            options.deadline, terminal);
+}
+
+int run_upgrade(const UpgradeOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    start_operation_result(options.dry_run, terminal);
+    if (options.step == UpgradeOptions::Step::finalize) {
+        const auto present = document_in_force(choice);
+        if (!present || !has_zookeeper(*present)) {
+            const auto raised = present ? raise_features(options, *present, choice, terminal)
+                                        : std::unexpected(present.error());
+            return raised ? kExitDone : report_error(terminal, raised.error());
+        }
+    }
+    const auto assignment = upgrade_assignment(options, choice);
+    if (!assignment) {
+        return report_error(terminal, assignment.error());
+    }
+    const int code = run_apply({.document = {.file = {}, .set = {*assignment}},
+                                .reason = options.reason,
+                                .dry_run = options.dry_run,
+                                .wait = options.wait,
+                                .deadline = options.deadline},
+                               choice, terminal);
+    if (code != kExitDone || terminal.result().get("changes", Json::Value()).empty()) {
+        return code;
+    }
+    if (options.dry_run) {
+        terminal.write("dry run: the version checks passed, and nothing was changed\n");
+    } else if (options.step == UpgradeOptions::Step::finalize && options.wait) {
+        terminal.write(kUpgradeIsFinal);
+    }
+    return code;
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,101 @@
+// `ballast config import`: a document from the properties files that Kafka's own scripts take.
+#include <fmt/format.h>
+
+#include <array>
+
+#include "common/base/marked_text.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/utf8.hpp"
+#include "common/document/document.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/config/broker_import.hpp"
+#include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/scaling/balance_requests.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// What Kafka's own example file has, for a single broker.
+constexpr std::array<std::string_view, 4> kForOneBroker{
+    "default.replication.factor", "offsets.topic.replication.factor",
+    "transaction.state.log.replication.factor", "transaction.state.log.min.isr"};
+
+Result<ImportedProperties> read_properties_file(const std::filesystem::path& file) {
+    TRY(const auto content, read_input(file));
+    const auto text = without_mark(content);
+    if (!is_valid_utf8(text)) {
+        return fail(ErrorKind::invalid,
+                    shown_name(file) + ": the file is not UTF-8; save it as UTF-8");
+    }
+    auto properties = parse_properties(text);
+    if (properties.empty() || properties.contains("apiVersion")) {
+        return fail(
+            ErrorKind::invalid,
+            shown_name(file) + (properties.empty() ? ": the file has no settings"
+                                                   : ": the file is YAML, not a properties file"));
+    }
+    return properties;
+}
+
+void print_list(Terminal& terminal, std::string_view title, const std::vector<std::string>& lines) {
+    if (!lines.empty()) {
+        terminal.write_error(fmt::format("{}\n", title));
+    }
+    for (const auto& line : lines) {
+        terminal.write_error("  " + printable(line) + "\n");
+    }
+}
+
+}  // namespace
+
+int run_config_import(const ConfigImportOptions& options, Terminal& terminal) {
+    std::vector<ImportedProperties> files;
+    for (const auto& file : options.files) {
+        auto properties = read_properties_file(file);
+        if (!properties) {
+            return report_error(terminal, properties.error());
+        }
+        files.push_back(*std::move(properties));
+    }
+    const auto imported = import_cluster(files);
+    const auto text = to_short_yaml(imported.document);
+    if (!terminal.collects_result()) {
+        terminal.write(text);
+    }
+    print_list(terminal,
+               "These settings were omitted because Ballast manages them:", imported.left_out);
+    std::vector<std::string> to_look_at;
+    for (const auto key : kForOneBroker) {
+        const auto& config = imported.document.kafka.config;
+        if (const auto at = config.find(std::string(key));
+            at != config.end() && at->second == "1") {
+            to_look_at.push_back(
+                fmt::format("{}: 1 is meant for a single broker; remove this line to get Ballast's "
+                            "default for 3 brokers",
+                            key));
+        }
+    }
+    const auto reading = document::read(text, "");
+    for (const auto& problem : reading ? reading->warnings : reading.error()) {
+        to_look_at.push_back(fmt::format("{}: {}; {}", problem.key, problem.message, problem.hint));
+    }
+    print_list(terminal, "Review these settings:", to_look_at);
+    for (const auto& warning : imported.warnings) {
+        print_warning(terminal, warning);
+    }
+    terminal.result()["configuration"] = text;
+    terminal.result()["valid"] = reading.has_value();
+    terminal.result()["omitted"] = json_names(imported.left_out);
+    terminal.result()["review"] = json_names(to_look_at);
+    terminal.result()["warnings"] = json_names(imported.warnings);
+    return reading ? kExitDone
+                   : report_error(terminal, {ErrorKind::invalid,
+                                             "the imported cluster configuration is not valid yet; "
+                                             "correct the settings listed for review",
+                                             kInvalidDocument});
+}
+
+}  // namespace ballast::cli

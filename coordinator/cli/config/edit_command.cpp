@@ -1,0 +1,130 @@
+// `ballast edit`: the cluster's document in the user's own editor.
+#include <fmt/format.h>
+#include <json/json.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+
+#include "common/base/files.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/config/revision_text.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+
+namespace ballast::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string editor() {
+    for (const auto* name : {"VISUAL", "EDITOR"}) {
+        const char* const value = std::getenv(name);
+        if (value != nullptr && *value != '\0') {
+            return value;
+        }
+    }
+    return "editor";  // Debian's choice of the machine
+}
+
+// A new file that only its owner reads: documents may hold secrets.
+Result<fs::path> new_file(const std::string& text) {
+    std::error_code error;
+    constexpr int kSuffix = 5;
+    auto name = (fs::temp_directory_path(error) / "ballast-edit-XXXXXX.yaml").string();
+    const int fd = error ? -1 : ::mkstemps(name.data(), kSuffix);
+    if (fd < 0) {
+        return std::unexpected(system_error("cannot create a temporary file to edit", errno));
+    }
+    ::close(fd);
+    TRY_VOID(write_file_durably(name, text, kPrivateFile));
+    return fs::path(name);
+}
+
+// The variable may hold options, so a shell splits it, as for git.
+Result<void> run_editor(const fs::path& file) {
+    const auto command = editor();
+    std::array<std::string, 5> words{"sh", "-c", command + " \"$1\"", "sh", file.string()};
+    std::array<char*, 6> argv{};
+    for (std::size_t i = 0; i < words.size(); ++i) {
+        argv.at(i) = words.at(i).data();
+    }
+    pid_t pid = 0;
+    const int failed = ::posix_spawnp(&pid, "sh", nullptr, nullptr, argv.data(), environ);
+    if (failed != 0) {
+        return std::unexpected(system_error("cannot run a shell for the editor", failed));
+    }
+    int status = 0;
+    while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
+    }
+    if (status != 0) {
+        return fail(ErrorKind::io,
+                    fmt::format("the editor `{}` exited with an error, so nothing was changed; set "
+                                "VISUAL or EDITOR to choose another editor",
+                                command));
+    }
+    return {};
+}
+
+// The text to edit, and its path.
+struct Draft {
+    fs::path file;
+    std::string text;
+};
+
+Result<Draft> make_draft(const ClusterChoice& choice) {
+    TRY(const auto answer, ask(choice, {.target = "/v1/document"}));
+    Draft draft{
+        .file = {},
+        .text = revision_text(
+            answer["number"].asInt(),
+            ": your changes are applied when you save and exit; leave the file unchanged to cancel",
+            answer["text"].asString())};
+    TRY(draft.file, new_file(draft.text));
+    return draft;
+}
+
+}  // namespace
+
+int run_edit(const EditOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    start_operation_result(false, terminal);
+    terminal.result()["changes"] = Json::arrayValue;
+    const auto draft = make_draft(choice);
+    if (!draft) {
+        return report_error(terminal, draft.error());
+    }
+    const auto& file = draft->file;
+    std::error_code ignored;
+    const auto edited = run_editor(file);
+    const auto text = edited ? read_file(file) : std::unexpected(edited.error());
+    if (!text) {
+        fs::remove(file, ignored);
+        return report_error(terminal, text.error());
+    }
+    int code = kExitDone;
+    if (*text == draft->text) {
+        terminal.write("nothing was changed\n");
+    } else {
+        code = run_apply({.document = {.file = file, .set = {}},
+                          .reason = options.reason,
+                          .wait = options.wait,
+                          .yes = options.yes,
+                          // The time in the editor does not count.
+                          .deadline = {.timeout = options.deadline.timeout}},
+                         choice, terminal);
+    }
+    if (code == kExitDone) {
+        fs::remove(file, ignored);
+    } else {
+        terminal.result()["saved_file"] = file.string();
+        terminal.write_error(fmt::format(
+            "your edits were saved; to apply them, run `ballast apply {}`\n", file.string()));
+    }
+    return code;
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,119 @@
+#include "coordinator/cli/frame/command_specs.hpp"
+
+#include <utility>
+
+namespace ballast::cli {
+
+ValueSpec flag() {
+    return {.kind = ValueKind::flag};
+}
+
+ValueSpec value(ValueKind kind, std::string_view placeholder) {
+    return {.kind = kind, .placeholder = placeholder};
+}
+
+ValueSpec choice(std::string_view placeholder, std::vector<std::string_view> choices) {
+    return {.kind = ValueKind::choice, .placeholder = placeholder, .choices = std::move(choices)};
+}
+
+ValueSpec integer(std::string_view placeholder, std::int64_t smallest, std::int64_t largest) {
+    return {.kind = ValueKind::integer,
+            .placeholder = placeholder,
+            .smallest = smallest,
+            .largest = largest};
+}
+
+ValueSpec integer_or(std::string_view placeholder, std::int64_t smallest, std::int64_t largest,
+                     std::string_view word) {
+    auto spec = integer(placeholder, smallest, largest);
+    spec.word = word;
+    return spec;
+}
+
+ValueSpec duration(std::string_view placeholder, std::int64_t smallest, std::int64_t largest) {
+    auto spec = integer(placeholder, smallest, largest);
+    spec.kind = ValueKind::duration;
+    return spec;
+}
+
+ValueSpec odd_integer(std::string_view placeholder, std::int64_t smallest, std::int64_t largest) {
+    auto spec = integer(placeholder, smallest, largest);
+    spec.odd = true;
+    return spec;
+}
+
+OptionSpec output(std::vector<std::string_view> formats) {
+    const std::string_view first = formats.front();
+    return {.letter = 'o',
+            .name = "output",
+            .value = choice("FORMAT", std::move(formats)),
+            .fallback = first,
+            .help = "Output format"};
+}
+
+OptionSpec result_output(std::string_view name) {
+    auto option = output({"text", "json", "yaml"});
+    option.name = name;
+    option.collects_result = true;
+    return option;
+}
+
+OptionSpec timeout(std::string_view fallback, std::string_view help) {
+    return {.name = "timeout",
+            .value = value(ValueKind::duration, "DURATION"),
+            .fallback = fallback,
+            .help = help};
+}
+
+OptionSpec since() {
+    return {
+        .name = "since",
+        .value = value(ValueKind::moment, "TIME"),
+        .help =
+            "Show only entries after this time: a duration such as 5m, or 2026-01-31T09:00:00Z"};
+}
+
+OptionSpec follow() {
+    return {.letter = 'f',
+            .name = "follow",
+            .value = flag(),
+            .help = "Keep printing new entries until Ctrl-C"};
+}
+
+OptionSpec level() {
+    return {.name = "level",
+            .value = choice("LEVEL", {"TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"}),
+            .help = "Show only this level and above"};
+}
+
+OptionSpec dry_run() {
+    return {
+        .name = "dry-run", .value = flag(), .help = "Show what would change, and change nothing"};
+}
+
+OptionSpec operation_reason() {
+    return {.name = "reason",
+            .value = value(ValueKind::text, "TEXT"),
+            .help = "A reason to record with the operation and in the events"};
+}
+
+OptionSpec wait_for_end() {
+    return {.name = "wait",
+            .value = flag(),
+            .help = "Show the progress and wait until the operation finishes"};
+}
+
+OptionSpec wait_timeout() {
+    return timeout("",
+                   "Wait at most this long, then exit with 5 while the work continues; implies "
+                   "--wait (default: no limit)");
+}
+
+ArgumentSpec any_nodes() {
+    return {.value = value(ValueKind::node, "NODE"),
+            .help = "A node name, such as kafka-0 or controller-1",
+            .required = false,
+            .many = true};
+}
+
+}  // namespace ballast::cli

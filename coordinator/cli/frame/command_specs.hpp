@@ -1,0 +1,39 @@
+// What the command table is put together from.
+#pragma once
+
+#include "coordinator/cli/frame/command_table.hpp"
+
+namespace ballast::cli {
+
+constexpr std::int64_t kMaxBrokers = 99;  // as the document's
+constexpr std::int64_t kMaxRevision = 1'000'000;
+constexpr std::string_view kNoCoordinator =
+    "the coordinator is unreachable, or the cluster state is unknown";
+
+ValueSpec flag();
+ValueSpec value(ValueKind kind, std::string_view placeholder);
+ValueSpec choice(std::string_view placeholder, std::vector<std::string_view> choices);
+ValueSpec integer(std::string_view placeholder, std::int64_t smallest, std::int64_t largest);
+// A number, or the word in its place.
+ValueSpec integer_or(std::string_view placeholder, std::int64_t smallest, std::int64_t largest,
+                     std::string_view word);
+// From so many seconds to so many.
+ValueSpec duration(std::string_view placeholder, std::int64_t smallest, std::int64_t largest);
+ValueSpec odd_integer(std::string_view placeholder, std::int64_t smallest, std::int64_t largest);
+
+// Options that several commands have.
+OptionSpec output(std::vector<std::string_view> formats);
+// `-o` of a command that prints prose: with JSON or YAML, see Terminal::collect_result().
+OptionSpec result_output(std::string_view name = "output");
+// `--timeout` of a command that starts an operation; it implies `--wait`.
+OptionSpec wait_timeout();
+OptionSpec timeout(std::string_view fallback, std::string_view help);
+OptionSpec since();
+OptionSpec follow();
+OptionSpec level();
+ArgumentSpec any_nodes();
+OptionSpec dry_run();
+OptionSpec operation_reason();
+OptionSpec wait_for_end();
+
+}  // namespace ballast::cli

@@ -1,0 +1,95 @@
+#include "coordinator/cli/frame/settled_arguments.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <span>
+
+#include "common/base/text.hpp"
+#include "coordinator/cli/frame/values.hpp"
+
+namespace ballast::cli {
+namespace {
+
+std::optional<UsageError> settle_option(const OptionSpec& option, Arguments& arguments) {
+    const std::string name(option.name);
+    const auto given = arguments.options.find(name);
+    if (given == arguments.options.end()) {
+        if (option.required) {
+            return UsageError{std::string(arguments.command->path),
+                              fmt::format("--{} is missing", name), std::string(option.help)};
+        }
+        if (!option.fallback.empty()) {
+            arguments.options[name] = {std::string(option.fallback)};
+        }
+        return std::nullopt;
+    }
+    for (std::string& value : given->second) {
+        value = canonical_value(option.value, value);
+        if (const auto problem = value_problem(option.value, value)) {
+            return UsageError{std::string(arguments.command->path),
+                              fmt::format("--{} {}: {}", name, value, *problem),
+                              {}};
+        }
+    }
+    return std::nullopt;
+}
+
+// Where exactly one of several options is needed.
+std::optional<UsageError> check_alternatives(const Arguments& arguments) {
+    std::map<std::string_view, std::vector<std::string>> all;
+    std::map<std::string_view, int> given;
+    for (const OptionSpec& option : arguments.command->options) {
+        if (!option.one_of.empty()) {
+            all[option.one_of].push_back("--" + std::string(option.name));
+            given[option.one_of] += arguments.options.contains(std::string(option.name)) ? 1 : 0;
+        }
+    }
+    for (const auto& [what, names] : all) {
+        if (given[what] != 1) {
+            return UsageError{std::string(arguments.command->path),
+                              fmt::format("{} is {}", what,
+                                          given[what] == 0 ? "missing" : "given more than once"),
+                              "give one of " + join(names, ", ")};
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<UsageError> settle_positionals(Arguments& arguments) {
+    const auto& specs = arguments.command->arguments;
+    for (std::size_t i = 0; i < arguments.positionals.size(); ++i) {
+        const ValueSpec& spec = specs[std::min(i, specs.size() - 1)].value;
+        std::string& value = arguments.positionals[i];
+        value = canonical_value(spec, value);
+        if (const auto problem = value_problem(spec, value)) {
+            return UsageError{std::string(arguments.command->path),
+                              fmt::format("{} '{}': {}", spec.placeholder, value, *problem),
+                              {}};
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<UsageError> settle(Arguments& arguments) {
+    for (const auto options : {global_options(), std::span(arguments.command->options)}) {
+        for (const OptionSpec& option : options) {
+            if (auto error = settle_option(option, arguments)) {
+                return error;
+            }
+        }
+    }
+    if (auto error = settle_positionals(arguments)) {
+        return error;
+    }
+    if (arguments.options.contains("wait") && arguments.options.contains("no-wait")) {
+        return UsageError{std::string(arguments.command->path),
+                          "--wait and --no-wait contradict each other", "give only one of them"};
+    }
+    return check_alternatives(arguments);
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,14 @@
+// The words of a command line with their values checked by the command table.
+#pragma once
+
+#include <optional>
+
+#include "coordinator/cli/frame/arguments.hpp"
+
+namespace ballast::cli {
+
+// Spells choices as the table does and adds the defaults. What is wrong with a value, or missing;
+// empty when all is right.
+std::optional<UsageError> settle(Arguments& arguments);
+
+}  // namespace ballast::cli

@@ -1,0 +1,60 @@
+// Puts an archive of `ballast nodes prepare` onto its machine, and starts what is in it.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "coordinator/platform/hosts/machine_services.hpp"
+#include "coordinator/platform/local/processes.hpp"
+
+namespace ballast::cli {
+
+// Writes the files below `home`, the cluster's folder there, 0600; each durable when it returns.
+// Errors: refused (the folder is another machine's or another cluster's), io, invalid.
+Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
+                    const std::filesystem::path& home);
+
+// Class-data archives, with which JVMs start a second sooner; where one cannot be made they do
+// without.
+void make_machine_archives(const MachineRecord& record, const MachinePrograms& programs,
+                           Processes& processes);
+
+// The unit of a service, by its file's name: ballast-demo-kafka-0.service. Errors: as
+// render_unit().
+struct MachineUnit {
+    std::string name;
+    std::string text;
+};
+Result<std::vector<MachineUnit>> units_of(const MachineRecord& record,
+                                          const std::vector<MachineService>& services,
+                                          const std::filesystem::path& programs,
+                                          const std::string& user,
+                                          const std::vector<std::string>& log_dirs);
+
+// Starts what does not run, where nothing else does that at each boot. The names of those that were
+// started. Errors: refused (a node cannot join), io.
+Result<std::vector<std::string>> start_services(const std::vector<MachineService>& services,
+                                                const std::filesystem::path& programs,
+                                                Processes& processes);
+
+struct InstallInputs {
+    std::filesystem::path archive;
+    std::string user;                  // whom systemd runs the nodes as; empty: root
+    std::filesystem::path kafka_home;  // empty: see find_kafka_home()
+    std::filesystem::path java_home;   // empty: see find_java()
+    std::filesystem::path dir;         // of the cluster; empty: below /var/lib/ballast
+};
+
+struct InstalledMachine {
+    std::filesystem::path home;        // the cluster's folder there
+    std::vector<std::string> started;  // units, or nodes
+    std::vector<std::string> ended;    // nodes that the cluster has no more
+    bool has_part = true;              // in the cluster, from now on
+    bool kept_by_systemd = false;      // else they have to be started again after a boot
+};
+
+// All of the above. Errors: those; not_found (Java or Kafka).
+Result<InstalledMachine> install_machine(const InstallInputs& inputs);
+
+}  // namespace ballast::cli

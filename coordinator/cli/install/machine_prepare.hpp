@@ -1,0 +1,44 @@
+// Makes what the machines of a cluster need, where its authority is and its operator sits.
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include <optional>
+#include "coordinator/platform/hosts/machine_files.hpp"
+
+namespace ballast::cli {
+
+struct PrepareInputs {
+    std::filesystem::path document;
+    std::filesystem::path hosts;
+    std::filesystem::path output;  // for the archives; empty: here
+    std::string name;              // of the cluster; empty: the document's, else demo
+    std::filesystem::path dir;     // its folder; empty: the default one of the name
+    // The machine that shall have the coordinator, in `hosts` too from then on; empty: as it says.
+    std::string coordinator;
+    bool without_journal = false;  // the machine that had the coordinator is lost
+    // In place of the file: the one in force, with a change that its caller has made safe.
+    std::optional<document::Document> decided = {};
+    std::string cluster_id = {};  // of a cluster that runs
+    // Whether the brokers that it has not hold no partition, so that they may go. Errors: refused.
+    std::function<Result<void>(const ClusterFolder&, const document::Document&)> check_empty = {};
+};
+
+struct PreparedMachines {
+    ClusterFolder folder;
+    MachineLayout layout;                         // also with machines that have no part any more
+    std::vector<std::filesystem::path> archives;  // the operator's last
+};
+
+// Keeps all keys that are there. Errors: invalid (a file, with its lines), refused (a cluster of
+// this machine has the name; a change that would lose data), io.
+Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs);
+
+// Takes the keys of a cluster from its operator's archive. Errors: invalid, refused (the name is
+// another cluster's), io.
+Result<void> add_cluster_of(const std::filesystem::path& archive, const std::string& name);
+
+}  // namespace ballast::cli

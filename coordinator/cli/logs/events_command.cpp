@@ -1,0 +1,82 @@
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/logs/agent_log_source.hpp"
+#include "coordinator/cli/logs/event_file_source.hpp"
+#include "coordinator/cli/logs/event_line.hpp"
+#include "coordinator/cli/logs/line_pattern.hpp"
+#include "coordinator/cli/logs/log_stream.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/errors.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// The coordinator's events are read where it writes them, also while they are followed.
+class EventSource final : public LogSource {
+  public:
+    EventSource(LogSource& agents, LogSource& files) : agents_(agents), files_(files) {}
+
+    Result<void> read(const NodeIdentity& node, const LogQuery& query, const OnLine& on_line,
+                      std::stop_token stop) override {
+        auto& source = node.name == kCoordinatorEvents ? files_ : agents_;
+        return source.read(node, query, on_line, std::move(stop));
+    }
+
+  private:
+    LogSource& agents_;
+    LogSource& files_;
+};
+
+}  // namespace
+
+int run_events(const EventsOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    const auto pattern = LinePattern::make(options.grep);
+    if (!pattern) {
+        return report_error(terminal, pattern.error(), "ballast events --help");
+    }
+    const auto chosen = find_nodes(choice, options.nodes);
+    if (!chosen) {
+        return report_error(terminal, chosen.error());
+    }
+    const auto& folder = chosen->folder;
+    auto nodes = chosen->nodes;
+    if (options.nodes.empty() && std::filesystem::exists(folder.coordinator().log())) {
+        nodes.push_back({.name = kCoordinatorEvents});
+    }
+    const auto agent = make_agent_log_source(folder, "/v1/events");
+    if (!agent) {
+        return report_error(terminal, agent.error());
+    }
+    const SystemClock clock;
+    EventFileSource files(folder, clock);
+    EventSource source(**agent, files);
+    std::size_t width = 0;
+    for (const NodeIdentity& node : nodes) {
+        width = std::max(width, display_width(node.name));
+    }
+    const LogQuery query{.since = options.since,
+                         .grep = {},
+                         .level = options.level,
+                         .tail = {},
+                         .follow = options.follow};
+    const Terminal plain({}, {});
+    const auto results =
+        stream_logs(nodes, query, {.agent = source, .offline = &files}, terminal,
+                    [&](std::size_t node, const LogLine& line) {
+                        const std::string& name = nodes[node].name;
+                        // Searched as a person sees it without colours: state, code and who asked
+                        // are found.
+                        if (pattern->found_in(event_text(line, name, 0, plain))) {
+                            terminal.write(options.output == OutputFormat::json
+                                               ? event_json(line, name)
+                                               : event_text(line, name, width, terminal) + '\n');
+                        }
+                    });
+    return report_streams(nodes, results, "events", terminal);
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,111 @@
+#include <fmt/format.h>
+#include <json/value.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <map>
+
+#include "common/agent_api/at_once.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
+#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/interrupt_wait.hpp"
+#include "coordinator/cli/node/agent_upgrade.hpp"
+#include "coordinator/cli/node/node_result.hpp"
+#include "coordinator/cli/node/several_nodes.hpp"
+#include "coordinator/cli/output/errors.hpp"
+
+namespace ballast::cli {
+namespace {
+
+constexpr std::size_t kLargestBinary = std::size_t{1} << 30U;
+
+Result<UpgradeRequest> request_of(const AgentUpgradeOptions& options) {
+    std::error_code error;
+    const auto binary = std::filesystem::canonical(options.binary, error);
+    if (error) {
+        return fail(ErrorKind::not_found,
+                    fmt::format("{}: {}", options.binary.string(), error.message()));
+    }
+    if (!std::filesystem::is_regular_file(binary, error) || ::access(binary.c_str(), X_OK) != 0) {
+        return fail(
+            ErrorKind::not_found,
+            binary.string() + " is not an executable file, or you lack permission to run it");
+    }
+    TRY(const std::string content, read_file(binary, kLargestBinary));
+    return UpgradeRequest{
+        .binary = binary.string(), .sha256 = sha256_hex(content), .timeout = options.timeout};
+}
+
+// What each node says of itself; one that says nothing is all empty.
+std::map<std::string, agent_api::NodeReport> look(const agent_api::Agents& agents,
+                                                  const std::vector<NodeIdentity>& nodes) {
+    const auto reports = agent_api::ask_nodes(agents, nodes);
+    std::map<std::string, agent_api::NodeReport> found;
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        found[nodes[i].name] = reports[i].value_or(agent_api::NodeReport{});
+    }
+    return found;
+}
+
+std::optional<int> upgrade_by_coordinator(const UpgradeRequest& request, const ChosenNodes& chosen,
+                                          const ClusterChoice& choice,
+                                          const agent_api::Agents& agents, Terminal& terminal) {
+    Json::Value body;
+    body["kind"] = "agent-upgrade";
+    body["reason"] = "ballast agent upgrade";
+    body["binary"] = request.binary;
+    body["sha256"] = request.sha256;
+    body["progress_deadline_seconds"] =
+        Json::Int64{std::chrono::ceil<std::chrono::seconds>(request.timeout).count()};
+    for (const auto& node : chosen.nodes) {
+        body["nodes"].append(node.name);
+    }
+    const auto before = look(agents, chosen.nodes);
+    const auto line = [&](const std::string& name, SteadyTime::duration took) {
+        const auto node = std::ranges::find(chosen.nodes, name, &NodeIdentity::name);
+        const UpgradeOutcome outcome{
+            .before = before.at(name), .after = look(agents, {*node}).at(name), .took = took};
+        record_node(terminal,
+                    {.name = name, .state = outcome.after.state, .message = describe(outcome)});
+        return upgraded_line(terminal, name, outcome);
+    };
+    // The timeout is per node. The extra one lets the coordinator report a stuck node first.
+    const auto most = request.timeout * (std::ssize(chosen.nodes) + 1);
+    return have_done(choice, {.request = body, .most = most, .line = line}, terminal);
+}
+
+}  // namespace
+
+int run_agent_upgrade(const AgentUpgradeOptions& options, const ClusterChoice& choice,
+                      Terminal& terminal) {
+    const auto chosen = find_nodes(choice, options.nodes);
+    if (!chosen) {
+        return report_error(terminal, chosen.error());
+    }
+    const auto request = request_of(options);
+    if (!request) {
+        return report_error(terminal, request.error());
+    }
+    const auto agents = agents_of(chosen->folder);
+    if (!agents) {
+        return report_error(terminal, agents.error());
+    }
+    // One is told directly, whatever the coordinator does.
+    if (chosen->nodes.size() > 1) {
+        if (const auto code =
+                upgrade_by_coordinator(*request, *chosen, choice, *agents, terminal)) {
+            return *code;
+        }
+    }
+    const SystemClock clock;
+    InterruptWait interrupts;
+    const UpgradePorts ports{.agents = *agents, .clock = clock, .pause = [&](auto time) {
+                                 return interrupts.wait(time);
+                             }};
+    return upgrade_agents(ports, *request, chosen->nodes, terminal);
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,119 @@
+#include <fmt/format.h>
+#include <pwd.h>
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "coordinator/cli/client/broker_agents.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/groups/group_reader.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/topics/topic_client.hpp"
+#include "coordinator/platform/hosts/node_unit.hpp"
+#include "coordinator/platform/local/program_folder.hpp"
+#include "coordinator/state/cluster_index.hpp"
+
+namespace ballast::cli {
+namespace {
+
+std::string current_user() {
+    const passwd* entry = ::getpwuid(::geteuid());
+    return entry == nullptr ? std::to_string(::geteuid()) : entry->pw_name;
+}
+
+Result<UnitInput> unit_input(const NodeUnitOptions& options, const ClusterChoice& choice) {
+    TRY(const ChosenNodes chosen, find_nodes(choice, {options.node}));
+    TRY(const auto init, sibling_program("ballast-init"));
+    TRY(const auto agent, sibling_program("ballast-agent"));
+    std::vector<std::string> log_dirs;
+    if (chosen.nodes.front().role == Role::kafka) {
+        TRY(const auto document, read_cluster_document(chosen.folder));
+        log_dirs = document.kafka.storage_dirs;
+    }
+    return UnitInput{.node = chosen.nodes.front(),
+                     .node_dir = std::filesystem::absolute(chosen.folder.node(options.node).root),
+                     .init = init,
+                     .agent = agent,
+                     .user = options.user.empty() ? current_user() : options.user,
+                     .log_dirs = std::move(log_dirs)};
+}
+
+Result<std::vector<std::string>> cluster_names() {
+    TRY(const UserFolders folders, user_folders());
+    TRY(const auto entries, ClusterIndex(folders.data).list());
+    std::vector<std::string> names;
+    std::ranges::transform(entries, std::back_inserter(names), &IndexEntry::name);
+    return names;
+}
+
+Result<std::vector<std::string>> node_names(const ClusterChoice& choice) {
+    TRY(const ChosenNodes chosen, find_nodes(choice, {}));
+    std::vector<std::string> names;
+    std::ranges::transform(chosen.nodes, std::back_inserter(names), &NodeIdentity::name);
+    return names;
+}
+
+Result<std::vector<std::string>> topic_names(const ClusterChoice& choice) {
+    constexpr std::chrono::seconds kLimit{1};  // of each of two rounds
+    TRY(auto agents, broker_agents(choice));
+    TRY(const auto topics,
+        TopicClient(std::move(agents), {.first = kLimit, .each = kLimit}).list());
+    std::vector<std::string> names;
+    std::ranges::transform(topics, std::back_inserter(names), &kafka::Topic::name);
+    return names;
+}
+
+Result<std::vector<std::string>> group_names(const ClusterChoice& choice) {
+    constexpr std::chrono::seconds kLimit{1};  // of each of two rounds
+    TRY(auto agents, broker_agents(choice));
+    return GroupReader(std::move(agents), kLimit).names();
+}
+
+// bash expands the words that it is offered, so a name may hold nothing that it would act on.
+bool is_harmless(const std::string& name) {
+    return std::ranges::all_of(name, [](char c) {
+        return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' ||
+               c == '_' || c == '-';
+    });
+}
+
+}  // namespace
+
+int run_node_unit(const NodeUnitOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    const auto input = unit_input(options, choice);
+    const auto unit = input ? render_unit(*input) : std::unexpected(input.error());
+    if (!unit) {
+        return report_error(terminal, unit.error());
+    }
+    terminal.result()["node"] = input->node.name;
+    terminal.result()["user"] = input->user;
+    terminal.result()["unit"] = *unit;
+    if (!terminal.collects_result()) {
+        terminal.write(*unit);
+    }
+    if (input->node.secrets_dir.string().starts_with("/run/user/")) {
+        terminal.write_error(
+            fmt::format("note: the node's secrets are stored in {}, which exists only while {} is "
+                        "logged in\nnext: loginctl enable-linger {}\n",
+                        input->node.secrets_dir.string(), input->user, input->user));
+    }
+    return 0;
+}
+
+int run_names(const NamesOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    const auto names = options.kind == "clusters" ? cluster_names()
+                       : options.kind == "nodes"  ? node_names(choice)
+                       : options.kind == "groups" ? group_names(choice)
+                                                  : topic_names(choice);
+    // A completion says nothing about errors: the command itself will.
+    if (names) {
+        for (const std::string& name : *names) {
+            terminal.write(is_harmless(name) ? name + '\n' : "");
+        }
+    }
+    return 0;
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,82 @@
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include "common/agent_api/at_once.hpp"
+#include "common/base/json.hpp"
+#include "common/cluster/cluster_nodes.hpp"
+#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/node/node_page.hpp"
+#include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/status/status_output.hpp"
+#include "coordinator/cli/status/system_inits.hpp"
+#include "coordinator/platform/local/processes.hpp"
+#include "coordinator/state/helm_release.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// What is seen of the processes of a node whose agent tells nothing.
+NodeStatus silent_node(const NodeIdentity& node, const ClusterFolder& folder,
+                       const Result<agent_api::NodeReport>& report, const InitSighting& init) {
+    auto status = node_status(node, report, init);
+    if (status.pid == 0) {
+        const auto jvm = SystemProcesses().find_jvm(folder.node(node.name));
+        status.pid = jvm ? jvm->process.pid : 0;
+    }
+    return status;
+}
+
+std::string next_step(const NodeIdentity& node, const ClusterFolder& folder,
+                      const InitSighting& init) {
+    if (const auto release = read_release(folder).value_or(std::nullopt)) {
+        return fmt::format("run `kubectl describe pod {} -n {}` to check its pod",
+                           host_of(node.address), release->name_space);
+    }
+    return init.lives ? "`ballast events` and `ballast logs` can still read the node's files; "
+                        "ballast-init restarts a crashed agent automatically"
+                      : "run `ballast up` to start nodes that are down; `ballast events` can still "
+                        "read the node's files";
+}
+
+void print(const Answer& answer, OutputFormat format, Terminal& terminal) {
+    terminal.write(format == OutputFormat::yaml ? answer.yaml() : answer.json());
+}
+
+}  // namespace
+
+int run_node_show(const NodeShowOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    const auto chosen = find_nodes(choice, {options.node});
+    if (!chosen) {
+        return report_error(terminal, chosen.error());
+    }
+    const NodeIdentity& node = chosen->nodes.front();
+    const auto agents = agents_of(chosen->folder);
+    if (!agents) {
+        return report_error(terminal, agents.error());
+    }
+    const auto answer =
+        agent_api::ask_all(*agents, {node}, {.target = "/v1/node"}, agent_api::kAnswerLimit)
+            .front();
+    const auto report =
+        answer ? agent_api::read_node_report(*answer, node) : std::unexpected(answer.error());
+    const auto init = report ? InitSighting{} : SystemInits(chosen->folder).look(node);
+    const auto status =
+        report ? node_status(node, report, init) : silent_node(node, chosen->folder, report, init);
+    if (options.output == OutputFormat::text) {
+        const auto told = report.value_or(
+            agent_api::NodeReport{.next_step = next_step(node, chosen->folder, init)});
+        terminal.write(
+            terminal.suggested(node_page(node, status, told, terminal, SystemClock().wall())));
+    } else {
+        // As the agent said it, whatever that has.
+        print(report ? to_answer(parse_json(*answer).value()) : to_answer(status), options.output,
+              terminal);
+    }
+    return !report ? kExitUnreachable : report->ready ? kExitDone : kExitNo;
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,110 @@
+#include "coordinator/cli/node/several_nodes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <vector>
+
+#include "common/base/text.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/operations/operation_pages.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// By the operation's code; any other end is a "no".
+constexpr std::array<std::pair<std::string_view, int>, 3> kExits{{{"NODE_REFUSED", kExitRefused},
+                                                                  {"NODE_SILENT", kExitUnreachable},
+                                                                  {"NO_PROGRESS", kExitTimedOut}}};
+
+SteadyTime::duration took(const Json::Value& node) {
+    const auto began = parse_rfc3339(node["began"].asString());
+    const auto ended = parse_rfc3339(node["ended"].asString());
+    return began && ended ? std::chrono::duration_cast<SteadyTime::duration>(*ended - *began)
+                          : SteadyTime::duration{0};
+}
+
+void show(const Json::Value& operation, const SeveralNodes& nodes, std::set<std::string>& told,
+          LiveArea& area, const Terminal& terminal) {
+    for (const auto& node : operation["nodes"]) {
+        const auto name = node["name"].asString();
+        if (node["turn"] == "done" && node["note"] == "" && told.insert(name).second) {
+            area.print_above(nodes.line(name, took(node)));
+        }
+    }
+    if (terminal.is_tty()) {
+        area.show(to_live_lines(wait_lines(operation["waits"], terminal)));
+    }
+}
+
+}  // namespace
+
+int report_end(const Json::Value& operation, Terminal& terminal) {
+    const auto id = operation["id"].asString();
+    const auto state = operation["state"].asString();
+    const auto message = operation["message"].asString();
+    std::vector<std::string> untouched;
+    int code = kExitDone;
+    for (const auto& node : operation["nodes"]) {
+        if (node["turn"] == "done" && node["note"] != "") {
+            print_problem(terminal, fmt::format("{} was skipped: {}", node["name"].asString(),
+                                                node["note"].asString()));
+            code = kExitNo;
+        } else if (node["turn"] == "waiting" && node["began"].isNull()) {
+            untouched.push_back(node["name"].asString());
+        }
+    }
+    if (state == "DONE") {
+        return code;
+    }
+    const auto failure = operation["code"].asString();
+    print_problem(terminal, !failure.empty() ? message
+                                             : fmt::format("{} is {}{}", id, to_lower(state),
+                                                           message.empty() ? "" : ": " + message));
+    terminal.write_error(
+        state == "CANCELLED"
+            ? std::string("next: ballast events --since 10m\n")
+            : fmt::format("next: ballast operations resume {0}, or ballast operations cancel {0}\n",
+                          id));
+    for (const auto& name : untouched) {
+        terminal.result()["not_processed"].append(name);
+    }
+    if (!untouched.empty()) {
+        terminal.write_error(fmt::format("not processed: {}\n", join(untouched, ", ")));
+    }
+    const auto* const exit =
+        std::ranges::find(kExits, failure, &std::pair<std::string_view, int>::first);
+    return exit == kExits.end() ? kExitNo : exit->second;
+}
+
+std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& nodes,
+                             Terminal& terminal) {
+    const auto coordinator = coordinator_of(choice);
+    const auto operation = coordinator ? begin_operation(*coordinator, nodes.request, terminal)
+                                       : std::unexpected(coordinator.error());
+    if (!operation) {
+        // The request is right: who calls it wrong is an older coordinator.
+        const auto& error = operation.error();
+        if (coordinator && error.code != "INVALID" && !was_not_asked(error)) {
+            return report_not_begun(error, terminal);
+        }
+        print_warning(terminal,
+                      "the coordinator cannot run this operation, so this command runs it "
+                      "directly, and interrupting the command stops it: " +
+                          error.message);
+        return std::nullopt;
+    }
+    LiveArea area(terminal);
+    std::set<std::string> told;
+    const auto end = watch_operation(
+        *coordinator, (*operation)["id"].asString(), terminal,
+        [&](const auto& now) { show(now, nodes, told, area, terminal); }, {.timeout = nodes.most});
+    area.clear();
+    return end ? report_end(*end, terminal) : end.error();
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,33 @@
+// Several nodes, one after the other: an operation of the coordinator, told as if it went from
+// here.
+#pragma once
+
+#include <json/value.h>
+
+#include <chrono>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "common/base/clock.hpp"
+#include "coordinator/cli/commands.hpp"
+
+namespace ballast::cli {
+
+struct SeveralNodes {
+    Json::Value request;                            // of POST /v1/operations
+    std::optional<std::chrono::milliseconds> most;  // how long to watch
+    // The line for a node that had its turn.
+    std::function<std::string(const std::string& node, SteadyTime::duration took)> line;
+};
+
+// The exit code. Empty: no coordinator that knows such operations answers, nothing was begun, and
+// the terminal says so.
+std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& nodes,
+                             Terminal& terminal);
+
+// What went wrong, and the nodes that were not touched, on standard error; the exit code of an
+// operation that moves no more.
+int report_end(const Json::Value& operation, Terminal& terminal);
+
+}  // namespace ballast::cli

@@ -1,0 +1,190 @@
+#include "coordinator/cli/operations/operation_pages.hpp"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <utility>
+
+#include "common/base/units.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/status/pages.hpp"
+
+namespace ballast::cli {
+namespace {
+
+Colour state_colour(const std::string& state) {
+    return state == "DONE"                             ? Colour::green
+           : state == "HALTED" || state == "CANCELLED" ? Colour::red
+           : state == "RUNNING"                        ? Colour::blue
+                                                       : Colour::yellow;
+}
+
+// "2026-12-17T05:54:25.123Z" to "05:54:25Z".
+std::string time_of_day(const std::string& moment) {
+    return moment.size() > 19 ? moment.substr(11, 8) + "Z" : moment;
+}
+
+std::string nodes_done(const Json::Value& operation) {
+    return fmt::format("{}/{}", operation["nodes_done"].asInt64(),
+                       operation["nodes_total"].asInt64());
+}
+
+std::string time_left(const Json::Value& operation) {
+    return operation["eta_seconds"].isIntegral()
+               ? fmt::format(
+                     ", about {} left",
+                     format_duration(std::chrono::seconds(operation["eta_seconds"].asInt64())))
+               : std::string();
+}
+
+// Of replicas that move: how far, and how fast.
+std::string moved(const Json::Value& moves) {
+    if (!moves.isObject()) {
+        return {};
+    }
+    const auto partitions = fmt::format(", {} of {} partitions", moves["partitions_done"].asInt64(),
+                                        moves["partitions"].asInt64());
+    if (moves["bytes"].asInt64() == 0) {
+        return moves["partitions"].asInt64() == 0 ? std::string() : partitions;
+    }
+    const auto rate = moves["rate"].asInt64();
+    return fmt::format("{}, {} of {} copied{}", partitions,
+                       rounded_size(moves["bytes_done"].asInt64()),
+                       rounded_size(moves["bytes"].asInt64()),
+                       rate > 0 ? fmt::format(" at {}/s", rounded_size(rate)) : "");
+}
+
+// Partitions for a reassignment, otherwise nodes.
+std::string progress_of(const Json::Value& operation) {
+    const auto partitions = moved(operation["moves"]);
+    return partitions.empty() ? fmt::format(", {} nodes", nodes_done(operation)) : partitions;
+}
+
+// What this broker takes.
+std::string note_of(const Json::Value& node, const Json::Value& operation) {
+    for (const auto& broker : operation["moves"]["brokers"]) {
+        if (broker["name"] == node["name"]) {
+            return fmt::format("{} of {}", rounded_size(broker["bytes_done"].asInt64()),
+                               rounded_size(broker["bytes"].asInt64()));
+        }
+    }
+    return text_member(node, "note");
+}
+
+// What clients felt, where it was more than they are used to.
+std::string felt(const Json::Value& operation) {
+    const auto longest = operation["longest_wait_ms"].asInt64();
+    return longest < 100 ? std::string()
+                         : fmt::format(", longest client stall {:.1f} s",
+                                       static_cast<double>(longest) / 1000);
+}
+
+// Where only a person takes it further.
+std::string next_step(const std::string& id, const std::string& state) {
+    return state == "HALTED"
+               ? fmt::format(
+                     "next: fix the failed node (see `ballast node show NODE`), then run `ballast "
+                     "operations resume {0}`; or run `ballast operations cancel {0}`\n",
+                     id)
+           : state == "PAUSED"
+               ? fmt::format(
+                     "next: ballast operations resume {0}, or ballast operations cancel {0}\n", id)
+               : std::string();
+}
+
+}  // namespace
+
+std::string wait_lines(const Json::Value& waits, const Terminal& terminal) {
+    std::string out;
+    for (const auto& wait : waits) {
+        out += fmt::format("  waiting: {}  {}\n",
+                           terminal.paint(Colour::yellow, text_member(wait, "code")),
+                           text_member(wait, "message"));
+    }
+    return out;
+}
+
+std::string operation_list_page(const Json::Value& answer, const Terminal& terminal) {
+    if (answer["operations"].empty()) {
+        return "no operation has run on this cluster yet\n";
+    }
+    Table table({{.title = "ID"},
+                 {.title = "STATE"},
+                 {.title = "NODES", .right = true},
+                 {.title = "STARTED"},
+                 {.title = "BY"},
+                 {.title = "REASON"}});
+    for (const auto& operation : answer["operations"]) {
+        const auto state = text_member(operation, "state");
+        table.add({{text_member(operation, "id")},
+                   {state, state_colour(state)},
+                   {nodes_done(operation)},
+                   {text_member(operation, "created").substr(0, 19) + "Z"},
+                   {text_member(operation, "by")},
+                   {text_member(operation, "reason")}});
+    }
+    return table.render(terminal);
+}
+
+std::string operation_line(const Json::Value& operation, const Terminal& terminal) {
+    const auto state = text_member(operation, "state");
+    const auto message = text_member(operation, "message");
+    const auto id = text_member(operation, "id");
+    const auto step = text_member(operation["document"], "step");
+    return fmt::format("{}: {}{}{}{}{}{}\n", id, terminal.paint(state_colour(state), state),
+                       message.empty() ? "" : " (" + message + ")", step.empty() ? "" : ", " + step,
+                       progress_of(operation), time_left(operation), felt(operation)) +
+           next_step(id, state);
+}
+
+std::string operation_page(const Json::Value& operation, const Terminal& terminal) {
+    Table table({{.title = "NODE"}, {.title = "PHASE"}, {.title = "NOTE"}});
+    for (const auto& node : operation["nodes"]) {
+        const auto phase = text_member(node, "phase");
+        table.add({{text_member(node, "name")},
+                   {phase, phase == "done"      ? Colour::green
+                           : phase == "waiting" ? Colour::dim
+                                                : Colour::yellow},
+                   {note_of(node, operation), Colour::dim}});
+    }
+    return operation_line(operation, terminal) + table.render(terminal) +
+           wait_lines(operation["waits"], terminal);
+}
+
+std::string operation_story(const Json::Value& operation, const Terminal& terminal) {
+    auto out = operation_line(operation, terminal);
+    for (const auto& line : history_lines(operation, {})) {
+        out += "  " + line + "\n";
+    }
+    return out + wait_lines(operation["waits"], terminal);
+}
+
+std::vector<std::string> history_lines(const Json::Value& operation, const std::string& after) {
+    std::vector<std::string> lines;
+    for (const auto& entry : operation["history"]) {
+        if (entry["at"].asString() > after) {
+            lines.push_back(fmt::format("{}  {}", time_of_day(text_member(entry, "at")),
+                                        text_member(entry, "text")));
+        }
+    }
+    return lines;
+}
+
+std::string ProgressLog::next_line(const Json::Value& operation, SteadyTime now) {
+    constexpr std::chrono::seconds kInterval{5};
+    const auto progress = moved(operation["moves"]);
+    if (progress.empty() || (printed_at_ && now - *printed_at_ < kInterval)) {
+        return {};
+    }
+    auto line = fmt::format("{}: {}{}{}\n", text_member(operation, "id"),
+                            text_member(operation, "state"), progress, time_left(operation));
+    if (line == printed_) {
+        return {};
+    }
+    printed_ = std::move(line);
+    printed_at_ = now;
+    return printed_;
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,162 @@
+#include "coordinator/cli/operations/operation_show.hpp"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <optional>
+#include <utility>
+
+#include "common/base/clock.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/interrupt_wait.hpp"
+#include "coordinator/cli/operations/operation_pages.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+
+namespace ballast::cli {
+namespace {
+
+constexpr std::chrono::seconds kWorthTelling{30};  // each restart waits for this and that
+
+// Without what moves all the time.
+Json::Value essence_of(Json::Value operation) {
+    operation.removeMember("eta_seconds");
+    for (auto& wait : operation["waits"]) {
+        wait.removeMember("message");
+    }
+    return operation;
+}
+
+class Watch {
+  public:
+    Watch(const Coordinator& coordinator, std::string id, OutputFormat format, Told told,
+          Terminal& terminal)
+        : coordinator_(coordinator),
+          id_(std::move(id)),
+          format_(format),
+          told_(told),
+          terminal_(terminal) {}
+
+    int run(const Deadline& deadline, std::string_view wanted_state) {
+        LiveArea area(terminal_);
+        const auto end = watch_operation(
+            coordinator_, id_, terminal_, [&](const auto& operation) { show(operation, area); },
+            deadline);
+        if (!end) {
+            return end.error();
+        }
+        const auto state = (*end)["state"].asString();
+        if (state == "DONE" || state == wanted_state) {
+            return kExitDone;
+        }
+        const auto message = (*end)["message"].asString();
+        terminal_.failure() = {.message = fmt::format("{} is {}{}", id_, to_lower(state),
+                                                      message.empty() ? "" : ": " + message),
+                               .code = (*end)["code"].asString(),
+                               .next = "ballast operations explain " + id_};
+        return kExitNo;
+    }
+
+  private:
+    const Coordinator& coordinator_;
+    std::string id_;
+    OutputFormat format_;
+    Told told_;
+    Terminal& terminal_;
+    SystemClock clock_;
+    Json::Value shown_;  // to a program
+    std::string last_;   // moment of the last line that was printed
+    std::string waits_;  // codes, and since when
+    std::optional<SteadyTime> waits_since_;
+    ProgressLog progress_;
+
+    void show(const Json::Value& operation, LiveArea& area) {
+        if (format_ != OutputFormat::text) {
+            tell_program(operation);
+            return;
+        }
+        for (const auto& line : history_lines(operation, last_)) {
+            area.print_above(line);
+        }
+        if (!operation["history"].empty()) {
+            last_ = operation["history"][operation["history"].size() - 1]["at"].asString();
+        }
+        if (terminal_.is_tty()) {
+            area.show(to_live_lines(operation_page(operation, terminal_)));
+        } else if (is_moving(operation)) {
+            terminal_.write(progress_.next_line(operation, clock_.steady()));
+            tell_lasting_waits(operation["waits"]);
+        } else {
+            terminal_.write(operation_line(operation, terminal_));
+        }
+    }
+
+    void tell_program(const Json::Value& operation) {
+        if (told_ == Told::end) {
+            if (!is_moving(operation)) {
+                print(operation, format_, operation_page, terminal_);
+            }
+        } else if (auto essence = essence_of(operation); essence != shown_) {
+            terminal_.write(stream_item(to_answer(operation), format_));
+            shown_ = std::move(essence);
+        }
+    }
+
+    // In a log there would be nothing for hours, and no reason.
+    void tell_lasting_waits(const Json::Value& waits) {
+        std::string codes;
+        for (const auto& wait : waits) {
+            codes += wait["code"].asString() + " ";
+        }
+        if (codes != waits_) {
+            waits_ = codes;
+            waits_since_ = clock_.steady();
+        }
+        // This wait precedes the first step, so nothing else shows that the command is alive.
+        const bool is_first_wait = codes.contains("ORDERS_UNDER_WAY");
+        if (waits_since_ && (is_first_wait || clock_.steady() - *waits_since_ >= kWorthTelling)) {
+            terminal_.write(wait_lines(waits, terminal_));
+            waits_since_.reset();  // once
+        }
+    }
+};
+
+}  // namespace
+
+int show_operation(const Coordinator& coordinator, const std::string& id, OutputFormat format,
+                   Told told, const Deadline& deadline, Terminal& terminal,
+                   std::string_view wanted_state) {
+    return Watch(coordinator, id, format, told, terminal).run(deadline, wanted_state);
+}
+
+int follow_operation(const Coordinator& coordinator, const Json::Value& operation, bool wait,
+                     OutputFormat format, const Deadline& deadline, Terminal& terminal,
+                     std::string_view wanted_state) {
+    if (wait) {
+        return show_operation(coordinator, operation["id"].asString(), format, Told::end, deadline,
+                              terminal, wanted_state);
+    }
+    print(operation, format, operation_line, terminal);
+    return kExitDone;
+}
+
+int run_operation(const Json::Value& request, const ClusterChoice& choice, const Deadline& deadline,
+                  Terminal& terminal) {
+    const auto coordinator = coordinator_of(choice);
+    if (!coordinator) {
+        return report_not_begun(coordinator.error(), terminal);
+    }
+    Result<Json::Value> operation;
+    repeat_until(std::chrono::minutes{1}, [&] {
+        operation = begin_operation(*coordinator, request, terminal);
+        return operation || deadline.has_expired() ||
+               (operation.error().code != kNotKnown && !was_not_asked(operation.error()));
+    });
+    return operation ? show_operation(*coordinator, (*operation)["id"].asString(),
+                                      OutputFormat::text, Told::end, deadline, terminal)
+                     : report_not_begun(operation.error(), terminal);
+}
+
+}  // namespace ballast::cli

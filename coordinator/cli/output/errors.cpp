@@ -1,0 +1,27 @@
+#include "coordinator/cli/output/errors.hpp"
+
+#include <fmt/format.h>
+
+#include "coordinator/cli/frame/help.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+
+namespace ballast::cli {
+
+int report_error(Terminal& terminal, const Error& error, std::string_view next) {
+    const int exit_code = print_error(terminal, error);
+    terminal.failure().next = next;
+    if (!next.empty()) {
+        terminal.write_error(fmt::format("next: {}\n", next));
+    }
+    return exit_code;
+}
+
+int report_usage(Terminal& terminal, const UsageError& error) {
+    print_problem(terminal, error.hint.empty() ? error.message : error.message + "; " + error.hint);
+    terminal.failure().next = error.next;
+    terminal.write_error(error.next.empty() ? short_usage(error.path)
+                                            : fmt::format("next: {}\n", error.next));
+    return kExitUsage;
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,40 @@
+// What `rebalance` and `scale` ask of the coordinator.
+#pragma once
+
+#include <json/value.h>
+
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
+#include "coordinator/cli/commands.hpp"
+
+namespace ballast::cli {
+
+// A JSON array, also if it is empty.
+Json::Value json_names(const std::vector<std::string>& all);
+
+// "auto", or bytes a second of "50MB/s". Errors: invalid.
+Result<Json::Value> parse_throttle(const std::string& text);
+
+// The plan by the members of RebalanceOptions in the API. Errors: as ask_coordinator().
+Result<Json::Value> ask_for_plan(const Json::Value& request, const ClusterChoice& choice);
+// That, printed, or an operation; the exit code.
+int plan_rebalance(const Json::Value& request, OutputFormat output, const ClusterChoice& choice,
+                   Terminal& terminal);
+// `throttle` is as people write it.
+int begin_rebalance(Json::Value request, bool wait, const Deadline& deadline,
+                    const ClusterChoice& choice, Terminal& terminal);
+// `scale` and `rebalance` have the members of their last operation at the top of their result.
+void flatten_operation_result(Terminal& terminal);
+
+// The members of a plan in which these brokers hold nothing.
+Json::Value request_without(const std::vector<std::string>& brokers);
+// New brokers take their part of all replicas; the exit code.
+int fill_brokers(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal);
+// Until these hold nothing, by metadata and on their disks; likewise.
+int empty_brokers(const std::vector<std::string>& brokers, const ScaleOptions& options,
+                  const ClusterChoice& choice, Terminal& terminal);
+
+}  // namespace ballast::cli

@@ -1,0 +1,31 @@
+// What a person says of ACLs, as Kafka takes it. Pure.
+#pragma once
+
+#include <json/value.h>
+
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "common/kafka/acls.hpp"
+#include "coordinator/cli/frame/args.hpp"
+
+namespace ballast::cli {
+
+// `produce` and `consume` stand for what producers and consumers need. Errors: invalid.
+Result<std::vector<kafka::Acl>> acls_of(const AclOptions& options);
+
+// "topic orders", "topics pay*"
+std::string resource_of(const kafka::Acl& acl);
+
+// The ACLs that apply to the filter's user and to any of its resources, also by prefix or wildcard.
+// A filter without a user or without resources does not restrict them.
+std::vector<kafka::Acl> filter_acls(std::vector<kafka::Acl> acls, const AclOptions& filter);
+
+// "allow User:alice: read on topic orders from any host"
+std::string describe_acl(const kafka::Acl& acl);
+
+// An array in the format of `ballast export`.
+Json::Value acls_json(const std::vector<kafka::Acl>& acls);
+
+}  // namespace ballast::cli

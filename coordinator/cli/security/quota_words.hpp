@@ -1,0 +1,24 @@
+// What a person says of quotas, as Kafka takes it. Pure.
+#pragma once
+
+#include <json/value.h>
+
+#include <string>
+
+#include "common/base/result.hpp"
+#include "common/kafka/client_quotas.hpp"
+#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/inventory/inventory_json.hpp"
+
+namespace ballast::cli {
+
+// Errors: invalid.
+Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options);
+
+// "user alice, client report: set producer_byte_rate=1024, remove request_percentage"
+std::string describe_quota_change(const kafka::AlterClientQuotas& change);
+
+// Like an entry of `ballast quota list -o json`; a removed quota is null.
+Json::Value quota_change_json(const kafka::AlterClientQuotas& change);
+
+}  // namespace ballast::cli

@@ -1,0 +1,279 @@
+#include "coordinator/cli/status/pages.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <vector>
+
+#include "common/base/units.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/table.hpp"
+
+namespace ballast::cli {
+namespace {
+
+std::string number(const Json::Value& value, const char* name) {
+    return value[name].isIntegral() ? fmt::format("{}", value[name].asInt64()) : "-";
+}
+
+std::string tenths(const Json::Value& value, const char* name) {
+    return value[name].isNumeric() ? fmt::format("{:.1f}", value[name].asDouble()) : "-";
+}
+
+std::string names(const Json::Value& list) {
+    std::vector<std::string> found;
+    for (const auto& name : list) {
+        found.push_back(printable(name.asString()));
+    }
+    return fmt::format("{}", fmt::join(found, ", "));
+}
+
+std::string seconds(const Json::Value& value, const char* name) {
+    return format_duration(
+        std::chrono::seconds(value[name].isNumeric() ? value[name].asInt64() : 0));
+}
+
+std::string facts_age(const Json::Value& answer) {
+    return answer["age_seconds"].isNumeric() ? fmt::format("cluster state is at most {:.1f} s old",
+                                                           answer["age_seconds"].asDouble())
+                                             : std::string("cluster state is not known yet");
+}
+
+Colour verdict_colour(const std::string& verdict) {
+    return verdict == "OK" ? Colour::green : verdict == "UNSAFE" ? Colour::red : Colour::yellow;
+}
+
+Colour severity_colour(const std::string& severity) {
+    return severity == "critical" ? Colour::red : severity == "info" ? Colour::dim : Colour::yellow;
+}
+
+// "  CODE  message", one for each.
+std::string blocker_lines(const Json::Value& blockers, const Terminal& terminal, Colour colour) {
+    std::string out;
+    for (const auto& blocker : blockers) {
+        out += fmt::format("  {}  {}\n", terminal.paint(colour, text_member(blocker, "code")),
+                           text_member(blocker, "message"));
+    }
+    return out;
+}
+
+std::string disk(const Json::Value& node) {
+    const auto total = node["disk"]["total_bytes"].asDouble();
+    return total <= 0
+               ? "-"
+               : fmt::format("{:.0f}%", 100 - 100 * node["disk"]["free_bytes"].asDouble() / total);
+}
+
+std::vector<Cell> common_cells(const Json::Value& node) {
+    const auto state = text_member(node, "state");
+    const bool ready = node["ready"].asBool();
+    return {{text_member(node, "name")},
+            {state.empty() ? "UNKNOWN" : state, ready ? Colour::green : Colour::yellow},
+            {text_member(node, "code").empty() ? "-" : text_member(node, "code"),
+             ready ? Colour::plain : Colour::yellow}};
+}
+
+void add_broker(Table& table, const Json::Value& node) {
+    const auto& kafka = node["kafka"];
+    auto cells = common_cells(node);
+    cells.insert(cells.end(), {{kafka["controller"].asBool() ? "controller" : ""},
+                               {number(kafka, "leaders")},
+                               {number(kafka, "partitions")},
+                               {number(kafka, "under_replicated")},
+                               {number(kafka, "at_min_isr")},
+                               {number(kafka, "under_min_isr")},
+                               {disk(node)},
+                               {text_member(node, "rack")},
+                               {tenths(node, "heard_seconds_ago")}});
+    table.add(std::move(cells));
+}
+
+void add_server(Table& table, const Json::Value& node) {
+    const auto& server = node["zookeeper"];
+    auto cells = common_cells(node);
+    cells.insert(cells.end(), {{text_member(server, "mode")},
+                               {number(server, "synced_followers")},
+                               {tenths(server, "latency_avg_ms")},
+                               {tenths(server, "latency_max_ms")},
+                               {number(server, "connections")},
+                               {number(server, "outstanding")},
+                               {disk(node)},
+                               {tenths(node, "heard_seconds_ago")}});
+    table.add(std::move(cells));
+}
+
+void add_controller(Table& table, const Json::Value& node, const Json::Value& quorum) {
+    auto cells = common_cells(node);
+    cells.insert(cells.end(), {{quorum["leader"] == node["name"] ? "leader" : ""},
+                               {disk(node)},
+                               {tenths(node, "heard_seconds_ago")}});
+    table.add(std::move(cells));
+}
+
+// Empty for a cluster without KRaft controllers.
+std::string quorum_line(const Json::Value& quorum) {
+    if (quorum["wanted"].asInt() == 0) {
+        return {};
+    }
+    const auto leader = text_member(quorum, "leader");
+    return fmt::format("controller quorum: {} of {} controllers serving, {}{}\n",
+                       number(quorum, "serving"), number(quorum, "wanted"),
+                       leader.empty() ? "no known leader" : "leader " + leader,
+                       quorum["synced_followers"].isIntegral()
+                           ? ", followers in sync: " + number(quorum, "synced_followers")
+                           : "");
+}
+
+// What `plan roll` would say, in a line.
+std::string restart_line(const Json::Value& health) {
+    constexpr std::size_t kShown = 6;
+    std::vector<std::string> nodes;
+    for (const auto& blocker : health["restart_blockers"]) {
+        if (auto node = text_member(blocker, "node");
+            std::ranges::find(nodes, node) == nodes.end()) {
+            nodes.push_back(std::move(node));
+        }
+    }
+    if (!health["restart_blocked"].asBool()) {
+        return "a rolling restart is safe now (`ballast plan roll` shows the order)\n";
+    }
+    if (nodes.empty()) {  // an older coordinator's
+        return "some nodes must not be stopped now (check a node with `ballast may-stop NODE`)\n";
+    }
+    const auto all = nodes.size();
+    nodes.resize(std::min(all, kShown));
+    return fmt::format("not safe to restart now: {}{} (`ballast plan roll` shows why)\n",
+                       fmt::join(nodes, ", "),
+                       all > kShown ? fmt::format(" and {} more", all - kShown) : "");
+}
+
+}  // namespace
+
+std::string text_member(const Json::Value& value, const char* name) {
+    return value[name].isString() ? printable(value[name].asString()) : std::string();
+}
+
+std::string health_page(const Json::Value& health, const Terminal& terminal) {
+    const auto verdict = text_member(health, "verdict");
+    std::string out =
+        fmt::format("{}: {} ({})\n", text_member(health, "cluster"),
+                    terminal.paint(verdict_colour(verdict), verdict), facts_age(health));
+    for (const auto& finding : health["findings"]) {
+        const auto severity = text_member(finding, "severity");
+        out += fmt::format("\n{}  {}  {}\n", terminal.paint(severity_colour(severity), severity),
+                           text_member(finding, "code"), text_member(finding, "message"));
+        if (const auto next = text_member(finding, "next_step"); !next.empty()) {
+            out += fmt::format("    next: {}\n", next);
+        }
+    }
+    return out + "\n" + restart_line(health);
+}
+
+std::string top_page(const Json::Value& nodes, const Terminal& terminal) {
+    Table brokers({{.title = "BROKER"},
+                   {.title = "STATE"},
+                   {.title = "CODE"},
+                   {.title = ""},
+                   {.title = "LEADERS", .right = true},
+                   {.title = "PARTITIONS", .right = true},
+                   {.title = "UNDER-REPLICATED", .right = true},
+                   {.title = "AT-MIN-ISR", .right = true},
+                   {.title = "UNDER-MIN-ISR", .right = true},
+                   {.title = "DISK", .right = true},
+                   {.title = "RACK"},
+                   {.title = "LAST-SEEN", .right = true}});
+    Table servers({{.title = "SERVER"},
+                   {.title = "STATE"},
+                   {.title = "CODE"},
+                   {.title = "MODE"},
+                   {.title = "SYNCED", .right = true},
+                   {.title = "AVG-MS", .right = true},
+                   {.title = "MAX-MS", .right = true},
+                   {.title = "CONNECTIONS", .right = true},
+                   {.title = "OUTSTANDING", .right = true},
+                   {.title = "DISK", .right = true},
+                   {.title = "LAST-SEEN", .right = true}});
+    Table controllers({{.title = "CONTROLLER"},
+                       {.title = "STATE"},
+                       {.title = "CODE"},
+                       {.title = "ROLE"},
+                       {.title = "DISK", .right = true},
+                       {.title = "LAST-SEEN", .right = true}});
+    bool has_controllers = false;
+    bool has_servers = false;
+    for (const auto& node : nodes["nodes"]) {
+        if (node["role"] == "kafka") {
+            add_broker(brokers, node);
+        } else if (node["role"] == "controller") {
+            add_controller(controllers, node, nodes["controllers"]);
+            has_controllers = true;
+        } else {
+            add_server(servers, node);
+            has_servers = true;
+        }
+    }
+    return fmt::format("{}\n{}{}{}{}\n", brokers.render(terminal),
+                       has_controllers ? controllers.render(terminal) + "\n" : "",
+                       has_servers ? servers.render(terminal) + "\n" : "",
+                       quorum_line(nodes["controllers"]), facts_age(nodes));
+}
+
+std::string may_stop_page(const Json::Value& answer, const Terminal& terminal) {
+    const auto said = text_member(answer, "answer");
+    const bool one = answer["nodes"].size() == 1;
+    if (said == "yes") {
+        return fmt::format("{}: {} may be stopped now ({})\n{}",
+                           terminal.paint(Colour::green, "yes"), names(answer["nodes"]),
+                           facts_age(answer),
+                           blocker_lines(answer["costs"], terminal, Colour::yellow));
+    }
+    return fmt::format(
+        "{}: {} {} ({})\n{}", terminal.paint(said == "no" ? Colour::red : Colour::yellow, said),
+        names(answer["nodes"]),
+        said == "no" ? (one ? "must not be stopped now" : "must not be stopped together now")
+                     : "may or may not be safe to stop",
+        facts_age(answer),
+        blocker_lines(answer["blockers"], terminal, said == "no" ? Colour::red : Colour::yellow));
+}
+
+std::string plan_page(const Json::Value& plan, const Terminal& terminal) {
+    std::string out;
+    if (!plan["batches"].empty()) {
+        Table table({{.title = "BATCH", .right = true},
+                     {.title = "EXPECTED", .right = true},
+                     {.title = "NODES"},
+                     {.title = "WHY"}});
+        for (const auto& batch : plan["batches"]) {
+            table.add({{number(batch, "number")},
+                       {seconds(batch, "expected_seconds")},
+                       {names(batch["nodes"])},
+                       {text_member(batch, "why"), Colour::dim}});
+        }
+        out += table.render(terminal);
+    }
+    if (plan["last"].isObject()) {
+        out += fmt::format("\nlast: {}: {}\n", text_member(plan["last"], "node"),
+                           text_member(plan["last"], "why"));
+    }
+    if (!plan["costs"].empty()) {
+        out += "\nunavailable during the restart (allowed by --allow-unavailable):\n" +
+               blocker_lines(plan["costs"], terminal, Colour::yellow);
+    }
+    if (!plan["refused"].empty()) {
+        out += plan["batches"].empty() ? "" : "\n";
+        out += "refused:\n";
+        for (const auto& blocker : plan["refused"]) {
+            const auto node = text_member(blocker, "node");
+            out += fmt::format("  {}{}  {}\n", node.empty() ? "" : node + "  ",
+                               terminal.paint(Colour::red, text_member(blocker, "code")),
+                               text_member(blocker, "message"));
+        }
+    }
+    return out + (plan["batches"].empty()
+                      ? fmt::format("\nthis plan restarts no node ({})\n", facts_age(plan))
+                      : fmt::format("\nexpected duration: {} ({})\n",
+                                    seconds(plan, "expected_seconds"), facts_age(plan)));
+}
+
+}  // namespace ballast::cli

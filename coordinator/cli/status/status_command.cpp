@@ -1,0 +1,132 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <memory>
+
+#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/cli/client/clean_stop.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/interrupt_wait.hpp"
+#include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/suggestion.hpp"
+#include "coordinator/cli/status/status_output.hpp"
+#include "coordinator/cli/status/system_inits.hpp"
+#include "coordinator/pki/certificates.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+#include "coordinator/state/cluster_index.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// Where the coordinator answers and its verdict; empty where the cluster has none.
+std::string coordinator_line(const ClusterFolder& folder, const std::string& cluster) {
+    constexpr std::chrono::milliseconds kLimit{1000};
+    const auto coordinator = find_coordinator(folder);
+    if (!coordinator) {
+        return {};
+    }
+    const auto at = url_of(*coordinator);
+    const auto health = ask_coordinator(*coordinator, {.target = "/v1/health"}, kLimit);
+    if (!health) {
+        const bool silent = health.error().code != kStrangerListens &&
+                            (health.error().kind == ErrorKind::unreachable ||
+                             health.error().kind == ErrorKind::timed_out);
+        return at + ": " +
+               (silent ? coordinator->context
+                             ? fmt::format("not responding; on that host, run systemctl status "
+                                           "ballast-{}-coordinator",
+                                           cluster)
+                             : fmt::format("not responding; run `ballast up{}` to start it",
+                                           name_option(cluster))
+                       : health.error().message);
+    }
+    return fmt::format(
+        "{}: {}{}", at, (*health)["verdict"].asString(),
+        (*health)["verdict"] == "OK"
+            ? ""
+            : fmt::format("; run `ballast health{}` for details", name_option(cluster)));
+}
+
+// Everything that is asked again at each look: nodes may come and go while it is watched.
+Result<ClusterStatus> look(const ClusterFolder& folder, OutputFormat output) {
+    TRY(const ClusterRecord record, read_record(folder));
+    TRY(const auto nodes, read_nodes(folder));
+    TRY(const auto agents, agents_of(folder));
+    auto status = cluster_status(record.name, nodes, agents, SystemInits(folder));
+    if (output == OutputFormat::table || output == OutputFormat::wide) {
+        const auto is_stopped = [](const NodeStatus& node) {
+            return node.state == "STOPPED" && !node.known();
+        };
+        if (!status.nodes.empty() && std::ranges::all_of(status.nodes, is_stopped)) {
+            status.stopped = stopped_words(record.name, status.nodes.front().since);
+        } else {
+            status.coordinator = coordinator_line(folder, record.name);
+        }
+        status.notes = ending_certificates(folder, SystemClock().wall());
+    }
+    return status;
+}
+
+// What a watcher wants to hear of: memory moves all the time.
+ClusterStatus without_memory(ClusterStatus status) {
+    for (NodeStatus& node : status.nodes) {
+        node.rss_bytes = 0;
+    }
+    return status;
+}
+
+// One look of many, where it is not redrawn; a table with its time.
+std::string appended(const ClusterStatus& status, OutputFormat format, const Terminal& terminal,
+                     WallTime now) {
+    if (is_structured(format)) {
+        return stream_item(to_answer(status), format);
+    }
+    return to_rfc3339(now) + '\n' + render_status(status, format, terminal, now) + '\n';
+}
+
+int watch(const StatusOptions& options, const ClusterFolder& folder, Terminal& terminal) {
+    constexpr std::chrono::seconds kPeriod{1};
+    const SystemClock clock;
+    InterruptWait interrupts;
+    LiveArea area(terminal);
+    ClusterStatus shown;
+    const bool redraw = terminal.is_tty() && (options.output == OutputFormat::table ||
+                                              options.output == OutputFormat::wide);
+    do {
+        const auto status = look(folder, options.output);
+        if (!status) {
+            return report_error(terminal, status.error());
+        }
+        ClusterStatus now = without_memory(*status);
+        if (redraw) {
+            area.show(
+                to_live_lines(render_status(*status, options.output, terminal, clock.wall())));
+        } else if (now != shown) {
+            terminal.write(appended(*status, options.output, terminal, clock.wall()));
+        }
+        shown = std::move(now);
+    } while (!terminal.reader_gone() && !interrupts.wait(kPeriod));
+    return 0;
+}
+
+}  // namespace
+
+int run_status(const StatusOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    if (!folder) {
+        return report_error(terminal, folder.error());
+    }
+    if (options.watch) {
+        return watch(options, *folder, terminal);
+    }
+    const auto status = look(*folder, options.output);
+    if (!status) {
+        return report_error(terminal, status.error());
+    }
+    terminal.write(render_status(*status, options.output, terminal, SystemClock().wall()));
+    return exit_code(*status);
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,117 @@
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/interrupt_wait.hpp"
+#include "coordinator/cli/logs/agent_log_source.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/support/collect_cluster.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// "demo-kafka-0-20260131T090000Z"
+std::string stem_of(const std::string& subject, WallTime now) {
+    std::string time = to_rfc3339(now);
+    std::erase_if(time, [](char c) { return c == '-' || c == ':'; });
+    return fmt::format("{}-{}", subject, time);
+}
+
+struct WrittenBundle {
+    std::filesystem::path file;
+    std::vector<std::string> unreachable;
+};
+
+Result<Json::Value> get_from_coordinator(const ClusterFolder& folder, const std::string& path) {
+    TRY(const auto coordinator, find_coordinator(folder));
+    return ask_coordinator(coordinator, {.target = path});
+}
+
+Result<WrittenBundle> collect(const ChosenNodes& chosen, const SupportOptions& options) {
+    if (chosen.nodes.empty()) {
+        return fail(ErrorKind::not_found,
+                    "the cluster has no nodes yet; run `ballast up` to create them");
+    }
+    const SystemClock clock;
+    const bool whole_cluster = options.node.empty();
+    const NodeIdentity& first = chosen.nodes.front();
+    const std::string stem =
+        stem_of(whole_cluster ? first.cluster : first.cluster + "-" + first.name, clock.wall());
+    WrittenBundle written{
+        .file = options.output.empty() ? std::filesystem::path(stem + ".tar.gz") : options.output,
+        .unreachable = {}};
+    TRY(const auto agents, agents_of(chosen.folder));
+    TRY(const auto log, make_agent_log_source(chosen.folder, "/v1/logs"));
+    TRY(const auto events, make_agent_log_source(chosen.folder, "/v1/events"));
+    TRY(auto writer, ArchiveWriter::create(written.file, stem));
+    Bundle bundle(std::move(writer), SecretMask(read_cluster_secrets(chosen.folder, chosen.nodes)),
+                  clock);
+    SystemProcesses processes;
+    InterruptWait interrupts;
+    bool broken_off = false;
+    const auto pause = [&](std::chrono::milliseconds time) {
+        broken_off = broken_off || interrupts.wait(time);
+        return broken_off;
+    };
+    std::vector<SupportSources> nodes;
+    for (const auto& node : chosen.nodes) {
+        nodes.push_back({.folder = chosen.folder.node(node.name),
+                         .node = node,
+                         .agents = agents,
+                         .log = *log,
+                         .processes = processes,
+                         .clock = clock,
+                         .pause = pause,
+                         .events = events.get()});
+    }
+    if (whole_cluster) {
+        written.unreachable = collect_cluster_support(
+            chosen.folder,
+            [&](const std::string& path) { return get_from_coordinator(chosen.folder, path); },
+            nodes, bundle);
+    } else if (!collect_support(nodes.front(), bundle)) {
+        written.unreachable.push_back(first.name);
+    }
+    if (pause(std::chrono::milliseconds(0))) {
+        return fail(ErrorKind::io, "the command was interrupted, so no support bundle was written");
+    }
+    TRY_VOID(bundle.finish(fmt::format(
+        "Support bundle for {}the cluster {}, collected by ballast at {}{}",
+        whole_cluster ? "" : first.name + " of ", first.cluster, to_rfc3339(clock.wall()),
+        written.unreachable.empty() ? "" : "\nUnreachable: " + join(written.unreachable, ", "))));
+    return written;
+}
+
+}  // namespace
+
+int run_support(const SupportOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    const auto chosen = find_nodes(
+        choice, options.node.empty() ? std::vector<std::string>() : std::vector{options.node});
+    const auto written = chosen ? collect(*chosen, options) : std::unexpected(chosen.error());
+    if (!written) {
+        return report_error(terminal, written.error());
+    }
+    auto& result = terminal.result();
+    result["file"] = written->file.string();
+    result["nodes"] = Json::arrayValue;
+    for (const auto& node : chosen->nodes) {
+        result["nodes"].append(node.name);
+    }
+    result["unreachable"] = Json::arrayValue;
+    for (const auto& name : written->unreachable) {
+        result["unreachable"].append(name);
+        print_warning(terminal,
+                      name + " is unreachable, so the bundle has only its files on this host");
+    }
+    terminal.write(written->file.string() + '\n');
+    terminal.write_error(
+        "note: secrets are masked, but the logs contain host, topic and user names; review "
+        "MANIFEST.txt before you share the bundle\n");
+    return kExitDone;
+}
+
+}  // namespace ballast::cli

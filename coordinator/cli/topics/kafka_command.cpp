@@ -1,0 +1,222 @@
+// `ballast kafka TOOL`: becomes the tool, so that terminal, signals and exit code are its own.
+#include <fmt/format.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <system_error>
+
+#include "common/base/files.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
+#include "common/document/listeners.hpp"
+#include "common/net/address.hpp"
+#include "coordinator/cli/client/bootstrap.hpp"
+#include "coordinator/cli/client/broker_access.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/client/cluster_status.hpp"
+#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/topics/kafka_tools.hpp"
+#include "coordinator/platform/local/java_home.hpp"
+#include "coordinator/platform/local/kafka_home.hpp"
+#include "coordinator/state/cluster_index.hpp"
+
+namespace ballast::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+// What KAFKA_HEAP_OPTS and the like hold, split as Kafka's scripts do.
+void add_options(std::vector<std::string>& argv, const char* variable,
+                 const std::string& fallback) {
+    const char* set = std::getenv(variable);
+    for (const auto word : split(set == nullptr || *set == '\0' ? fallback.c_str() : set, ' ')) {
+        if (!word.empty()) {
+            argv.emplace_back(word);
+        }
+    }
+}
+
+// A file's name; it outlives exec, and nobody else reads it.
+Result<std::string> in_memory(const char* name, std::string_view text) {
+    const int fd = ::memfd_create(name, 0);
+    if (fd < 0 || ::write(fd, text.data(), text.size()) != std::ssize(text)) {
+        return std::unexpected(system_error("cannot create an in-memory file", errno));
+    }
+    return fmt::format("/proc/self/fd/{}", fd);
+}
+
+// Tools tell their warnings on standard error, as with Kafka's own config/tools-log4j.properties,
+// which not every distribution has.
+std::string log_option(const fs::path& kafka_home) {
+    std::error_code error;
+    const auto file = kafka_home / "config" / "tools-log4j.properties";
+    if (fs::is_regular_file(file, error)) {
+        return "-Dlog4j.configuration=file:" + file.string();
+    }
+    const auto newer = kafka_home / "config" / "tools-log4j2.yaml";
+    if (fs::is_regular_file(newer, error)) {
+        return "-Dlog4j2.configurationFile=" + newer.string();
+    }
+    if (!kafka_version_in(kafka_home).starts_with("3.")) {
+        // Log4j 2 knows a file by its extension, which ours lacks, and without a file it writes to
+        // standard output, among a consumer's records. Its simple logger uses standard error.
+        return "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple."
+               "SimpleLoggerContextFactory -Dorg.apache.logging.log4j.simplelog.level=WARN";
+    }
+    constexpr std::string_view kSettings =
+        "log4j.rootLogger=WARN, stderr\n"
+        "log4j.appender.stderr=org.apache.log4j.ConsoleAppender\n"
+        "log4j.appender.stderr.layout=org.apache.log4j.PatternLayout\n"
+        "log4j.appender.stderr.layout.ConversionPattern=[%d] %p %m (%c)%n\n"
+        "log4j.appender.stderr.Target=System.err\n";
+    const auto settings = in_memory("tools-log4j", kSettings);
+    return settings ? "-Dlog4j.configuration=file:" + *settings : std::string();
+}
+
+// The brokers' jars, and of the tools' folder those that are not among them: two loggers would
+// complain of each other. Errors: not_found.
+Result<std::string> class_path(const fs::path& kafka_home) {
+    const auto libs = kafka_home / "libs";
+    std::string path = (libs / "*").string();
+    bool has_tools = false;
+    for (const auto& folder : {libs, kafka_home / "tools-libs"}) {
+        std::error_code error;
+        for (const auto& jar : fs::directory_iterator(folder, error)) {
+            const auto name = jar.path().filename();
+            constexpr std::string_view kTools = "kafka-tools-";  // and kafka-tools-api-...
+            has_tools = has_tools || (name.string().starts_with(kTools) &&
+                                      is_digit(name.string()[kTools.size()]));
+            std::error_code absent;
+            if (folder != libs && !fs::exists(libs / name, absent)) {
+                path += ":" + jar.path().string();
+            }
+        }
+    }
+    if (!has_tools) {
+        return fail(ErrorKind::not_found,
+                    fmt::format("{} has no kafka-tools jar; run `./quickstart --kafka {} --no-up` "
+                                "to download the Kafka tools",
+                                kafka_home.string(), kafka_version_in(kafka_home)));
+    }
+    return path;
+}
+
+// Of the version that the cluster runs by now, or else of its first.
+fs::path present_kafka_home(const ClusterFolder& folder, const NodeIdentity& node) {
+    const auto document = read_cluster_document(folder);
+    const auto folders = user_folders();
+    const auto home =
+        document && folders
+            ? find_kafka_home(document->kafka.version,
+                              {.flag = {}, .recorded = node.kafka_home, .cache = folders->cache})
+            : fail(ErrorKind::not_found, "");
+    return home.value_or(node.kafka_home);
+}
+
+// For client settings without an address: the listener that speaks their protocol, else 9092.
+std::string listener_for_settings(const ChosenNodes& cluster,
+                                  std::map<std::string, std::string>& settings) {
+    const auto document = read_cluster_document(cluster.folder).value_or(document::Document{});
+    const auto protocol = to_upper(trim(settings["security.protocol"]));
+    const auto mechanism = protocol.starts_with("SASL") ? trim(settings["sasl.mechanism"]) : "";
+    const auto& listeners = document.kafka.listeners;
+    const auto found = std::ranges::find_if(listeners, [&](const document::Listener& listener) {
+        return security_protocol(listener) == protocol && sasl_mechanism(listener) == mechanism;
+    });
+    std::vector<std::string> brokers;
+    for (const auto& node : cluster.nodes) {
+        if (node.role == Role::kafka && found != listeners.end() && protocol != "PLAINTEXT") {
+            if (const auto told = advertised_endpoint(*found, node.address, node.id)) {
+                brokers.push_back(with_port(told->host, told->port));
+            }
+        }
+    }
+    return brokers.empty() ? bootstrap_of(cluster.nodes) : join(brokers, ",");
+}
+
+// Ballast's own credentials are used only where the user names neither an address nor any of
+// theirs.
+Result<std::vector<std::string>> connected_arguments(const KafkaTool& tool,
+                                                     std::vector<std::string> arguments,
+                                                     const ChosenNodes& cluster) {
+    if (tool.place == BootstrapPlace::none) {
+        return arguments;
+    }
+    auto own = take_own_connection(tool, arguments);
+    if (own.settings_file.empty() && own.bootstrap.empty() && !own.has_address &&
+        !own.has_security) {
+        TRY(const auto access, broker_access(cluster.folder, cluster.nodes));
+        std::string login;
+        if (!access.settings.empty()) {
+            TRY(login, in_memory("client", java_properties(access.settings)));
+        }
+        return with_bootstrap(tool, std::move(arguments), access.bootstrap, login);
+    }
+    std::map<std::string, std::string> settings;
+    if (!own.settings_file.empty()) {
+        TRY(const auto text, read_file(own.settings_file));
+        settings = parse_properties(text);
+        // A pipe, as of <(ballast client-config ...), can be read only once.
+        if (std::error_code error; !fs::is_regular_file(own.settings_file, error)) {
+            TRY(own.settings_file, in_memory("client", text));
+        }
+    }
+    auto bootstrap =
+        own.bootstrap.empty() ? std::string(trim(settings["bootstrap.servers"])) : own.bootstrap;
+    if (bootstrap.empty()) {
+        bootstrap = listener_for_settings(cluster, settings);
+    }
+    return with_bootstrap(tool, std::move(arguments), bootstrap, own.settings_file);
+}
+
+Result<std::vector<std::string>> command_line(const KafkaToolOptions& options,
+                                              const ClusterChoice& choice) {
+    TRY(const auto* const listed, find_tool(options.tool));
+    TRY(const auto cluster, find_nodes(choice, {}));
+    if (std::ranges::find(cluster.nodes, Role::kafka, &NodeIdentity::role) == cluster.nodes.end()) {
+        return fail(ErrorKind::not_found,
+                    "the cluster has no brokers yet; run `ballast up` to create them");
+    }
+    const auto& node = cluster.nodes.front();
+    TRY(const auto java, find_java({.flag = {}, .document = {}, .recorded = node.java_home}));
+    const auto kafka_home = present_kafka_home(cluster.folder, node);
+    TRY(const auto path, class_path(kafka_home));
+    std::vector<std::string> argv{(java.home / "bin" / "java").string()};
+    add_options(argv, "KAFKA_HEAP_OPTS", "-Xmx256m");
+    add_options(argv, "KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    add_options(argv, "KAFKA_LOG4J_OPTS", log_option(kafka_home));
+    add_options(argv, "KAFKA_OPTS", "");
+    TRY(const auto tool, tool_in_version(*listed, kafka_version_in(kafka_home)));
+    argv.insert(argv.end(), {"-cp", path, std::string(tool.main_class)});
+    TRY(const auto arguments, connected_arguments(tool, options.arguments, cluster));
+    argv.insert(argv.end(), arguments.begin(), arguments.end());
+    return argv;
+}
+
+}  // namespace
+
+int run_kafka_tool(const KafkaToolOptions& options, const ClusterChoice& choice,
+                   Terminal& terminal) {
+    auto words = command_line(options, choice);
+    if (!words) {
+        return report_error(terminal, words.error());
+    }
+    std::vector<char*> argv;
+    std::ranges::transform(*words, std::back_inserter(argv),
+                           [](std::string& word) { return word.data(); });
+    argv.push_back(nullptr);
+    std::signal(SIGPIPE, SIG_DFL);
+    ::execv(argv.front(), argv.data());
+    return report_error(
+        terminal, {ErrorKind::io,
+                   fmt::format("{}: {}", words->front(), std::generic_category().message(errno)),
+                   {}});
+}
+
+}  // namespace ballast::cli

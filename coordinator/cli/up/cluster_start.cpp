@@ -1,0 +1,319 @@
+#include "coordinator/cli/up/cluster_start.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <functional>
+#include <set>
+
+#include "common/base/files.hpp"
+#include "common/document/brokers_listeners.hpp"
+#include "common/document/protocol_version.hpp"
+#include "common/kafka/uuid.hpp"
+#include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/cli/up/facts.hpp"
+#include "coordinator/pki/certificates.hpp"
+#include "coordinator/platform/local/kafka_home.hpp"
+#include "coordinator/platform/local/program_folder.hpp"
+#include "coordinator/state/birth.hpp"
+#include "coordinator/state/cluster_id.hpp"
+#include "coordinator/state/helm_release.hpp"
+#include "coordinator/state/replication_choice.hpp"
+#include "coordinator/state/revisions.hpp"
+
+namespace ballast::cli {
+ClusterStart::ClusterStart(const UpOptions& options, UserFolders folders, Processes& processes,
+                           const Clock& clock)
+    : options_(options),
+      folders_(std::move(folders)),
+      processes_(processes),
+      clock_(clock),
+      binaries_(program_folder()),
+      index_(folders_.data) {}
+
+Result<void> ClusterStart::open() {
+    if (options_.kafka) {
+        options_.kafka = find_kafka_version(*options_.kafka, folders_.cache);
+        if (std::ranges::count(*options_.kafka, '.') != 2) {
+            return fail(ErrorKind::not_found,
+                        fmt::format("Kafka {0} is not installed on this host: run `./quickstart "
+                                    "--kafka {0} --no-up`, or specify a full version such as 4.4.0",
+                                    *options_.kafka));
+        }
+    }
+    std::optional<DocumentFile> file;
+    if (!options_.file.empty()) {
+        TRY(file, open_document(options_.file));
+    }
+    TRY(place_, choose_place(options_, file ? file->cluster : "", index_));
+    TRY_VOID(check_is_local(place_.folder, LocalCommand::up));
+    // A first look without the lock, so that a wrong command line makes no folder.
+    const auto look = [&]() -> Result<void> {
+        auto record = read_record(place_.folder);
+        is_new_ = !record;
+        if (!record && record.error().kind != ErrorKind::not_found) {
+            return std::unexpected(std::move(record).error());
+        }
+        record_ = record ? *std::move(record) : ClusterRecord{.name = place_.name};
+        if (!is_new_) {
+            TRY(present_, read_cluster_document(place_.folder));
+        }
+        document::Reading base{.document = present_.value_or(document::new_document(
+                                   options_.kafka.value_or(document::Kafka{}.version))),
+                               .warnings = {}};
+        if (file) {
+            TRY(base, read_document(*file, present_ ? &*present_ : nullptr));
+        }
+        TRY(auto wanted, apply_flags(options_, place_.name, base.document));
+        // Brokers of another version speak to each other as before until somebody says otherwise.
+        wanted_ = present_ ? document::with_meetings_kept(
+                                 *present_, document::with_protocol_kept(
+                                                *present_, std::move(wanted.document)))
+                           : std::move(wanted.document);
+        notes_ = std::move(wanted.notes);
+        for (const auto& warning : base.warnings) {
+            notes_.push_back(document::to_string(warning));
+        }
+        return is_new_ ? check_new_folder(place_.folder) : Result<void>();
+    };
+    TRY_VOID(look());
+    TRY_VOID(make_folders(place_.folder.root, kPrivateFolder));
+    auto lock = FileLock::take(place_.folder.lock());
+    if (!lock) {
+        return std::unexpected(in_context(
+            std::move(lock).error(), "another `up` or `down` is already running for this cluster"));
+    }
+    lock_ = *std::move(lock);
+    return look();
+}
+
+std::vector<NodeIdentity> ClusterStart::layout(const LayoutInput& input) const {
+    return lay_out_nodes(wanted_, input);
+}
+
+// As it was begun; more brokers are no more controllers.
+Result<QuorumLayout> ClusterStart::lay_out_quorum(const std::vector<NodeIdentity>& present) const {
+    if (document::has_zookeeper(wanted_) && wanted_.controllers.replicas == 0) {
+        return QuorumLayout{};
+    }
+    QuorumLayout layout{.controllers = first_controllers(wanted_.kafka.replicas)};
+    for (const auto& node : present) {
+        if (node.quorum.is_used()) {
+            layout.cluster_id = node.quorum.cluster_id;
+            layout.controllers = static_cast<int>(node.quorum.controllers.size());
+        }
+        layout.are_born = layout.are_born || (node.role == Role::controller && !node.birth);
+    }
+    if (layout.cluster_id.empty() && document::has_zookeeper(wanted_)) {
+        TRY(layout.cluster_id, keep_cluster_id(place_.folder));  // controllers take ZooKeeper's
+    } else if (layout.cluster_id.empty()) {
+        layout.cluster_id = kafka::Uuid::random().text();
+    }
+    return layout;
+}
+
+Result<int> ClusterStart::claim_addresses() {
+    // Claims may be lost with the machine's temporary files; clusters know their addresses.
+    std::set<int> recorded;
+    TRY(const auto entries, index_.list());
+    for (const auto& entry : entries) {
+        if (const auto record = read_record({entry.dir}); record && record->name != place_.name) {
+            recorded.insert(record->block);
+        }
+    }
+    const auto is_free = [&](int block) { return !recorded.contains(block); };
+    const auto listens = [](const std::string& address, std::span<const ListenPort> ports) {
+        return std::ranges::any_of(
+            ports, [&](const ListenPort& port) { return !bind_error(address, port.port).empty(); });
+    };
+    const auto nodes_can_listen = [&](int block) {
+        return is_free(block) &&
+               std::ranges::none_of(
+                   layout({.block = block, .quorum = quorum_}),
+                   [&](const NodeIdentity& node) { return listens(node.address, ports_of(node)); });
+    };
+    const auto all_can_listen = [&](int block) {
+        return nodes_can_listen(block) &&
+               !listens(coordinator_address(block), ports::kOfCoordinator);
+    };
+    // What listens on every address is named by the preflight.
+    Result<int> block = 0;
+    for (const auto& suits :
+         {std::function<bool(int)>(all_can_listen), std::function<bool(int)>(nodes_can_listen),
+          std::function<bool(int)>(is_free)}) {
+        block = claims_.claim(place_.name, place_.folder.root, record_.block, suits);
+        if (block || record_.block != 0) {
+            break;
+        }
+    }
+    return block;
+}
+
+Result<void> ClusterStart::decide() {
+    std::vector<NodeIdentity> present;
+    if (!is_new_) {
+        TRY(present, read_nodes(place_.folder));
+    }
+    TRY(quorum_, lay_out_quorum(present));
+    TRY(record_.block, claim_addresses());
+    nodes_ = layout({.block = record_.block, .quorum = quorum_});
+
+    ClusterFacts facts;
+    if (!is_new_) {
+        facts.record = record_;
+        facts.document = present_;
+        agents_ = agents_of(place_.folder).value_or(nullptr);
+        // Agents have seen what an `up` that was killed did not.
+        record_.born = record_.born || is_birth_over(place_.folder, present);
+        facts.nodes = collect_facts(place_.folder, present, processes_, agents_);
+        facts.upgrade = check_offline_upgrade(place_.folder, present_.value_or(wanted_), wanted_);
+    }
+    std::vector<std::string> names;
+    names.reserve(nodes_.size());
+    for (const auto& node : nodes_) {
+        names.push_back(node.name);
+    }
+    plan_ = plan_start(facts, wanted_, names, options_.grows);
+    return read_variables();
+}
+
+const NodePlan* ClusterStart::plan_of(const std::string& name) const {
+    const auto found = std::ranges::find(plan_.nodes, name, &NodePlan::name);
+    return found == plan_.nodes.end() ? nullptr : &*found;
+}
+
+NodeAction ClusterStart::action_of(const std::string& name) const {
+    const auto* plan = plan_of(name);
+    return plan == nullptr ? NodeAction::start : plan->action;
+}
+
+const NodeIdentity& ClusterStart::node(const std::string& name) const {
+    return *std::ranges::find(nodes_, name, &NodeIdentity::name);
+}
+
+std::vector<LostNode> ClusterStart::lost_nodes() const {
+    std::vector<LostNode> lost;
+    for (const auto& node : nodes_) {
+        if (const auto* plan = plan_of(node.name); plan != nullptr && plan->lost_jvm) {
+            lost.push_back({node, *plan->lost_jvm});
+        }
+    }
+    return lost;
+}
+
+std::size_t ClusterStart::starts() const {
+    return static_cast<std::size_t>(
+        std::ranges::count(plan_.nodes, NodeAction::start, &NodePlan::action));
+}
+
+void ClusterStart::abandon() {
+    if (!is_new_) {
+        return;
+    }
+    (void)claims_.release(record_.block, place_.folder.root);
+    std::error_code ignored;
+    std::filesystem::remove(place_.folder.lock(), ignored);
+    std::filesystem::remove(place_.folder.root, ignored);  // only when it is empty
+}
+
+Result<void> ClusterStart::write_nodes() {
+    for (const auto& node : nodes_) {
+        if (starts_node(node)) {
+            TRY_VOID(write_node(place_.folder, node));
+        }
+    }
+    return record_.born ? record_birth(true) : Result<void>();
+}
+
+Result<int> ClusterStart::write_files() {
+    if (starts() == 0) {
+        return 0;
+    }
+    if (is_new_) {
+        // Asked before anything is written; add() asks again under the index's lock.
+        TRY(const auto entries, index_.list());
+        const auto other = std::ranges::find(entries, place_.name, &IndexEntry::name);
+        if (other != entries.end() && other->dir != place_.folder.root) {
+            return fail(ErrorKind::refused,
+                        fmt::format("a cluster named {} already exists in {}: choose another "
+                                    "--name, or omit --dir to start that cluster",
+                                    place_.name, other->dir.string()));
+        }
+        record_.created = to_rfc3339(clock_.wall());
+    }
+    // The document before the record: a folder with a record always has its document. Its
+    // revision after it: a folder without a record has nothing else.
+    if (!is_new_) {
+        TRY_VOID(keep_revision(place_.folder, {}));
+    }
+    TRY_VOID(write_cluster_document(place_.folder, wanted_));
+    TRY_VOID(write_record(place_.folder, record_));
+    TRY_VOID(keep_revision(
+        place_.folder, {.at = to_rfc3339(clock_.wall()),
+                        .by = "up",
+                        .reason = options_.file.empty() ? "ballast up"
+                                                        : fmt::format("ballast up --file {}",
+                                                                      options_.file.string())}));
+    is_new_ = false;
+    TRY_VOID(index_.add({place_.name, place_.folder.root}));
+    TRY(const int made, renew_certificates());
+    TRY_VOID(write_nodes());
+    const auto lost = lost_nodes();
+    TRY_VOID(choose_replication(place_.folder, std::ranges::any_of(lost, [](const LostNode& node) {
+                                    return node.identity.role == Role::kafka;
+                                })));
+    return made;
+}
+
+Result<int> ClusterStart::renew_certificates() {
+    const auto authority = place_.folder.ca_certificate();
+    if (starts() == 0 && !std::filesystem::exists(authority)) {
+        return fail(ErrorKind::refused,
+                    fmt::format("{} is missing, and the running nodes trust no other CA: restore "
+                                "the file, or run `ballast down` and then `ballast up`",
+                                authority.string()));
+    }
+    TRY(const int made,
+        ensure_certificates(place_.folder, place_.name, nodes_, clock_.wall(), system_files(),
+                            "localhost", names_for_clients(wanted_, nodes_)));
+    if (!agents_ || made != 0) {
+        TRY(agents_, agents_of(place_.folder));
+    }
+    return made;
+}
+
+Result<void> ClusterStart::record_birth(bool without_controllers) {
+    if (!record_.born) {
+        record_.born = true;
+        TRY_VOID(write_record(place_.folder, record_));
+    }
+    TRY(const auto nodes, read_nodes(place_.folder));
+    for (auto node : nodes) {
+        if (node.birth && !(without_controllers && node.role == Role::controller)) {
+            node.birth = false;
+            TRY_VOID(write_node(place_.folder, node));
+        }
+    }
+    return {};
+}
+
+WaitedNode ClusterStart::waited_node(const std::string& name) const {
+    const auto* plan = plan_of(name);
+    const auto process =
+        std::ranges::find(started_, name, &std::pair<std::string, ProcessIdentity>::first);
+    return {node(name), process == started_.end() ? std::nullopt : std::optional(process->second),
+            plan == nullptr ? "" : plan->note};
+}
+
+std::vector<WaitedNode> ClusterStart::waited() const {
+    std::vector<WaitedNode> waited;
+    for (const auto& node : nodes_) {
+        if (const auto* plan = plan_of(node.name); plan == nullptr || !plan->lost_jvm) {
+            waited.push_back(waited_node(node.name));
+        }
+    }
+    return waited;
+}
+
+}  // namespace ballast::cli

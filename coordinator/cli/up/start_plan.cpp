@@ -1,0 +1,98 @@
+#include "coordinator/cli/up/start_plan.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace ballast::cli {
+namespace {
+
+bool is_up(const NodeFacts& node) {
+    return node.init.state != InitFact::State::none || node.orphan || node.report;
+}
+
+// Nothing but more nodes: those that run need not know.
+bool only_grows(const document::Document& present, const document::Document& wanted) {
+    auto grown = present;
+    grown.kafka.replicas = std::max(present.kafka.replicas, wanted.kafka.replicas);
+    grown.zookeeper.replicas = std::max(present.zookeeper.replicas, wanted.zookeeper.replicas);
+    grown.controllers = std::max(present.controllers.replicas, wanted.controllers.replicas) ==
+                                wanted.controllers.replicas
+                            ? wanted.controllers
+                            : present.controllers;
+    return document::differences(grown, wanted).empty();
+}
+
+void plan_document(const ClusterFacts& facts, const document::Document& wanted, bool grows,
+                   StartPlan& plan) {
+    if (!facts.document) {
+        return;
+    }
+    const auto differences = document::differences(*facts.document, wanted);
+    if (differences.empty()) {
+        return;
+    }
+    const auto running = std::ranges::find_if(facts.nodes, is_up);
+    if (grows && only_grows(*facts.document, wanted)) {
+        plan.differences = differences;
+        return;
+    }
+    if (running != facts.nodes.end()) {
+        plan.blockers.push_back(
+            fmt::format("the cluster is running with a different configuration ({} is up): use "
+                        "`ballast apply` for changes that can be made online, run `ballast down` "
+                        "first for the others, or omit these changes:",
+                        running->name));
+        for (const auto& difference : differences) {
+            plan.blockers.push_back("  " + difference);
+        }
+        return;
+    }
+    for (const auto& problem :
+         document::forbidden_changes(*facts.document, wanted, facts.upgrade.is_finalized)) {
+        plan.blockers.push_back(document::to_string(problem));
+    }
+    plan.blockers.insert(plan.blockers.end(), facts.upgrade.refusals.begin(),
+                         facts.upgrade.refusals.end());
+    plan.notes = facts.upgrade.notes;
+    plan.differences = differences;
+}
+
+NodePlan plan_node(const std::string& name, const NodeFacts* facts) {
+    NodePlan plan{name, NodeAction::start, {}, {}};
+    if (facts == nullptr || facts->init.state == InitFact::State::none) {
+        plan.lost_jvm = facts == nullptr ? std::nullopt : facts->orphan;
+        return plan;
+    }
+    plan.action = NodeAction::adopt;
+    plan.note =
+        facts->init.state == InitFact::State::alive
+            ? fmt::format("already running (ballast-init process {})", facts->init.process.pid)
+            : "already starting";
+    if (facts->report && !facts->report->run_wanted()) {
+        plan.action = NodeAction::leave_stopped;
+        plan.note = facts->report->reason;
+    }
+    return plan;
+}
+
+}  // namespace
+
+StartPlan plan_start(const ClusterFacts& facts, const document::Document& wanted,
+                     const std::vector<std::string>& wanted_nodes, bool grows) {
+    StartPlan plan;
+    if (facts.record && facts.record->purging) {
+        plan.blockers.push_back(
+            "a purge of this cluster was interrupted: finish it with `ballast down --purge`, then "
+            "run this command again");
+        return plan;
+    }
+    plan_document(facts, wanted, grows, plan);
+    for (const auto& name : wanted_nodes) {
+        const auto found = std::ranges::find(facts.nodes, name, &NodeFacts::name);
+        plan.nodes.push_back(plan_node(name, found == facts.nodes.end() ? nullptr : &*found));
+    }
+    return plan;
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,481 @@
+#include "coordinator/cli/up/up.hpp"
+
+#include <fmt/format.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <boost/asio/co_spawn.hpp>
+#include <ranges>
+
+#include "common/base/files.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/client/bootstrap.hpp"
+#include "coordinator/cli/client/clean_stop.hpp"
+#include "coordinator/cli/frame/interrupts.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/progress.hpp"
+#include "coordinator/cli/output/suggestion.hpp"
+#include "coordinator/cli/up/cluster_start.hpp"
+#include "coordinator/cli/up/first_verdict.hpp"
+#include "coordinator/cli/up/stopper.hpp"
+#include "coordinator/cli/up/takeover.hpp"
+#include "coordinator/cli/up/up_report.hpp"
+#include "coordinator/pki/certificates.hpp"
+#include "coordinator/state/cluster_id.hpp"
+#include "coordinator/state/replication_choice.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// A broker's start-up is let go on so long after Ctrl-C before it gets its TERM.
+constexpr auto kStartPatience = std::chrono::seconds(30);
+// Archives that are there are found sooner.
+constexpr auto kArchivesAreMade = std::chrono::seconds(2);
+// From the last node's start to the coordinator's word on the cluster.
+constexpr auto kFirstVerdict = std::chrono::seconds(10);
+
+class Up {
+  public:
+    Up(const UpOptions& options, UserFolders folders, Terminal& terminal)
+        : options_(options),
+          terminal_(terminal),
+          start_(options, std::move(folders), processes_, clock_),
+          begin_(clock_.steady()) {}
+
+    int run();
+
+  private:
+    UpOptions options_;
+    Terminal& terminal_;
+    SystemClock clock_;
+    SystemProcesses processes_;
+    Interrupts interrupts_;
+    ClusterStart start_;
+    SteadyTime begin_;
+    bool has_coordinator_ = false;
+    Json::Value node_results_{Json::arrayValue};
+
+    int fail_with(const Error& error) { return print_error(terminal_, error); }
+    // For what concerns the whole cluster, which `only_new_nodes` leaves out.
+    void announce(std::string_view text);
+    void record(const char* member, Json::Value value);
+    void phase(std::string_view subject, std::string_view state, SteadyTime since);
+    bool broken_off() { return interrupts_.count() > 0; }
+    int leave_early();
+
+    int decide();
+    int check_machine();
+    int make_and_start();
+    void make_archives();
+    void hear_coordinator();
+    int renew_certificates();
+    WaitResult wait_for(std::vector<WaitedNode> nodes);
+    int wait();
+    int take_over();
+    int cancel();
+    int finish(const WaitResult& result);
+    void explain(const NodeWatch& node);
+};
+
+void Up::announce(std::string_view text) {
+    if (!options_.only_new_nodes) {
+        terminal_.write(text);
+    }
+}
+
+void Up::record(const char* member, Json::Value value) {
+    if (!options_.only_new_nodes) {
+        terminal_.result()[member] = std::move(value);
+    }
+}
+
+void Up::phase(std::string_view subject, std::string_view state, SteadyTime since) {
+    announce(progress_line(terminal_, subject, Colour::green, state,
+                           seconds_text(clock_.steady() - since)) +
+             "\n");
+}
+
+int Up::leave_early() {
+    start_.abandon();
+    print_problem(terminal_, "interrupted; nothing was started");
+    return kExitNo;
+}
+
+int Up::decide() {
+    if (const auto opened = start_.open(); !opened) {
+        return fail_with(opened.error());
+    }
+    const auto& document = start_.document();
+    const auto counted = [](int count, std::string_view what) {
+        return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
+    };
+    record("name", start_.name());
+    record("dir", start_.folder().root.string());
+    announce(fmt::format(
+        "cluster {} in {}: {}{}, Kafka {}{}\n", terminal_.paint(Colour::bold, start_.name()),
+        start_.folder().root.string(),
+        has_zookeeper(document) ? counted(document.zookeeper.replicas, "ZooKeeper server") + ", "
+                                : "",
+        counted(document.kafka.replicas, "broker"), document.kafka.version,
+        has_zookeeper(document) ? "" : " in KRaft mode"));
+    for (const auto& note : start_.notes()) {
+        print_warning(terminal_, note);
+    }
+    if (const auto decided = start_.decide(); !decided) {
+        start_.abandon();
+        return fail_with(decided.error());
+    }
+    if (!start_.plan().blockers.empty()) {
+        print_problem(terminal_, "refused:\n  " + join(start_.plan().blockers, "\n  "));
+        return kExitRefused;
+    }
+    for (const auto& node : start_.plan().nodes) {
+        if (node.lost_jvm) {
+            print_warning(
+                terminal_,
+                fmt::format(
+                    "{}: its ballast-init was killed, but its JVM (process {}, {}) is still "
+                    "running: it will be restarted gracefully as soon as that is safe",
+                    node.name, node.lost_jvm->process.pid, node.lost_jvm->command));
+        }
+    }
+    if (!start_.plan().differences.empty()) {
+        announce("  changes to the cluster configuration:\n");
+        for (const auto& difference : start_.plan().differences) {
+            announce("    " + difference + "\n");
+        }
+    }
+    for (const auto& note : start_.plan().notes) {
+        terminal_.write("  note: " + suggest_for(start_.name(), note) + "\n");
+    }
+    for (const auto& change : start_.variable_changes()) {
+        terminal_.write("  " + suggest_for(start_.name(), change) + "\n");
+    }
+    return kExitDone;
+}
+
+int Up::check_machine() {
+    const auto since = clock_.steady();
+    const auto findings = start_.preflight();
+    for (const auto& finding : findings) {
+        if (finding.fatal) {
+            print_problem(terminal_, finding.message);
+        } else {
+            print_warning(terminal_, finding.message);
+        }
+    }
+    if (std::ranges::any_of(findings, &Finding::fatal)) {
+        start_.abandon();
+        return kExitRefused;
+    }
+    phase("preflight", "ok", since);
+    return kExitDone;
+}
+
+// Of a cluster that runs; one that is started gets them with its other files.
+int Up::renew_certificates() {
+    const auto since = clock_.steady();
+    const auto made = start_.renew_certificates();
+    if (!made && !start_.has_agents()) {
+        return fail_with(made.error());
+    }
+    if (!made) {
+        print_warning(terminal_, "cannot renew certificates: " + made.error().message);
+    } else if (*made != 0) {
+        phase("certificates", fmt::format("{} issued", *made), since);
+    }
+    return kExitDone;
+}
+
+void Up::make_archives() {
+    const auto since = clock_.steady();
+    bool is_told = false;
+    const auto warnings = start_.make_archives([&] {
+        if (!is_told && clock_.steady() - since >= kArchivesAreMade) {
+            is_told = true;
+            terminal_.write(progress_line(terminal_, "CDS archives", Colour::yellow, "creating",
+                                          "CDS archives speed up JVM startup; this takes about 20 "
+                                          "s, once per Kafka and Java version") +
+                            "\n");
+        }
+        return broken_off();
+    });
+    for (const auto& warning : warnings) {
+        print_warning(terminal_, std::string(trim(warning)));
+    }
+    phase("CDS archives", warnings.empty() ? "ok" : "missing", since);
+}
+
+int Up::make_and_start() {
+    auto since = clock_.steady();
+    const auto made = start_.write_files();
+    if (!made) {
+        start_.abandon();
+        return fail_with(made.error());
+    }
+    phase("certificates", *made == 0 ? "present" : fmt::format("{} issued", *made), since);
+    const auto stop = [this] { return broken_off(); };
+    if (options_.archive) {
+        make_archives();
+    }
+    since = clock_.steady();
+    const auto accepted = start_.accept_document(stop);
+    if (broken_off()) {
+        return leave_early();
+    }
+    if (!accepted) {
+        return fail_with(accepted.error());
+    }
+    phase("configuration", "accepted", since);
+    if (const auto forgotten = forget_clean_stop(start_.folder()); !forgotten) {
+        return fail_with(forgotten.error());
+    }
+    if (const auto started = start_.start_nodes(); !started) {
+        print_error(terminal_, started.error());
+        return cancel();
+    }
+    return kExitDone;
+}
+
+WaitResult Up::wait_for(std::vector<WaitedNode> nodes) {
+    WaitResult result;
+    WaitInput input{.agents = start_.agents(),
+                    .processes = processes_,
+                    .clock = clock_,
+                    .terminal = terminal_,
+                    .begin = clock_.steady(),
+                    .deadline = begin_ + options_.timeout,
+                    .broken_off = [this] { return broken_off(); },
+                    .on_born =
+                        [this] {
+                            if (const auto born = start_.record_birth(); !born) {
+                                print_warning(terminal_, born.error().message);
+                            }
+                        },
+                    .show_only_started = options_.only_new_nodes};
+    boost::asio::co_spawn(start_.io(), wait_until_ready(std::move(input), std::move(nodes)),
+                          [&](const std::exception_ptr& thrown, WaitResult finished) {
+                              if (thrown) {
+                                  std::rethrow_exception(thrown);
+                              }
+                              result = std::move(finished);
+                          });
+    start_.io().run();
+    start_.io().restart();
+    if (result.verdict != Verdict::wait) {
+        for (const auto& node : result.nodes) {
+            node_results_.append(to_result(node));
+        }
+        record("nodes", node_results_);
+    }
+    return result;
+}
+
+int Up::wait() {
+    const auto result = wait_for(start_.waited());
+    if (result.verdict == Verdict::wait) {
+        return cancel();
+    }
+    if (result.verdict == Verdict::ready && !start_.lost_nodes().empty()) {
+        if (const int code = take_over(); code != kExitDone) {
+            return code;
+        }
+    }
+    return finish(result);
+}
+
+int Up::take_over() {
+    return take_over_lost_nodes(
+        {.start = start_,
+         .processes = processes_,
+         .clock = clock_,
+         .terminal = terminal_,
+         .allow_unavailable = options_.allow_unavailable,
+         .broken_off = [this] { return broken_off(); },
+         .wait = [this](std::vector<WaitedNode> nodes) { return wait_for(std::move(nodes)); }});
+}
+
+// Ctrl-C: what this command started is stopped, the rest goes on.
+int Up::cancel() {
+    std::vector<StopTarget> targets;
+    for (const auto& node : start_.waited()) {
+        if (node.started) {
+            targets.push_back({node.identity, start_.folder().node(node.identity.name)});
+        }
+    }
+    terminal_.write_error(fmt::format(
+        "interrupted: stopping the {} nodes that this command started; brokers are allowed to "
+        "finish starting first (press Ctrl-C again to stop them immediately)\n",
+        targets.size()));
+    const auto now = clock_.steady();
+    const int so_far = interrupts_.count();
+    StopInput input{.agents = start_.agents(),
+                    .processes = processes_,
+                    .clock = clock_,
+                    .terminal = terminal_,
+                    .reason = "`ballast up` was interrupted",
+                    .deadline = now + options_.timeout,
+                    .patience = now + kStartPatience,
+                    .hurry = [&] { return interrupts_.count() > so_far; },
+                    .leave = [&] { return interrupts_.count() > so_far + 1; }};
+    boost::asio::co_spawn(start_.io(), stop_nodes(std::move(input), std::move(targets)),
+                          [&](const std::exception_ptr& thrown, const StopResult& result) {
+                              if (thrown) {
+                                  std::rethrow_exception(thrown);
+                              }
+                              for (const auto& failure : result.failures) {
+                                  print_problem(terminal_, failure.node + ": " + failure.message);
+                              }
+                          });
+    start_.io().run();
+    if (const auto stopped = start_.stop_coordinator(); !stopped) {
+        print_problem(terminal_, stopped.error().message);
+    }
+    print_problem(terminal_, "interrupted; run `ballast up` again to resume");
+    return kExitNo;
+}
+
+void Up::explain(const NodeWatch& node) {
+    print_problem(terminal_, fmt::format("{}: {}", node.name, describe(node)));
+    const auto folder = start_.folder().node(node.name);
+    if (!node.report || node.report->run_wanted()) {
+        const auto outcomes = processes_.run({{{start_.agent_binary(), "logs", "--node-dir",
+                                                folder.root, "--level", "WARN", "--tail", "1"}}},
+                                             [] { return false; });
+        const auto text = outcomes[0] && outcomes[0]->status == 0 ? trim(outcomes[0]->output) : "";
+        if (!text.empty()) {  // without the stack trace that may follow
+            terminal_.write_error(
+                fmt::format("    {}\n", printable(text.substr(0, text.find('\n')))));
+        }
+    }
+    if (node.init_status || !node.report) {
+        const auto log = node.init_status ? folder.init_log() : folder.agent_log();
+        terminal_.write_error("    see " + log.string() + "\n");
+    }
+}
+
+// Brokers serve without it: whatever it says, or does not, is no failure of `up`.
+void Up::hear_coordinator() {
+    const auto since = clock_.steady();
+    const auto answers = start_.await_coordinator();
+    const auto coordinator =
+        answers ? find_coordinator(start_.folder()) : std::unexpected(answers.error());
+    if (!coordinator) {
+        print_warning(
+            terminal_,
+            fmt::format("all nodes are ready, but the coordinator is not responding: {}; see {}",
+                        coordinator.error().message,
+                        start_.folder().coordinator().agent_log().string()));
+        return;
+    }
+    const auto verdict =
+        await_verdict(*coordinator, clock_, since + kFirstVerdict, [this] { return broken_off(); });
+    const bool is_well = verdict == "OK";
+    record("health", verdict);
+    announce(progress_line(terminal_, "health", is_well ? Colour::green : Colour::yellow, verdict,
+                           is_well ? seconds_text(clock_.steady() - since)
+                                   : fmt::format("run `ballast health{}` for details",
+                                                 name_option(start_.name()))) +
+             "\n");
+}
+
+int Up::finish(const WaitResult& result) {
+    const auto took = seconds_text(clock_.steady() - begin_);
+    if (result.verdict == Verdict::ready) {
+        (void)keep_cluster_id(start_.folder());  // a purge finds it later, too
+        record("bootstrap", bootstrap_of(start_.nodes()));
+        record("external_bootstrap", outside_bootstrap(start_.nodes(), start_.document()));
+        record("health", "UNKNOWN");
+        if (has_coordinator_) {
+            hear_coordinator();
+        }
+        announce(fmt::format("{} in {}\n", terminal_.paint(Colour::green, "ready"), took));
+        announce(next_steps_after_up(start_.name(), start_.nodes(), start_.document()));
+        return kExitDone;
+    }
+    for (const auto& node : result.nodes) {
+        if (!is_ready(node)) {
+            explain(node);
+        }
+    }
+    for (const auto& lost : start_.lost_nodes()) {
+        print_warning(terminal_,
+                      fmt::format("{}: its JVM (process {}) keeps running without a ballast-init; "
+                                  "run `ballast up` again when all other nodes are ready",
+                                  lost.identity.name, lost.jvm.process.pid));
+    }
+    const auto missing = std::ranges::count_if(result.nodes, std::not_fn(is_ready));
+    print_problem(
+        terminal_,
+        fmt::format("{} of {} nodes are not ready after {}; running nodes were left running",
+                    missing, result.nodes.size(), took));
+    if (const auto advice = downgrade_advice(start_.folder(), start_.document()); !advice.empty()) {
+        terminal_.write_error(suggest_for(start_.name(), advice) + "\n");
+    }
+    std::vector<std::string> stopped;
+    for (const auto& node : result.nodes) {
+        if (node.report && !node.report->run_wanted()) {
+            stopped.push_back(node.name);
+        }
+    }
+    if (!stopped.empty()) {
+        terminal_.failure().next =
+            fmt::format("ballast node start {}{}", join(stopped, " "), name_option(start_.name()));
+        terminal_.write_error(fmt::format("next: {}\n", terminal_.failure().next));
+    }
+    return result.verdict == Verdict::timed_out ? kExitTimedOut : kExitNo;
+}
+
+int Up::run() {
+    if (const int code = decide(); code != kExitDone) {
+        return code;
+    }
+    if (start_.starts() != 0) {
+        if (const int code = check_machine(); code != kExitDone) {
+            return code;
+        }
+        if (broken_off()) {
+            return leave_early();
+        }
+        if (const int code = make_and_start(); code != kExitDone) {
+            return code;
+        }
+    } else {
+        const bool has_stopped = std::ranges::any_of(start_.plan().nodes, [](const NodePlan& node) {
+            return node.action == NodeAction::leave_stopped;
+        });
+        announce(
+            has_stopped
+                ? "  nothing to start: `up` does not start nodes that were stopped on request\n"
+                : "  all nodes are already running\n");
+        if (const int code = renew_certificates(); code != kExitDone) {
+            return code;
+        }
+    }
+    if (const auto line = authorizer_warning(start_.folder(), start_.document()); !line.empty()) {
+        print_warning(terminal_, suggest_for(start_.name(), line));
+    }
+    for (const auto& line : ending_certificates(start_.folder(), clock_.wall())) {
+        print_warning(terminal_, line);
+    }
+    const auto coordinator = start_.start_coordinator();
+    has_coordinator_ = coordinator.has_value();
+    if (!coordinator) {
+        print_warning(terminal_, "cannot start the coordinator: " + coordinator.error().message);
+    }
+    return wait();
+}
+
+}  // namespace
+
+int run_up(const UpOptions& options, Terminal& terminal) {
+    ::umask(077);  // keys, data and logs of the nodes are nobody else's
+    auto folders = user_folders();
+    if (!folders) {
+        return print_error(terminal, folders.error());
+    }
+    return Up(options, *std::move(folders), terminal).run();
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,3 @@
+ballast_library(coordinator_pki
+  SOURCES authorities.cpp certificate_look.cpp certificates.cpp
+  DEPS ballast_coordinator_state ballast_tls)

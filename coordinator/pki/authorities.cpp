@@ -1,0 +1,103 @@
+#include "coordinator/pki/authorities.hpp"
+
+#include <fmt/format.h>
+#include <openssl/crypto.h>
+
+#include <algorithm>
+
+#include "common/tls/authority.hpp"
+#include "coordinator/pki/certificate_look.hpp"
+
+namespace ballast {
+namespace {
+
+// Of the new authority, until it signs.
+std::filesystem::path next_key(const ClusterFolder& folder) {
+    return folder.pki() / "next-ca.key";
+}
+
+std::vector<std::string> certificates_in(std::string_view text) {
+    constexpr std::string_view kBegin = "-----BEGIN CERTIFICATE-----";
+    std::vector<std::string> found;
+    for (auto at = text.find(kBegin); at != std::string_view::npos;) {
+        const auto next = text.find(kBegin, at + kBegin.size());
+        found.emplace_back(text.substr(at, next - at));
+        at = next;
+    }
+    return found;
+}
+
+Result<void> trust_a_new_one(const ClusterFolder& folder, const std::string& cluster, WallTime now,
+                             FileCalls& calls) {
+    // Another name than that of the old one: some clients find an authority by it alone.
+    TRY(const auto authority,
+        tls::Authority::create(fmt::format("{} {}", cluster, to_rfc3339(now))));
+    TRY(auto made, authority.credentials());
+    TRY(auto trusted, read_file(folder.ca_certificate()));
+    TRY_VOID(write_file_durably(next_key(folder), made.key, kPrivateFile, calls));
+    return write_file_durably(folder.ca_certificate(), trusted + made.certificate, kPrivateFile,
+                              calls);
+}
+
+}  // namespace
+
+Result<Authorities> read_authorities(const ClusterFolder& folder) {
+    TRY(const auto text, read_file(folder.ca_certificate()));
+    auto all = certificates_in(text);
+    if (all.empty()) {
+        return Authorities{.signing = text, .others = {}};  // what is wrong with it others say
+    }
+    auto key = read_file(folder.ca_key()).value_or("");
+    auto signing = std::ranges::find_if(all, [&](const std::string& one) {
+        const auto look = look_at_certificate(one, key, one);
+        return look && look->has_its_key;
+    });
+    OPENSSL_cleanse(key.data(), key.size());
+    signing = signing == all.end() ? all.begin() : signing;
+    Authorities found{.signing = std::move(*signing), .others = {}};
+    all.erase(signing);
+    found.others = std::move(all);
+    return found;
+}
+
+AuthorityStep next_authority_step(const ClusterFolder& folder) {
+    const auto authorities = read_authorities(folder);
+    std::error_code error;
+    return !authorities || authorities->others.empty()        ? AuthorityStep::trust
+           : std::filesystem::exists(next_key(folder), error) ? AuthorityStep::sign
+                                                              : AuthorityStep::forget;
+}
+
+Result<void> take_authority_step(const ClusterFolder& folder, const std::string& cluster,
+                                 WallTime now, FileCalls& calls) {
+    switch (next_authority_step(folder)) {
+        case AuthorityStep::trust:
+            return trust_a_new_one(folder, cluster, now, calls);
+        case AuthorityStep::sign:
+            return rename_durably(next_key(folder), folder.ca_key(), calls);
+        case AuthorityStep::forget: {
+            TRY(const auto authorities, read_authorities(folder));
+            return write_file_durably(folder.ca_certificate(), authorities.signing, kPrivateFile,
+                                      calls);
+        }
+    }
+    std::unreachable();
+}
+
+Result<tls::Credentials> credentials_of_next_authority(const ClusterFolder& folder) {
+    TRY(const auto authorities, read_authorities(folder));
+    TRY(auto key, read_file(next_key(folder)));
+    const auto authority = tls::Authority::load(authorities.others.back(), key);
+    OPENSSL_cleanse(key.data(), key.size());
+    return authority ? authority->issue({.name = "operator", .role = tls::Role::operator_})
+                     : std::unexpected(authority.error());
+}
+
+bool is_of_any(std::string_view certificate, const std::vector<std::string>& authorities) {
+    return std::ranges::any_of(authorities, [&](const std::string& authority) {
+        const auto look = look_at_certificate(certificate, "", authority);
+        return look && look->is_of_authority;
+    });
+}
+
+}  // namespace ballast

@@ -1,0 +1,56 @@
+#include "coordinator/pki/certificate_look.hpp"
+
+#include <openssl/err.h>
+#include <openssl/x509.h>
+#include <openssl/x509v3.h>
+#include <time.h>
+
+#include <algorithm>
+
+#include "common/tls/handles.hpp"
+
+namespace ballast {
+namespace {
+
+Result<WallTime> time_of(const ASN1_TIME* time) {
+    tm parts{};
+    if (ASN1_TIME_to_tm(time, &parts) != 1) {
+        return fail(ErrorKind::invalid, "the certificate has an invalid validity period");
+    }
+    return std::chrono::system_clock::from_time_t(::timegm(&parts));
+}
+
+}  // namespace
+
+Result<CertificateLook> look_at_certificate(std::string_view certificate, std::string_view key,
+                                            std::string_view authority) {
+    const auto leaf = tls::parse_certificate(certificate);
+    const auto issuer = tls::parse_certificate(authority);
+    const auto own = tls::parse_key(key);
+    if (!leaf) {
+        return fail(ErrorKind::invalid, "the data is not a PEM certificate");
+    }
+    CertificateLook look;
+    TRY(look.begins, time_of(X509_get0_notBefore(leaf.get())));
+    TRY(look.ends, time_of(X509_get0_notAfter(leaf.get())));
+    look.has_its_key = own && X509_check_private_key(leaf.get(), own.get()) == 1;
+    look.is_of_authority = issuer && X509_verify(leaf.get(), X509_get0_pubkey(issuer.get())) == 1;
+    ERR_clear_error();
+    return look;
+}
+
+bool has_names(std::string_view certificate, const std::vector<std::string>& names) {
+    const auto leaf = tls::parse_certificate(certificate);
+    return leaf && std::ranges::all_of(names, [&leaf](const std::string& name) {
+               return X509_check_host(leaf.get(), name.data(), name.size(), 0, nullptr) == 1 ||
+                      X509_check_ip_asc(leaf.get(), name.c_str(), 0) == 1;
+           });
+}
+
+bool is_renewal_due(const CertificateLook& certificate, WallTime now) {
+    const WallTime::duration least = std::chrono::days(60);
+    const auto third = (certificate.ends - certificate.begins) / 3;
+    return certificate.ends - now < std::max(least, third);
+}
+
+}  // namespace ballast

@@ -1,0 +1,29 @@
+// What a certificate in PEM says of itself, and whether its files belong together.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
+
+namespace ballast {
+
+struct CertificateLook {
+    WallTime begins;
+    WallTime ends;
+    bool has_its_key = false;  // false after a renewal that was broken off between the two files
+    bool is_of_authority = false;
+};
+// All three are PEM. Errors: invalid (the certificate is none).
+Result<CertificateLook> look_at_certificate(std::string_view certificate, std::string_view key,
+                                            std::string_view authority);
+
+// Whether it is good for all of these host names and IP addresses.
+bool has_names(std::string_view certificate, const std::vector<std::string>& names);
+
+// Early: less than a third of its life or 60 days are left. Pure.
+bool is_renewal_due(const CertificateLook& certificate, WallTime now);
+
+}  // namespace ballast

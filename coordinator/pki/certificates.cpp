@@ -1,0 +1,220 @@
+#include "coordinator/pki/certificates.hpp"
+
+#include <fmt/format.h>
+#include <openssl/crypto.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "common/base/files.hpp"
+#include "common/base/units.hpp"
+#include "common/document/listeners.hpp"
+#include "coordinator/pki/authorities.hpp"
+#include "coordinator/pki/certificate_look.hpp"
+
+namespace ballast {
+namespace {
+
+constexpr std::chrono::days kToldEarly{60};
+// Each client that trusts the old one has to hear of the new one: time for that.
+constexpr std::chrono::days kAuthorityToldEarly{365};
+
+bool is_there(const std::filesystem::path& file) {
+    std::error_code error;
+    return std::filesystem::exists(file, error);
+}
+
+// The key first: a certificate that is there always had its key.
+Result<void> write_pair(const tls::Credentials& made, const std::filesystem::path& certificate,
+                        const std::filesystem::path& key, FileCalls& calls) {
+    TRY_VOID(make_folders(certificate.parent_path(), kPrivateFolder));
+    TRY([[maybe_unused]] const bool changed,
+        update_file_durably(key, made.key, kPrivateFile, calls));
+    return write_file_durably(certificate, made.certificate, kPrivateFile, calls);
+}
+
+// A new authority makes every certificate of an older one worthless.
+Result<void> create_authority(const ClusterFolder& folder, const std::string& cluster,
+                              const std::vector<NodeIdentity>& nodes, FileCalls& calls) {
+    std::error_code ignored;
+    std::filesystem::remove(folder.operator_certificate(), ignored);
+    std::filesystem::remove(folder.coordinator().certificate(), ignored);
+    for (const auto& node : nodes) {
+        std::filesystem::remove(folder.node(node.name).certificate(), ignored);
+    }
+    TRY(const auto authority, tls::Authority::create(cluster));
+    TRY(const auto credentials, authority.credentials());
+    return write_pair(credentials, folder.ca_certificate(), folder.ca_key(), calls);
+}
+
+// Gives out certificates; reads the authority's key only when one is to be made.
+class Issuer {
+  public:
+    Issuer(const ClusterFolder& folder, Authorities authorities, WallTime ca_ends, WallTime now,
+           FileCalls& calls)
+        : folder_(folder),
+          authorities_(std::move(authorities)),
+          ca_ends_(ca_ends),
+          now_(now),
+          calls_(calls) {}
+
+    Result<void> ensure(tls::CertificateRequest request, const std::filesystem::path& certificate,
+                        const std::filesystem::path& key) {
+        const auto key_text = read_file(key);
+        const auto need = need_of(certificate, key_text, request.addresses);
+        if (need == Need::none) {
+            return {};
+        }
+        if (!authority_) {
+            auto loaded = load_authority(folder_);
+            // Who keeps the authority's key elsewhere renews by himself.
+            if (!loaded && need == Need::soon) {
+                return {};
+            }
+            TRY(authority_, std::move(loaded));
+        }
+        // Nothing that it signs is valid for longer than the authority itself.
+        request.valid_for = std::min(request.valid_for, left());
+        // For the same key, so that only one file changes: a node must never have half a pair.
+        request.key = need == Need::unfit ? std::string_view() : std::string_view(*key_text);
+        TRY(const auto made, authority_->issue(request));
+        ++made_;
+        return write_pair(made, certificate, key, calls_);
+    }
+
+    int made() const { return made_; }
+
+  private:
+    enum class Need : std::uint8_t { none, soon, now, unfit };  // unfit: there is no whole pair
+
+    const ClusterFolder& folder_;
+    Authorities authorities_;
+    WallTime ca_ends_;
+    WallTime now_;
+    FileCalls& calls_;
+    std::optional<tls::Authority> authority_;
+    int made_ = 0;
+
+    std::chrono::seconds left() const {
+        return std::chrono::duration_cast<std::chrono::seconds>(ca_ends_ - now_);
+    }
+
+    Need need_of(const std::filesystem::path& certificate, const Result<std::string>& key_text,
+                 const std::vector<std::string>& names) const {
+        const auto certificate_text = read_file(certificate);
+        if (!certificate_text || !key_text) {
+            return Need::unfit;
+        }
+        const auto look = look_at_certificate(*certificate_text, *key_text, authorities_.signing);
+        if (!look || !look->has_its_key) {
+            return Need::unfit;
+        }
+        if (!look->is_of_authority && is_of_any(*certificate_text, authorities_.others)) {
+            return Need::now;  // of the one that goes
+        }
+        // Else it is as long as the authority lasts already.
+        const bool gains = ca_ends_ - look->ends > std::chrono::days(1);
+        const bool is_due =
+            (gains && is_renewal_due(*look, now_)) || !has_names(*certificate_text, names);
+        const bool renews = look->is_of_authority && is_due;  // else it is a person's own
+        return !renews ? Need::none : look->ends <= now_ ? Need::now : Need::soon;
+    }
+};
+
+}  // namespace
+
+NodeNames names_for_clients(const document::Document& document,
+                            const std::vector<NodeIdentity>& nodes) {
+    NodeNames names;
+    for (const auto& listener : document.kafka.listeners) {
+        for (const auto& node : nodes) {
+            const auto told = listener.tls && node.role == Role::kafka
+                                  ? advertised_endpoint(listener, node.address, node.id)
+                                  : fail(ErrorKind::not_found, "");
+            if (told && told->host != node.address) {
+                names[node.name].push_back(told->host);
+            }
+        }
+    }
+    return names;
+}
+
+Result<int> ensure_certificates(const ClusterFolder& folder, const std::string& cluster,
+                                const std::vector<NodeIdentity>& nodes, WallTime now,
+                                FileCalls& calls, const std::string& coordinator_address,
+                                const NodeNames& more_names) {
+    if (!is_there(folder.ca_certificate())) {
+        TRY_VOID(create_authority(folder, cluster, nodes, calls));
+    }
+    TRY(const auto ca_certificate, read_file(folder.ca_certificate()));
+    TRY(auto authorities, read_authorities(folder));
+    TRY(const auto ca_ends, tls::not_after(authorities.signing));
+    Issuer issuer(folder, std::move(authorities), ca_ends, now, calls);
+    TRY_VOID(issuer.ensure({.name = "operator", .role = tls::Role::operator_},
+                           folder.operator_certificate(), folder.operator_key()));
+    const auto coordinator = folder.coordinator();
+    std::vector<std::string> names{"coordinator", "localhost"};
+    if (coordinator_address != "localhost") {
+        names.push_back(coordinator_address);
+    }
+    TRY_VOID(issuer.ensure(
+        {.name = "coordinator", .role = tls::Role::coordinator, .addresses = std::move(names)},
+        coordinator.certificate(), coordinator.key()));
+    TRY([[maybe_unused]] const bool updated,
+        update_file_durably(coordinator.ca_certificate(), ca_certificate, kPrivateFile, calls));
+    for (const auto& node : nodes) {
+        const auto files = folder.node(node.name);
+        std::vector<std::string> addresses{node.name, node.address};
+        if (const auto more = more_names.find(node.name); more != more_names.end()) {
+            addresses.insert(addresses.end(), more->second.begin(), more->second.end());
+        }
+        TRY_VOID(issuer.ensure(
+            {.name = node.name, .role = tls::Role::node, .addresses = std::move(addresses)},
+            files.certificate(), files.key()));
+        TRY([[maybe_unused]] const bool written,
+            update_file_durably(files.ca_certificate(), ca_certificate, kPrivateFile, calls));
+    }
+    return issuer.made();
+}
+
+Result<tls::Authority> load_authority(const ClusterFolder& folder) {
+    TRY(const auto authorities, read_authorities(folder));
+    TRY(auto key, read_file(folder.ca_key()));
+    auto authority = tls::Authority::load(authorities.signing, key);
+    OPENSSL_cleanse(key.data(), key.size());
+    return authority
+               ? std::move(authority)
+               : std::unexpected(in_context(std::move(authority).error(), folder.pki().string()));
+}
+
+std::vector<std::string> ending_certificates(const ClusterFolder& folder, WallTime now) {
+    struct Row {
+        const char* whose;
+        std::filesystem::path file;
+        std::chrono::days early;
+        std::string next;
+    };
+    const std::string renew =
+        "run `ballast up` to renew it, which also works while the cluster is running";
+    const Row rows[] = {
+        {"the cluster's CA certificate", folder.ca_certificate(), kAuthorityToldEarly,
+         "all certificates of the cluster expire with it; run `ballast certificates rotate --ca` "
+         "to rotate the CA without downtime"},
+        {"the operator's certificate", folder.operator_certificate(), kToldEarly, renew},
+        {"the coordinator's certificate", folder.coordinator().certificate(), kToldEarly, renew}};
+    std::vector<std::string> lines;
+    for (const auto& row : rows) {
+        const auto ends = tls::certificate_expiry(row.file);
+        if (!ends || *ends - now >= row.early) {
+            continue;  // what is missing or unreadable, `up` says
+        }
+        const auto left = std::chrono::duration_cast<std::chrono::seconds>(*ends - now);
+        lines.push_back(left.count() > 0 ? fmt::format("{} expires in {}: {}", row.whose,
+                                                       format_duration(left), row.next)
+                                         : fmt::format("{} expired {} ago: {}", row.whose,
+                                                       format_duration(-left), row.next));
+    }
+    return lines;
+}
+
+}  // namespace ballast

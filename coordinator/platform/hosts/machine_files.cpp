@@ -1,0 +1,191 @@
+#include "coordinator/platform/hosts/machine_files.hpp"
+
+#include <archive.h>
+#include <archive_entry.h>
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include <algorithm>
+#include <memory>
+
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/state/archive_writer.hpp"
+
+namespace ballast {
+namespace {
+
+constexpr const char* kRecord = "machine.json";
+constexpr std::size_t kMostFiles = 2000;
+constexpr la_int64_t kLargestFile = la_int64_t{16} << 20U;  // a journal
+
+struct FreeReader {
+    void operator()(archive* reader) const { archive_read_free(reader); }
+};
+
+Result<void> add_file(MachineFiles& files, const std::string& name,
+                      const std::filesystem::path& file) {
+    TRY(files[name], read_file(file));
+    return {};
+}
+
+Result<void> add_all(MachineFiles& files, const std::string& prefix,
+                     const std::filesystem::path& folder,
+                     std::initializer_list<const char*> names) {
+    for (const auto* name : names) {
+        TRY_VOID(add_file(files, prefix + name, folder / name));
+    }
+    return {};
+}
+
+std::string to_json_text(const MachineRecord& record) {
+    Json::Value root;
+    root["cluster"] = record.cluster;
+    root["machine"] = record.machine;
+    root["nodes"] = Json::Value(Json::arrayValue);
+    for (const auto& node : record.nodes) {
+        root["nodes"].append(node);
+    }
+    root["coordinator"] = record.coordinator;
+    return to_json(root, true) + "\n";
+}
+
+MachineFiles common_files(const MachineLayout& layout) {
+    return {{"cluster.yaml", document::to_yaml(layout.document)},
+            {"nodes.json", to_json(layout.cluster)}};
+}
+
+// "demo/keys/kafka-0/node.key" -> "keys/kafka-0/node.key"; empty where it would lead elsewhere.
+std::string below_first_folder(const std::string& path) {
+    const auto slash = path.find('/');
+    const auto rest = slash == std::string::npos ? "" : path.substr(slash + 1);
+    const std::filesystem::path relative(rest);
+    const bool leads_out =
+        relative.is_absolute() ||
+        std::ranges::any_of(relative, [](const auto& part) { return part == ".." || part == "."; });
+    return leads_out ? "" : rest;
+}
+
+}  // namespace
+
+Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const MachineLayout& layout,
+                                      const std::string& machine) {
+    const MachineRecord record{.cluster = layout.cluster.cluster,
+                               .machine = machine,
+                               .nodes = layout.nodes.at(machine),
+                               .coordinator = machine == layout.coordinator};
+    auto files = common_files(layout);
+    files[kRecord] = to_json_text(record);
+    for (const auto& name : record.nodes) {
+        const auto prefix = fmt::format("keys/{}/", name);
+        TRY_VOID(
+            add_all(files, prefix, folder.node(name).pki(), {"ca.crt", "node.crt", "node.key"}));
+        TRY_VOID(add_all(files, prefix, folder.pki(), {kReplicationPassword}));
+    }
+    if (record.coordinator) {
+        const auto coordinator = folder.coordinator();
+        const auto journal = coordinator.root / coordinator::kMovedJournal;
+        std::error_code error;
+        if (std::filesystem::exists(journal, error)) {
+            TRY_VOID(add_file(files, fmt::format("coordinator/{}", coordinator::kMovedJournal),
+                              journal));
+        }
+        TRY_VOID(add_all(files, "coordinator/", coordinator.root, {"coordinator.json", "token"}));
+        TRY_VOID(add_all(files, "coordinator/pki/", coordinator.pki(),
+                         {"ca.crt", "node.crt", "node.key"}));
+    }
+    return files;
+}
+
+Result<MachineFiles> files_of_operator(const ClusterFolder& folder, const MachineLayout& layout) {
+    auto files = common_files(layout);
+    TRY_VOID(add_file(files, folder.hosts().filename(), folder.hosts()));
+    TRY_VOID(add_all(files, "pki/", folder.pki(), {"ca.crt", "operator.crt", "operator.key"}));
+    TRY_VOID(
+        add_all(files, "coordinator/", folder.coordinator().root, {"coordinator.json", "token"}));
+    return files;
+}
+
+Result<void> write_machine_archive(const std::filesystem::path& file, const std::string& cluster,
+                                   const MachineFiles& files) {
+    std::error_code error;
+    std::filesystem::remove(file, error);
+    TRY(auto writer, ArchiveWriter::create(file, cluster));
+    const auto now = SystemClock().wall();
+    for (const auto& [name, content] : files) {
+        TRY_VOID(writer.add(name, content, now));
+    }
+    return writer.finish();
+}
+
+Result<MachineFiles> read_machine_archive(const std::filesystem::path& file) {
+    std::error_code error;
+    if (!std::filesystem::exists(file, error)) {
+        return fail(ErrorKind::not_found, file.string() + " does not exist");
+    }
+    const std::unique_ptr<archive, FreeReader> reader(archive_read_new());
+    archive_read_support_filter_gzip(reader.get());
+    archive_read_support_format_tar(reader.get());
+    const auto refuse = [&file](std::string_view why) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("{}: {}; expected a bundle created by `ballast nodes prepare`",
+                                file.string(), why));
+    };
+    if (archive_read_open_filename(reader.get(), file.c_str(), 1U << 16U) != ARCHIVE_OK) {
+        return refuse("the file cannot be read as .tar.gz");
+    }
+    MachineFiles files;
+    archive_entry* entry = nullptr;
+    int status = archive_read_next_header(reader.get(), &entry);
+    for (; status == ARCHIVE_OK; status = archive_read_next_header(reader.get(), &entry)) {
+        const char* path = archive_entry_pathname(entry);
+        const auto size = archive_entry_size(entry);
+        const auto name = below_first_folder(path == nullptr ? "" : path);
+        if (archive_entry_filetype(entry) != AE_IFREG || name.empty() || size > kLargestFile ||
+            files.size() == kMostFiles) {
+            return refuse(
+                fmt::format("it contains the unexpected entry '{}'", path == nullptr ? "" : path));
+        }
+        std::string content(static_cast<std::size_t>(size), '\0');
+        if (archive_read_data(reader.get(), content.data(), content.size()) != size) {
+            return refuse("the file is corrupt");
+        }
+        files[name] = std::move(content);
+    }
+    return status == ARCHIVE_EOF ? Result<MachineFiles>(std::move(files))
+                                 : refuse("the file is corrupt");
+}
+
+Result<document::Document> document_in(const MachineFiles& files) {
+    const auto text = files.find("cluster.yaml");
+    const auto document =
+        document::read_accepted(text == files.end() ? "" : text->second, "cluster.yaml");
+    return document ? Result<document::Document>(*document)
+                    : fail(ErrorKind::invalid, document::to_lines(document.error()));
+}
+
+Result<ClusterNodes> cluster_in(const MachineFiles& files) {
+    const auto text = files.find("nodes.json");
+    return parse_cluster_nodes(text == files.end() ? "" : text->second);
+}
+
+Result<MachineRecord> record_in(const MachineFiles& files) {
+    const auto text = files.find(kRecord);
+    if (text == files.end()) {
+        return fail(ErrorKind::invalid,
+                    "the archive has no machine.json, so it is not a host bundle");
+    }
+    TRY(const auto root, parse_json(text->second));
+    const JsonView view(root);
+    MachineRecord record;
+    TRY(record.cluster, view.string("cluster"));
+    TRY(record.machine, view.string("machine"));
+    TRY(record.nodes, view.strings("nodes"));
+    TRY(record.coordinator, view.boolean_or("coordinator", false));
+    return record;
+}
+
+}  // namespace ballast

@@ -1,0 +1,52 @@
+// That a cluster has been born, for whoever comes later: ConfigMap NAME-born. A ZooKeeper server
+// that finds its volume empty may only then begin a new ensemble when nothing of the old one is
+// left. Pure.
+#pragma once
+
+#include <json/value.h>
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "coordinator/model/cluster_view.hpp"
+#include "coordinator/platform/kubernetes/cluster_files.hpp"
+
+namespace ballast::coordinator {
+
+// UIDs: a volume claim that was deleted and made again is another one.
+using VolumeClaims = std::set<std::string>;
+
+// Brokers that joined and have no part of the replicas yet.
+struct NewBrokers {
+    std::string wish;  // the chart's version that they came with
+    std::vector<std::string> names;
+};
+
+struct BirthMark {
+    VolumeClaims claims;  // of all nodes; none: the mark is being taken back
+    // What the cluster is; a document without a name: the mark has none.
+    ClusterFiles files;
+    NewBrokers joined = {};
+};
+
+// The data of the ConfigMap. Agents take a `claims` that is not empty for a birth. Errors: invalid.
+Result<BirthMark> read_birth_mark(const Json::Value& config_map);
+Json::Value to_data(const BirthMark& mark);
+// Of a part alone.
+Json::Value to_data(const document::Document& document);
+Json::Value to_data(const NewBrokers& joined);
+Json::Value to_data(const ClusterFiles& files, const NewBrokers& joined);
+
+enum class BirthStep : std::uint8_t { none, write, take_back };
+
+// `own` of the claims in `present` are the cluster's; `serves`: a majority of its ZooKeepers does.
+BirthStep next_birth_step(const std::optional<BirthMark>& mark, const VolumeClaims& present,
+                          const VolumeClaims& own, bool serves);
+
+bool has_quorum(const ClusterView& view);
+
+}  // namespace ballast::coordinator

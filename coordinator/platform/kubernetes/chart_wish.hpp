@@ -1,0 +1,43 @@
+// The chart's document is the wish: where the cluster runs by another one, an operation begins that
+// applies it, once for each version of the chart's ConfigMap. What takes a person's word waits.
+#pragma once
+
+#include <boost/asio/awaitable.hpp>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "common/base/clock.hpp"
+#include "common/document/document.hpp"
+#include "coordinator/platform/kubernetes/time_window.hpp"
+#include "coordinator/platform/platform.hpp"
+
+namespace ballast::coordinator {
+
+class ChartWish {
+  public:
+    // Nothing begins outside of the window; none: it always may.
+    explicit ChartWish(std::optional<TimeWindow> window) : window_(std::move(window)) {}
+
+    // What a person should know of it; called again and again.
+    boost::asio::awaitable<std::optional<Notice>> look(document::Document present,
+                                                       document::Document wanted,
+                                                       std::string version,
+                                                       const Platform::Coordinator& coordinator);
+
+  private:
+    std::optional<TimeWindow> window_;
+    std::string asked_;  // the revisions that were compared last
+    SteadyTime asked_at_{};
+    std::optional<Notice> notice_;  // what came of it
+};
+
+// What is to be said while changes may not begin. Pure.
+std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,
+                               const std::string& differences, WallTime now);
+
+// What is to be said of an operation for the wish, or of its refusal. Pure.
+std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,
+                                 WallTime now);
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,91 @@
+#include "coordinator/platform/kubernetes/cluster_files.hpp"
+
+#include <fmt/format.h>
+
+#include "common/base/files.hpp"
+#include "common/cluster/roles.hpp"
+#include "common/document/migration.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+constexpr const char* kDocumentFile = "cluster.yaml";
+constexpr const char* kNodesFile = "nodes.json";
+
+Result<void> check_name(const std::string& name, const std::string& cluster,
+                        const std::string& file) {
+    return name == cluster
+               ? Result<void>()
+               : fail(ErrorKind::invalid, fmt::format("{}: the cluster name is {}, but must be {}",
+                                                      file, name, cluster));
+}
+
+}  // namespace
+
+Result<ClusterFiles> read_cluster_files(const std::filesystem::path& folder,
+                                        const std::string& cluster, const ClusterFiles* accepted) {
+    TRY(const auto document, read_file(folder / kDocumentFile));
+    TRY(const auto nodes, read_file(folder / kNodesFile));
+    return parse_cluster_files(document, nodes, folder.string(), cluster, accepted);
+}
+
+Result<ClusterFiles> parse_cluster_files(const std::string& document, const std::string& nodes_text,
+                                         const std::string& place, const std::string& cluster,
+                                         const ClusterFiles* accepted) {
+    const auto document_file = place + "/" + kDocumentFile;
+    const auto nodes_file = place + "/" + kNodesFile;
+    ClusterFiles files;
+    // Unlike a person's file, the chart may bring controllers to a cluster that has ZooKeeper.
+    const auto known = accepted == nullptr ? document::Document{}
+                                           : with_replicas(accepted->document, Role::controller, 1);
+    auto reading = document::read(document, document_file, accepted == nullptr ? nullptr : &known);
+    if (!reading) {
+        return fail(ErrorKind::invalid, document::to_lines(reading.error()));
+    }
+    files.document = std::move(reading->document);
+    TRY_VOID(check_name(files.document.name, cluster, document_file));
+    auto nodes = parse_cluster_nodes(nodes_text);
+    if (!nodes) {
+        return std::unexpected(in_context(std::move(nodes).error(), nodes_file));
+    }
+    files.nodes = *std::move(nodes);
+    TRY_VOID(check_name(files.nodes.cluster, cluster, nodes_file));
+    if (files.nodes.coordinator.empty()) {
+        return fail(
+            ErrorKind::invalid,
+            fmt::format(
+                "{}: /coordinator is missing; it must be the name of the coordinator's Service",
+                nodes_file));
+    }
+    return files;
+}
+
+ClusterNodes settle(const ClusterNodes& born, const ClusterNodes& wanted) {
+    ClusterNodes cluster = wanted;
+    cluster.nodes = born.nodes;
+    cluster.cluster_id = born.cluster_id;
+    cluster.voting_brokers = born.voting_brokers;
+    for (auto& node : cluster.nodes) {
+        if (const auto* const now = wanted.named(node.name)) {
+            node = *now;
+        }
+    }
+    return cluster;
+}
+
+ClusterFiles with_nodes_of(Role role, const ClusterFiles& present, const ClusterNodes& wanted) {
+    auto files = present;
+    files.nodes.nodes.clear();
+    for (const auto each : kAllRoles) {
+        for (const auto& node : each == role ? wanted.nodes : present.nodes.nodes) {
+            if (node.role == each) {
+                files.nodes.nodes.push_back(node);
+            }
+        }
+    }
+    files.document =
+        with_replicas(present.document, role, static_cast<int>(wanted.of_role(role).size()));
+    return files;
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,35 @@
+// How many pods a cluster's StatefulSets have. The chart leaves that out, since a smaller number
+// deletes pods at once: it writes its wish beside it. Pure.
+#pragma once
+
+#include <json/forwards.h>
+
+#include <optional>
+#include <string>
+
+#include "common/base/result.hpp"
+#include "common/cluster/node_identity.hpp"
+
+namespace ballast::coordinator {
+
+// As the chart names the one with the nodes of this role.
+std::string set_name(const std::string& cluster, Role role);
+
+struct NodeSet {
+    Role role = Role::kafka;
+    int wanted = 0;  // annotation ballast.dev/replicas
+    int pods = 1;    // spec.replicas; 1 where it is absent
+};
+
+// Errors: invalid: the annotation is missing, or no number.
+Result<NodeSet> read_node_set(Role role, const Json::Value& stateful_set);
+
+struct SetChange {
+    std::optional<int> pods;  // to be set
+    std::string undone;       // what somebody else had set; empty: nothing
+};
+
+// `members`: nodes of this role in the cluster that was born; 0: it was not.
+SetChange plan_node_set(const NodeSet& set, int members);
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,304 @@
+#include "coordinator/platform/kubernetes/pod_keeper.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/cluster/roles.hpp"
+#include "coordinator/platform/kubernetes/volume_sizes.hpp"
+
+namespace ballast::coordinator {
+
+namespace net = boost::asio;
+
+namespace {
+
+constexpr std::chrono::milliseconds kPeriod{2000};
+constexpr std::chrono::milliseconds kSoon{200};  // while the chart is being installed
+constexpr std::chrono::seconds kClaimsPeriod{30};
+
+int count(const ClusterNodes& cluster, Role role) {
+    return static_cast<int>(std::ranges::count(cluster.nodes, role, &ClusterNode::role));
+}
+
+std::string uid_of(const Json::Value& object) {
+    return object["metadata"]["uid"].asString();
+}
+
+bool has_same_nodes(const ClusterNodes& one, const ClusterNodes& other) {
+    return std::ranges::equal(one.nodes, other.nodes, {}, &ClusterNode::name, &ClusterNode::name);
+}
+
+bool is_ready(const Json::Value& pod) {
+    const auto& conditions = pod["status"]["conditions"];
+    return std::ranges::any_of(conditions, [](const Json::Value& condition) {
+        return condition["type"] == "Ready" && condition["status"] == "True";
+    });
+}
+
+}  // namespace
+
+net::awaitable<Result<void>> PodKeeper::begin() {
+    CO_TRY_VOID(co_await read_mark());
+    if (mark_) {
+        CO_TRY(const auto found, co_await claims());
+        if (next_birth_step(mark_, found.present, found.own, false) == BirthStep::take_back) {
+            CO_TRY_VOID(co_await take_mark_back(found.own, mark_->files));
+        }
+    }
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<std::chrono::milliseconds>> PodKeeper::look(
+    const ClusterFiles& files, const Platform::Coordinator& coordinator) {
+    if (auto known = mark_) {
+        CO_TRY_VOID(co_await read_mark());
+        if (!mark_) {
+            mark_ = std::move(known);  // somebody deleted it: it is written again below
+        } else if (!mark_->claims.empty() && !has_same_nodes(mark_->files.nodes, files.nodes)) {
+            coordinator.start_anew("the nodes of the cluster have changed");
+            co_return kPeriod;
+        }
+    }
+    bool all_there = true;
+    for (const auto role : kAllRoles) {
+        CO_TRY(const bool is_there, co_await look_at_set(role, coordinator));
+        all_there = all_there && (is_there || count(files.nodes, role) == 0);
+    }
+    CO_TRY_VOID(co_await look_at_birth(files, coordinator));
+    co_return all_there ? kPeriod : kSoon;
+}
+
+net::awaitable<Result<bool>> PodKeeper::look_at_set(Role role,
+                                                    const Platform::Coordinator& coordinator) {
+    const auto name = set_name(cluster_, role);
+    const auto object = co_await api_.ask({.resource = kStatefulSets, .name = name});
+    if (!object && object.error().kind == ErrorKind::not_found) {
+        sets_.erase(role);
+        co_return false;
+    }
+    if (!object) {
+        co_return std::unexpected(object.error());
+    }
+    sets_[role] = *object;
+    CO_TRY(const auto set, read_node_set(role, *object));
+    const int members = mark_ ? count(mark_->files.nodes, role) : 0;
+    // The first pod of a role that the cluster has not yet would find no certificate.
+    const auto change = mark_ && members == 0
+                            ? plan_node_set({.role = role, .wanted = 0, .pods = set.pods}, 0)
+                            : plan_node_set(set, members);
+    if (change.pods) {
+        CO_TRY_VOID(co_await set_pods(role, *change.pods));
+    }
+    const bool grows = role == Role::controller
+                           ? set.pods < members
+                           : role == Role::kafka && mark_ && !mark_->joined.names.empty();
+    if (!change.undone.empty() && !grows) {
+        coordinator.tell(change.undone);
+    }
+    co_return true;
+}
+
+net::awaitable<Result<void>> PodKeeper::set_pods(Role role, int count) {
+    Json::Value scale;
+    scale["spec"]["replicas"] = count;
+    CO_TRY([[maybe_unused]] const auto scaled, co_await api_.ask({.verb = KubernetesVerb::patch,
+                                                                  .resource = kScale,
+                                                                  .name = set_name(cluster_, role),
+                                                                  .body = std::move(scale)}));
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<void>> PodKeeper::resize(ClusterFiles files, NewBrokers joined) {
+    CO_TRY_VOID(co_await change_mark(to_data(files, joined)));
+    for (const auto role : kAllRoles) {
+        // The chart itself deletes the StatefulSet of a role that goes altogether.
+        if (const auto left = count(files.nodes, role);
+            left > 0 && left < count(mark_->files.nodes, role)) {
+            CO_TRY_VOID(co_await set_pods(role, left));
+        }
+    }
+    co_return Result<void>{};
+}
+
+bool PodKeeper::has_sets_for(const ClusterNodes& cluster) const {
+    return std::ranges::all_of(cluster.nodes, [&](const ClusterNode& node) {
+        const auto set = sets_.find(node.role);
+        return count(mark_->files.nodes, node.role) > 0 ||
+               (set != sets_.end() && set->second["spec"]["replicas"] == 0 &&
+                set->second["status"]["replicas"].asInt() == 0);
+    });
+}
+
+net::awaitable<Result<void>> PodKeeper::forget_joined() {
+    CO_TRY_VOID(co_await change_mark(to_data(NewBrokers{})));
+    mark_->joined = {};
+    co_return Result<void>{};
+}
+
+// Of a mark that is there.
+net::awaitable<Result<void>> PodKeeper::change_mark(Json::Value data) {
+    Json::Value change;
+    change["data"] = std::move(data);
+    CO_TRY([[maybe_unused]] const auto changed, co_await api_.ask({.verb = KubernetesVerb::patch,
+                                                                   .resource = kConfigMaps,
+                                                                   .name = mark_of(cluster_),
+                                                                   .body = std::move(change)}));
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<void>> PodKeeper::look_at_birth(const ClusterFiles& files,
+                                                      const Platform::Coordinator& coordinator) {
+    const auto now = SystemClock().steady();
+    const bool serves = has_quorum(coordinator.view());
+    if (mark_ ? now - claims_seen_ < kClaimsPeriod : !serves) {
+        co_return Result<void>{};
+    }
+    CO_TRY(const auto found, co_await claims());
+    claims_seen_ = now;
+    CO_TRY_VOID(co_await grow(found.own_objects, coordinator));
+    switch (next_birth_step(mark_, found.present, found.own, serves)) {
+        case BirthStep::none:
+            if (mark_) {  // somebody may have deleted it
+                co_return co_await keep_mark(
+                    {.claims = mark_->claims, .files = files, .joined = mark_->joined});
+            }
+            break;
+        case BirthStep::write:
+            co_return co_await keep_mark({.claims = found.own,
+                                          .files = files,
+                                          .joined = mark_ ? mark_->joined : NewBrokers()});
+        case BirthStep::take_back:
+            CO_TRY_VOID(co_await take_mark_back(found.own, files));
+            if (!mark_) {
+                coordinator.start_anew(
+                    "all volumes of the cluster are gone, so a new cluster can be bootstrapped");
+            }
+            break;
+    }
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<void>> PodKeeper::grow(std::vector<Json::Value> claims,
+                                             const Platform::Coordinator& coordinator) {
+    for (const auto& claim : claims) {
+        const auto name = claim["metadata"]["name"].asString();
+        const auto role = parse_role(claim["metadata"]["labels"][kComponentLabel].asString());
+        const auto size = role ? size_to_grow_to(sets_[*role], claim) : std::nullopt;
+        if (!size || not_growing_.contains(name)) {
+            continue;
+        }
+        Json::Value change;
+        change["spec"]["resources"]["requests"]["storage"] = *size;
+        const auto grown = co_await api_.ask({.verb = KubernetesVerb::patch,
+                                              .resource = kVolumeClaims,
+                                              .name = name,
+                                              .body = std::move(change)});
+        if (!grown && grown.error().kind != ErrorKind::refused) {
+            co_return std::unexpected(grown.error());
+        }
+        if (!grown) {
+            not_growing_.insert(name);
+        }
+        coordinator.tell(
+            grown ? fmt::format("expanding {} to {}", name, *size)
+                  : fmt::format("cannot expand {} to {}: {}", name, *size, grown.error().message));
+    }
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<PodKeeper::Claims>> PodKeeper::claims() const {
+    CO_TRY(const auto list,
+           co_await api_.ask({.verb = KubernetesVerb::list, .resource = kVolumeClaims}));
+    Claims claims;
+    for (const auto& claim : list["items"]) {
+        claims.present.insert(uid_of(claim));
+        if (claim["metadata"]["labels"][kInstanceLabel].asString() == cluster_) {
+            claims.own.insert(uid_of(claim));
+            claims.own_objects.push_back(claim);
+        }
+    }
+    co_return claims;
+}
+
+net::awaitable<Result<void>> PodKeeper::read_mark() {
+    const auto object = co_await api_.ask({.resource = kConfigMaps, .name = mark_of(cluster_)});
+    if (!object && object.error().kind == ErrorKind::not_found) {
+        mark_.reset();
+        co_return Result<void>{};
+    }
+    if (!object) {
+        co_return std::unexpected(object.error());
+    }
+    CO_TRY(mark_, read_birth_mark(*object));
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<void>> PodKeeper::keep_mark(BirthMark mark) {
+    auto object = new_config_map(cluster_, mark_of(cluster_));
+    object["data"] = to_data(mark);
+    auto change = object;
+    if (mark_ && !mark_->files.document.name.empty()) {
+        // An operation may have written another one at this moment.
+        for (const auto& name : to_data(mark.files.document).getMemberNames()) {
+            change["data"].removeMember(name);
+        }
+    }
+    auto kept = co_await api_.ask({.verb = KubernetesVerb::patch,
+                                   .resource = kConfigMaps,
+                                   .name = mark_of(cluster_),
+                                   .body = std::move(change)});
+    if (!kept && kept.error().kind == ErrorKind::not_found) {
+        kept = co_await api_.ask(
+            {.verb = KubernetesVerb::create, .resource = kConfigMaps, .body = std::move(object)});
+    }
+    if (!kept && kept.error().code == kConflict) {
+        co_return co_await read_mark();  // another coordinator's
+    }
+    if (!kept) {
+        co_return std::unexpected(kept.error());
+    }
+    mark_ = std::move(mark);
+    co_return Result<void>{};
+}
+
+// Servers that started before have read it and wait for data that is gone: they start anew. Broken
+// off at any step, the next coordinator finds a mark without claims and does all of it again. Where
+// a server serves, its volumes were replaced one by one, and the mark is for the new ones.
+net::awaitable<Result<void>> PodKeeper::take_mark_back(VolumeClaims own, ClusterFiles files) {
+    const auto* const keepers =
+        files.nodes.cluster_id.empty() ? "=zookeeper" : " in (kafka,controller)";
+    CO_TRY(const auto pods,
+           co_await api_.ask(
+               {.verb = KubernetesVerb::list,
+                .resource = kPods,
+                .query = {{"labelSelector", fmt::format("{}={},{}{}", kInstanceLabel, cluster_,
+                                                        kComponentLabel, keepers)}}}));
+    if (std::ranges::any_of(pods["items"], is_ready)) {
+        co_return co_await keep_mark(
+            {.claims = std::move(own), .files = std::move(files), .joined = mark_->joined});
+    }
+    Json::Value nothing;
+    nothing["data"]["claims"] = "";
+    CO_TRY([[maybe_unused]] const auto emptied, co_await api_.ask({.verb = KubernetesVerb::patch,
+                                                                   .resource = kConfigMaps,
+                                                                   .name = mark_of(cluster_),
+                                                                   .body = std::move(nothing)}));
+    for (const auto& pod : pods["items"]) {
+        const auto removed = co_await api_.ask({.verb = KubernetesVerb::remove,
+                                                .resource = kPods,
+                                                .name = pod["metadata"]["name"].asString()});
+        if (!removed && removed.error().kind != ErrorKind::not_found) {
+            co_return std::unexpected(removed.error());
+        }
+    }
+    const auto removed = co_await api_.ask(
+        {.verb = KubernetesVerb::remove, .resource = kConfigMaps, .name = mark_of(cluster_)});
+    if (!removed && removed.error().kind != ErrorKind::not_found) {
+        co_return std::unexpected(removed.error());
+    }
+    mark_.reset();
+    co_return Result<void>{};
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,84 @@
+// Keeps what Kubernetes knows of a cluster's pods as it must be: how many there are, and that the
+// cluster has been born.
+#pragma once
+
+#include <boost/asio/awaitable.hpp>
+#include <chrono>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/base/clock.hpp"
+#include "common/base/result.hpp"
+#include "coordinator/platform/kubernetes/birth_mark.hpp"
+#include "coordinator/platform/kubernetes/cluster_files.hpp"
+#include "coordinator/platform/kubernetes/kubernetes_api.hpp"
+#include "coordinator/platform/kubernetes/node_sets.hpp"
+#include "coordinator/platform/platform.hpp"
+
+namespace ballast::coordinator {
+
+// The ConfigMap that is the mark.
+inline std::string mark_of(const std::string& cluster) {
+    return cluster + "-born";
+}
+
+// Each call is awaited before the next. Errors: as KubernetesApi::ask().
+class PodKeeper {
+  public:
+    PodKeeper(KubernetesApi api, std::string cluster)
+        : api_(std::move(api)), cluster_(std::move(cluster)) {}
+
+    // Reads the mark, and takes it back where all volumes are gone.
+    boost::asio::awaitable<Result<void>> begin();
+
+    // What the cluster is; null: it was not born.
+    const ClusterFiles* born() const { return mark_ ? &mark_->files : nullptr; }
+    // Null: the same.
+    const NewBrokers* joined() const { return mark_ ? &mark_->joined : nullptr; }
+
+    // Changes what is not as it must be for a cluster that is as `files` say. When to look again.
+    // Another list of nodes in the mark is for a coordinator that starts anew.
+    boost::asio::awaitable<Result<std::chrono::milliseconds>> look(
+        const ClusterFiles& files, const Platform::Coordinator& coordinator);
+
+    // The cluster has other nodes from now on: at once. Pods of those that left end, and new ones
+    // wait for a coordinator that has certificates for them.
+    boost::asio::awaitable<Result<void>> resize(ClusterFiles files, NewBrokers joined);
+    // The chart's StatefulSets for these nodes are there, and no pod has begun before its time.
+    bool has_sets_for(const ClusterNodes& cluster) const;
+    // They have their part.
+    boost::asio::awaitable<Result<void>> forget_joined();
+
+  private:
+    struct Claims {
+        VolumeClaims present;
+        VolumeClaims own;
+        std::vector<Json::Value> own_objects;
+    };
+    KubernetesApi api_;
+    std::string cluster_;
+    std::optional<BirthMark> mark_;
+    SteadyTime claims_seen_;
+    std::map<Role, Json::Value> sets_;   // as they were seen last
+    std::set<std::string> not_growing_;  // claims whose StorageClass cannot do that
+
+    boost::asio::awaitable<Result<Claims>> claims() const;
+    boost::asio::awaitable<Result<void>> read_mark();
+    boost::asio::awaitable<Result<void>> keep_mark(BirthMark mark);
+    boost::asio::awaitable<Result<void>> change_mark(Json::Value data);
+    boost::asio::awaitable<Result<void>> set_pods(Role role, int count);
+    boost::asio::awaitable<Result<void>> take_mark_back(VolumeClaims own, ClusterFiles files);
+    boost::asio::awaitable<Result<void>> look_at_birth(const ClusterFiles& files,
+                                                       const Platform::Coordinator& coordinator);
+    boost::asio::awaitable<Result<void>> grow(std::vector<Json::Value> claims,
+                                              const Platform::Coordinator& coordinator);
+    // False: the StatefulSet is not there yet.
+    boost::asio::awaitable<Result<bool>> look_at_set(Role role,
+                                                     const Platform::Coordinator& coordinator);
+};
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,119 @@
+#include "coordinator/platform/kubernetes/quorum_number.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "coordinator/plan/ensemble.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/migration.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+QuorumStep first_controllers_come(const ClusterFiles& present, const ClusterFiles& wanted,
+                                  const ClusterView& view) {
+    const auto plan = plan_migration(present.document, view, MigrationGoal::kraft);
+    if (!plan.refused.empty() || view.kafka.cluster_id.empty()) {
+        return {.waits = plan.refused.empty() ? "no broker reports the cluster ID"
+                                              : plan.refused.front().message};
+    }
+    auto files = with_nodes_of(Role::controller, present, wanted.nodes);
+    files.document.controllers.jvm = wanted.document.controllers.jvm;
+    files.document.controllers.memory = wanted.document.controllers.memory;
+    files.nodes.cluster_id = view.kafka.cluster_id;
+    return {.files = std::move(files)};
+}
+
+QuorumStep migration_ends(const ClusterFiles& present, const ClusterFiles& wanted,
+                          const ClusterView& view) {
+    const bool goes_back = has_zookeeper(wanted.document);
+    const auto& phase = goes_back ? document::kReverted : document::kFinalized;
+    const bool is_over =
+        present.document.controllers.migration == phase.name &&
+        std::ranges::all_of(nodes_of(view, goes_back ? Role::kafka : Role::controller),
+                            [&](const NodeView* node) { return runs_in_phase(*node, phase); });
+    if (!is_over) {
+        return {.waits = fmt::format("run `ballast migrate {}` first",
+                                     goes_back ? "revert" : "finalize")};
+    }
+    auto files =
+        with_nodes_of(goes_back ? Role::controller : Role::zookeeper, present, wanted.nodes);
+    if (goes_back) {
+        files.nodes.cluster_id.clear();
+    }
+    return {.files = std::move(files)};
+}
+
+QuorumStep voters_change(const ClusterFiles& present, const ClusterFiles& wanted,
+                         const ClusterView& view) {
+    const bool differs =
+        present.document.controllers.replicas != wanted.document.controllers.replicas;
+    if (!has_fresh_quorum(view)) {
+        return {.waits = differs ? "the leader of the controller quorum is not responding" : ""};
+    }
+    Work leave{.kind = OperationKind::remove_votes};
+    Work join{.kind = OperationKind::add_votes};
+    for (const auto* const node : nodes_of(view, Role::controller)) {
+        const bool stays = wanted.nodes.named(node->name) != nullptr;
+        const bool votes = find_voter(view, node->id) != nullptr;
+        if (stays ? !votes && node->ready : votes) {
+            (stays ? join : leave).options.nodes.push_back(node->name);
+        }
+    }
+    for (const auto& work : {join, leave}) {
+        if (!work.options.nodes.empty()) {
+            return {.votes = work};
+        }
+    }
+    return differs ? QuorumStep{.files = with_nodes_of(Role::controller, present, wanted.nodes)}
+                   : QuorumStep{};
+}
+
+}  // namespace
+
+QuorumStep next_quorum_step(const ClusterFiles& present, const ClusterFiles& wanted,
+                            const ClusterView& view) {
+    const auto& is = present.document;
+    const auto& wish = wanted.document;
+    if (is_migrating(is)) {
+        return is_migrating(wish) ? QuorumStep{} : migration_ends(present, wanted, view);
+    }
+    if (has_zookeeper(is)) {
+        return is_migrating(wish) ? first_controllers_come(present, wanted, view) : QuorumStep{};
+    }
+    return is.controllers.replicas > 0 && wish.controllers.replicas > 0
+               ? voters_change(present, wanted, view)
+               : QuorumStep{};
+}
+
+boost::asio::awaitable<std::optional<Notice>> take_quorum_step(
+    QuorumStep step, PodKeeper& keeper, const Platform::Coordinator& coordinator) {
+    if (coordinator.is_busy()) {
+        co_return std::nullopt;
+    }
+    if (step.votes) {
+        const auto begun = co_await coordinator.begin({.work = *std::move(step.votes)});
+        step.waits = begun ? "" : begun.error().message;
+    } else if (step.files && keeper.has_sets_for(step.files->nodes)) {
+        const auto document = step.files->document;
+        if (const auto resized = co_await keeper.resize(*std::move(step.files), *keeper.joined());
+            !resized) {
+            co_return Notice{.code = "KUBERNETES_REFUSES", .message = resized.error().message};
+        }
+        coordinator.tell(fmt::format("the cluster now has {} controllers and {} ZooKeeper servers",
+                                     document.controllers.replicas, document.zookeeper.replicas));
+        co_await coordinator.offer(document::to_yaml(document));
+    }
+    if (step.waits.empty()) {
+        co_return std::nullopt;
+    }
+    co_return Notice{
+        .code = "DOCUMENT_NOT_APPLIED",
+        .message =
+            "the chart's numbers of controllers and ZooKeeper servers are not applied yet: " +
+            step.waits,
+        .next_step = "resolve this, or revert the change with `helm upgrade`"};
+}
+
+}  // namespace ballast::coordinator

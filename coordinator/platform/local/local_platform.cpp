@@ -1,0 +1,148 @@
+#include "coordinator/platform/local/local_platform.hpp"
+
+#include <fmt/format.h>
+
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <cstdio>
+#include <utility>
+
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/net/await.hpp"
+#include "common/net/blocking.hpp"
+#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+#include "coordinator/state/revisions.hpp"
+#include "coordinator/store/kept_inventories.hpp"
+#include "coordinator/store/sqlite_journal.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+constexpr std::chrono::seconds kLook{2};
+
+class LocalPlatform final : public Platform {
+  public:
+    explicit LocalPlatform(std::filesystem::path folder)
+        : folder_(std::move(folder)), inventories_(folder_ / "inventories") {}
+
+    Result<void> prepare() override {
+        known_ = read_file(identity()).value_or("");
+        return {};
+    }
+
+    // A damaged journal is put aside: what is under way is seen at the agents, and their epochs
+    // are, too.
+    Result<Journal> open_journal() override {
+        const auto file = folder_ / "operations.db";
+        auto journal = open_sound(file);
+        if (journal) {
+            TRY_VOID(take_moved(*journal));
+            return journal;
+        }
+        if (journal.error().code != "JOURNAL_DAMAGED") {
+            return journal;
+        }
+        const auto aside =
+            fmt::format("{}.damaged-{}", file.string(), to_rfc3339(SystemClock().wall()));
+        fmt::print(stderr, "{}; the file was moved to {}\n", journal.error().message, aside);
+        std::error_code failed;
+        std::filesystem::rename(file, aside, failed);
+        std::filesystem::rename(file.string() + "-wal", aside + "-wal", failed);
+        return open_sound(file);
+    }
+
+    // The list of nodes is read at a start; a cluster on machines of its own gets another one.
+    boost::asio::awaitable<void> attend(Coordinator coordinator) override {
+        boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
+        for (;;) {
+            pause.expires_after(kLook);
+            (void)co_await pause.async_wait(kAwait);
+            const auto now = co_await run_blocking(coordinator.disk,
+                                                   [file = identity()] { return read_file(file); });
+            if (now && *now != known_) {
+                coordinator.start_anew("the list of nodes has changed");
+                co_return;
+            }
+        }
+    }
+
+    boost::asio::awaitable<Result<bool>> replace(std::string, Preparing) override {
+        co_return false;
+    }
+
+    Result<document::Document> document() override { return read_cluster_document(cluster()); }
+
+    Result<void> may_apply(const document::Document& /*wanted*/) override { return {}; }
+
+    Result<void> accept_document(const document::Document& document,
+                                 const RevisionNote& note) override {
+        return change_document(cluster(), document, note);
+    }
+
+    Result<std::vector<Revision>> revisions() override { return read_revisions(cluster()); }
+
+    Result<void> keep_inventory(const std::string& operation, const std::string& text) override {
+        return inventories_.keep(operation, text);
+    }
+
+    Result<std::string> inventory_before(const std::string& operation) override {
+        return inventories_.read(operation);
+    }
+
+    boost::asio::awaitable<Result<std::string>> rack_of(std::string) override {
+        co_return fail(ErrorKind::not_found,
+                       "the racks of this cluster are set in its cluster configuration");
+    }
+
+  private:
+    std::filesystem::path folder_;
+    KeptInventories inventories_;
+    std::string known_;  // coordinator.json as it was read
+
+    ClusterFolder cluster() const { return {folder_.parent_path()}; }
+    std::filesystem::path identity() const { return folder_ / "coordinator.json"; }
+
+    // What the coordinator before this one left on another machine.
+    Result<void> take_moved(Journal& journal) {
+        const auto file = folder_ / kMovedJournal;
+        const auto text = read_file(file);
+        if (!text) {
+            return text.error().kind == ErrorKind::not_found ? Result<void>()
+                                                             : std::unexpected(text.error());
+        }
+        const auto moved = read_kept_operations(*text);
+        if (!moved) {
+            return std::unexpected(in_context(moved.error(), file.string()));
+        }
+        TRY(const auto root, parse_json(*text, {.bytes = std::size_t{16} << 20U}));
+        // This precedes take_over(), which saves the epoch, so that it is repeated after a crash.
+        TRY(const auto settings, JsonView(root).string_or("live_settings", ""));
+        if (!settings.empty() && moved->epoch > journal.kept.epoch) {
+            TRY_VOID(inventories_.keep(kLiveSettings, settings));
+        }
+        TRY_VOID(take_over(*journal.store, journal.kept, *moved));
+        TRY_VOID(take_revisions(cluster(), root));
+        TRY(journal.kept, journal.store->load());
+        std::error_code ignored;  // it is as old as the journal from now on
+        std::filesystem::remove(file, ignored);
+        return {};
+    }
+
+    static Result<Journal> open_sound(const std::filesystem::path& file) {
+        Journal journal;
+        TRY(journal.store, coordinator::open_journal(file));
+        TRY(journal.kept, journal.store->load());
+        return journal;
+    }
+};
+
+}  // namespace
+
+std::unique_ptr<Platform> make_local_platform(std::filesystem::path folder) {
+    return std::make_unique<LocalPlatform>(std::move(folder));
+}
+
+}  // namespace ballast::coordinator

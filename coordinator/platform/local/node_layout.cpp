@@ -1,0 +1,130 @@
+#include "coordinator/platform/local/node_layout.hpp"
+
+#include <fmt/format.h>
+#include <linux/magic.h>
+#include <pwd.h>
+#include <sys/stat.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdlib>
+#include <string_view>
+
+#include "common/base/files.hpp"
+#include "common/cluster/roles.hpp"
+#include "common/document/members.hpp"
+#include "coordinator/platform/local/addresses.hpp"
+
+namespace ballast {
+namespace {
+
+bool is_private_memory(const std::filesystem::path& folder) {
+    struct stat status{};
+    struct statfs kind{};
+    return ::lstat(folder.c_str(), &status) == 0 && S_ISDIR(status.st_mode) &&
+           status.st_uid == ::getuid() && (status.st_mode & 077) == 0 &&
+           ::statfs(folder.c_str(), &kind) == 0 &&
+           (kind.f_type == TMPFS_MAGIC || kind.f_type == RAMFS_MAGIC);
+}
+
+}  // namespace
+
+std::string node_name(Role role, int id) {
+    return fmt::format("{}-{}", to_string(role), id);
+}
+
+int first_controllers(int brokers) {
+    constexpr int kControllers = 3;
+    return brokers < kControllers ? 1 : kControllers;
+}
+
+std::vector<NodeIdentity> lay_out_nodes(const document::Document& document,
+                                        const LayoutInput& input) {
+    std::vector<ZooKeeperPeer> peers;
+    for (int id = 1; id <= document.zookeeper.replicas; ++id) {
+        peers.push_back({id, node_address(input.block, Role::zookeeper, id)});
+    }
+    const auto members = [&](Role role, int count) {
+        std::vector<KafkaQuorum::Member> all;
+        for (const int id : ids_of(document, role)) {
+            if (std::ssize(all) < count) {
+                all.push_back({id, node_address(input.block, role, id)});
+            }
+        }
+        return all;
+    };
+    const int own_nodes = document.controllers.replicas;
+    KafkaQuorum quorum;
+    if (!has_zookeeper(document) || own_nodes > 0) {
+        quorum = {.cluster_id = input.quorum.cluster_id,
+                  .controllers = own_nodes > 0 ? members(Role::controller, own_nodes)
+                                               : members(Role::kafka, input.quorum.controllers),
+                  .brokers = members(Role::kafka, document.kafka.replicas)};
+    }
+    std::vector<NodeIdentity> nodes;
+    const auto add = [&](Role role, int id, const std::filesystem::path& java) {
+        NodeIdentity node;
+        node.cluster = document.name;
+        node.role = role;
+        node.id = id;
+        node.name = node_name(role, id);
+        node.address = node_address(input.block, role, id);
+        node.kafka_home = input.kafka_home;
+        node.java_home = java;
+        node.zookeepers = peers;
+        node.quorum = runs_kafka(role) ? quorum : KafkaQuorum{};
+        node.birth = role == Role::controller ? !input.quorum.are_born : input.birth;
+        node.archive_dir = input.archives;
+        node.secrets_dir = input.secrets / node.name;
+        nodes.push_back(std::move(node));
+    };
+    for (int id = 1; id <= document.zookeeper.replicas; ++id) {
+        add(Role::zookeeper, id, input.zookeeper_java);
+    }
+    for (int i = 0; i < own_nodes; ++i) {
+        add(Role::controller, kRoles[Role::controller].first_id + i, input.controller_java);
+    }
+    for (const int id : ids_of(document, Role::kafka)) {
+        add(Role::kafka, id, input.kafka_java);
+    }
+    return nodes;
+}
+
+bool outlives_logins(const std::filesystem::path& runtime,
+                     const std::filesystem::path& lingering_users) {
+    if (!runtime.string().starts_with("/run/user/")) {
+        return true;
+    }
+    const auto* const user = ::getpwuid(::getuid());
+    std::error_code error;
+    return user != nullptr && std::filesystem::exists(lingering_users / user->pw_name, error);
+}
+
+std::string secrets_leaf(const std::string& cluster, int block) {
+    return fmt::format("{}-{}", cluster, block);
+}
+
+Result<std::filesystem::path> secrets_folder(const std::string& cluster, int block) {
+    const auto leaf = secrets_leaf(cluster, block);
+    const char* runtime = std::getenv("XDG_RUNTIME_DIR");
+    // Brokers are told of it as ${dir:FOLDER:agent.jaas}.
+    if (runtime != nullptr && *runtime == '/' &&
+        std::string_view(runtime).find_first_of(":}") == std::string_view::npos &&
+        is_private_memory(runtime) && outlives_logins(runtime)) {
+        return std::filesystem::path(runtime) / "ballast" / leaf;
+    }
+    const std::filesystem::path shared = fmt::format("/dev/shm/ballast-{}", ::getuid());
+    if (::mkdir(shared.c_str(), 0700) != 0 && errno != EEXIST) {
+        return std::unexpected(system_error("cannot create " + shared.string(), errno));
+    }
+    if (!is_private_memory(shared)) {
+        return fail(ErrorKind::io,
+                    shared.string() +
+                        " is not an in-memory directory with mode 0700 that you own: remove it, or "
+                        "set XDG_RUNTIME_DIR to a tmpfs directory");
+    }
+    return shared / leaf;
+}
+
+}  // namespace ballast

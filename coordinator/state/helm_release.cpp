@@ -1,0 +1,120 @@
+#include "coordinator/state/helm_release.hpp"
+
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+
+namespace ballast {
+namespace {
+
+std::filesystem::path release_file(const ClusterFolder& folder) {
+    return folder.root / "release.json";
+}
+
+Result<HelmRelease> parse_release(std::string_view text) {
+    TRY(const auto root, parse_json(text));
+    const JsonView view(root);
+    HelmRelease release;
+    TRY(release.name, view.string("release"));
+    TRY(release.name_space, view.string("namespace"));
+    return release;
+}
+
+std::string helm_command(const HelmRelease& release, LocalCommand command) {
+    const auto& [name, name_space] = release;
+    switch (command) {
+        case LocalCommand::up:
+            return fmt::format("change it with `helm upgrade {} CHART -n {}`", name, name_space);
+        case LocalCommand::down:
+            return fmt::format("stop it with `helm uninstall {} -n {}`, which keeps its volumes",
+                               name, name_space);
+        case LocalCommand::purge:
+            return fmt::format(
+                "stop it with `helm uninstall {0} -n {1}`, then permanently delete its data with "
+                "`kubectl delete pvc -n {1} -l app.kubernetes.io/instance={0}`",
+                name, name_space);
+        case LocalCommand::scale:
+            return fmt::format(
+                "change the number of brokers with `helm upgrade {} CHART -n {} --set "
+                "kafka.replicas=N`, or the number of controllers with controllers.replicas; the "
+                "number of ZooKeeper servers cannot be changed yet",
+                name, name_space);
+    }
+    return {};
+}
+
+std::string machines_command(const std::string& name, LocalCommand command) {
+    switch (command) {
+        case LocalCommand::up:
+            return "to change it, create new host bundles with `ballast nodes prepare`, then run "
+                   "`ballast node install` on each host";
+        case LocalCommand::down:
+            return fmt::format(
+                "to stop it, run `systemctl disable --now 'ballast-{}-*'` on each host, and stop "
+                "ZooKeeper last",
+                name);
+        case LocalCommand::purge:
+            return fmt::format(
+                "stop it on each host, then delete its directory there (by default "
+                "/var/lib/ballast/{})",
+                name);
+        case LocalCommand::scale:
+            break;  // makes their archives
+    }
+    return {};
+}
+
+}  // namespace
+
+bool is_on_machines(const ClusterFolder& folder) {
+    std::error_code error;
+    return std::filesystem::exists(folder.hosts(), error);
+}
+
+bool runs_elsewhere(const ClusterFolder& folder) {
+    return is_on_machines(folder) || read_release(folder).value_or(std::nullopt).has_value();
+}
+
+Result<void> write_release(const ClusterFolder& folder, const HelmRelease& release) {
+    Json::Value root;
+    root["release"] = release.name;
+    root["namespace"] = release.name_space;
+    TRY([[maybe_unused]] const bool written,
+        update_file_durably(release_file(folder), to_json(root) + "\n", kPrivateFile));
+    return {};
+}
+
+Result<std::optional<HelmRelease>> read_release(const ClusterFolder& folder) {
+    const auto text = read_file(release_file(folder));
+    if (!text && text.error().kind == ErrorKind::not_found) {
+        return std::nullopt;
+    }
+    auto release = text ? parse_release(*text) : std::unexpected(text.error());
+    if (!release) {
+        return std::unexpected(
+            in_context(std::move(release).error(), release_file(folder).string()));
+    }
+    return *std::move(release);
+}
+
+Result<void> check_is_local(const ClusterFolder& folder, LocalCommand command) {
+    if (is_on_machines(folder)) {
+        const auto name = folder.root.filename().string();
+        return fail(ErrorKind::refused,
+                    fmt::format("cluster {} runs on dedicated hosts: {}", name,
+                                machines_command(name, command)),
+                    "RUNS_ON_MACHINES");
+    }
+    TRY(const auto release, read_release(folder));
+    if (!release) {
+        return {};
+    }
+    return fail(ErrorKind::refused,
+                fmt::format("cluster {} runs in Kubernetes: {}", release->name,
+                            helm_command(*release, command)),
+                "RUNS_IN_KUBERNETES");
+}
+
+}  // namespace ballast

@@ -1,0 +1,36 @@
+// A cluster in Kubernetes, seen from its coordinator's pod: its Helm release says what it is, and
+// Kubernetes starts and stops it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "common/base/result.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+
+namespace ballast {
+
+struct HelmRelease {
+    std::string name;
+    std::string name_space;
+};
+
+// Durable when it returns. Errors: io.
+Result<void> write_release(const ClusterFolder& folder, const HelmRelease& release);
+
+// Empty where this machine runs the cluster. Errors: invalid, io.
+Result<std::optional<HelmRelease>> read_release(const ClusterFolder& folder);
+
+// Whether it has machines of its own, those of hosts.yaml.
+bool is_on_machines(const ClusterFolder& folder);
+
+// Whether others start its nodes: Kubernetes, or the machines of hosts.yaml.
+bool runs_elsewhere(const ClusterFolder& folder);
+
+enum class LocalCommand : std::uint8_t { up, down, purge, scale };
+
+// Errors: refused where others start the nodes, with what does it there.
+Result<void> check_is_local(const ClusterFolder& folder, LocalCommand command);
+
+}  // namespace ballast
