@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/args.hpp"
 #include "coordinator/cli/frame/completion.hpp"
 #include "coordinator/cli/frame/help.hpp"

@@ -14,7 +14,6 @@
 namespace ballast {
 namespace {
 
-constexpr mode_t kPrivate = 0600;
 
 std::unexpected<Error> exists_already(const std::filesystem::path& file) {
     return fail(ErrorKind::refused,
@@ -88,7 +87,7 @@ Result<void> ArchiveWriter::add(const std::string& name, std::string_view conten
     archive_entry_set_pathname(entry.get(), (state_->folder + "/" + name).c_str());
     archive_entry_set_size(entry.get(), static_cast<la_int64_t>(content.size()));
     archive_entry_set_filetype(entry.get(), AE_IFREG);
-    archive_entry_set_perm(entry.get(), kPrivate);
+    archive_entry_set_perm(entry.get(), kPrivateFile);
     archive_entry_set_mtime(entry.get(), std::chrono::system_clock::to_time_t(time), 0);
     archive* writer = state_->writer.get();
     if (archive_write_header(writer, entry.get()) != ARCHIVE_OK ||

@@ -13,10 +13,9 @@
 namespace ballast {
 namespace {
 
-constexpr mode_t kPrivate = 0600;
 
 Result<int> open_lock(const std::filesystem::path& file) {
-    const int fd = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, kPrivate);
+    const int fd = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, kPrivateFile);
     if (fd < 0) {
         return std::unexpected(system_error("cannot open " + file.string(), errno));
     }

@@ -7,7 +7,8 @@
 
 #include "coordinator/cli/client/asked_brokers.hpp"
 #include "coordinator/cli/client/broker_agents.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

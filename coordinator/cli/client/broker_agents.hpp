@@ -5,7 +5,8 @@
 
 #include "common/base/result.hpp"
 #include "coordinator/cli/client/asked_brokers.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

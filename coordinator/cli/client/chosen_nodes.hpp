@@ -6,7 +6,8 @@
 
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

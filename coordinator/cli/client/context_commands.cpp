@@ -8,7 +8,7 @@
 #include <cstdlib>
 
 #include "coordinator/cli/client/contexts.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"

@@ -2,7 +2,7 @@
 
 #include "common/cluster/plugins.hpp"
 #include "common/document/document.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/config/document_check.hpp"
 #include "coordinator/cli/config/render_files.hpp"
 #include "coordinator/cli/output/answer.hpp"

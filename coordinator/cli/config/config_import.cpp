@@ -7,7 +7,7 @@
 #include "common/base/properties.hpp"
 #include "common/base/utf8.hpp"
 #include "common/document/document.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/config/broker_import.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/output/display_width.hpp"

@@ -4,7 +4,8 @@
 #include <json/forwards.h>
 
 #include "common/document/document.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

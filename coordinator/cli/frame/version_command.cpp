@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 
 #include "common/base/version.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 
 namespace ballast::cli {

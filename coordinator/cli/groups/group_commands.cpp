@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "coordinator/cli/client/broker_agents.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/groups/group_changes.hpp"
 #include "coordinator/cli/groups/group_output.hpp"
 #include "coordinator/cli/groups/group_reader.hpp"

@@ -4,7 +4,7 @@
 
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/install/machine_install.hpp"
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"

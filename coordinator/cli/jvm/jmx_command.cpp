@@ -8,7 +8,7 @@
 #include "common/http/target.hpp"
 #include "coordinator/cli/client/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/jvm/bean_page.hpp"
 #include "coordinator/cli/jvm/bean_words.hpp"
 #include "coordinator/cli/output/answer.hpp"

@@ -6,7 +6,7 @@
 
 #include "coordinator/cli/client/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/jvm/broker_loggers.hpp"
 #include "coordinator/cli/jvm/log_level_words.hpp"
 #include "coordinator/cli/jvm/logger_output.hpp"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "common/base/result.hpp"
-#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/logs/line_pattern.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 

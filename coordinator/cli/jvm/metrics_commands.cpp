@@ -8,7 +8,7 @@
 #include "common/yaml/yaml.hpp"
 #include "coordinator/cli/client/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/jvm/metric_samples.hpp"
 #include "coordinator/cli/jvm/rule_check_page.hpp"
 #include "coordinator/cli/output/answer.hpp"

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/logs/agent_log_source.hpp"
 #include "coordinator/cli/logs/event_file_source.hpp"
 #include "coordinator/cli/logs/event_line.hpp"

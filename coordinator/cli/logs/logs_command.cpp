@@ -5,7 +5,7 @@
 
 #include "common/jvm_options/blind_options.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/logs/agent_log_source.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/logs/offline_log_source.hpp"

@@ -10,7 +10,7 @@
 #include "common/base/files.hpp"
 #include "coordinator/cli/client/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
 #include "coordinator/cli/node/node_result.hpp"

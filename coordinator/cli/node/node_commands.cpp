@@ -7,7 +7,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/broker_agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/groups/group_reader.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/topics/topic_client.hpp"

@@ -8,7 +8,7 @@
 #include "coordinator/cli/client/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/orders.hpp"

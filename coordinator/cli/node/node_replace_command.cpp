@@ -13,7 +13,7 @@
 #include "coordinator/cli/client/agents.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/node/lost_replicas.hpp"
 #include "coordinator/cli/node/unclean_election.hpp"

@@ -10,7 +10,8 @@
 #include <string>
 
 #include "common/base/clock.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

@@ -6,8 +6,9 @@
 #include <string_view>
 
 #include "coordinator/cli/client/coordinator_client.hpp"
-#include "coordinator/cli/commands.hpp"
-#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {

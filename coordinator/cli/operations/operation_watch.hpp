@@ -10,7 +10,8 @@
 
 #include "common/base/result.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 

@@ -8,7 +8,7 @@
 #include <cstddef>
 
 #include "common/base/text.hpp"
-#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 
 namespace ballast::cli {
 namespace {

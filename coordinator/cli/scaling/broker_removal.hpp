@@ -6,7 +6,8 @@
 
 #include "common/base/result.hpp"
 #include "common/document/document.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 

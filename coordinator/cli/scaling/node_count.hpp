@@ -4,7 +4,8 @@
 #include <functional>
 
 #include "common/document/members.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

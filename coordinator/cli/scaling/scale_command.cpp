@@ -9,7 +9,7 @@
 #include "common/cluster/roles.hpp"
 #include "common/document/migration.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/install/machine_departures.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"

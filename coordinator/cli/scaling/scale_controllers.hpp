@@ -2,7 +2,8 @@
 #pragma once
 
 #include "common/document/document.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

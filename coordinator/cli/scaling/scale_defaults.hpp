@@ -3,7 +3,8 @@
 
 #include <optional>
 
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

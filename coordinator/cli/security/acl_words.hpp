@@ -8,7 +8,7 @@
 
 #include "common/base/result.hpp"
 #include "common/kafka/acls.hpp"
-#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 
 namespace ballast::cli {
 

@@ -5,7 +5,7 @@
 
 #include "common/kafka/client_quotas.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"

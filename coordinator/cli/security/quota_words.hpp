@@ -7,7 +7,7 @@
 
 #include "common/base/result.hpp"
 #include "common/kafka/client_quotas.hpp"
-#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 
 namespace ballast::cli {

@@ -6,7 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/cli/security/user_accounts.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 

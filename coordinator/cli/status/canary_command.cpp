@@ -4,7 +4,7 @@
 #include "common/judge/judge.hpp"
 #include "coordinator/cli/client/broker_access.hpp"
 #include "coordinator/cli/client/cluster_status.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "common/judge/judge.hpp"
-#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {

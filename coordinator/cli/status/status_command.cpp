@@ -6,7 +6,7 @@
 #include "coordinator/cli/client/agents.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"

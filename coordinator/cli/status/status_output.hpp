@@ -4,7 +4,7 @@
 #include <string>
 
 #include "coordinator/cli/client/cluster_status.hpp"
-#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 

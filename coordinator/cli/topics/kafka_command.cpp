@@ -19,7 +19,7 @@
 #include "coordinator/cli/client/broker_access.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/cluster_status.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/topics/kafka_tools.hpp"
 #include "coordinator/platform/local/java_home.hpp"

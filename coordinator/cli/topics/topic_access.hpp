@@ -3,7 +3,8 @@
 
 #include <string>
 
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/cli/topics/topic_change.hpp"
 #include "coordinator/cli/topics/topic_client.hpp"
 

@@ -9,7 +9,7 @@
 
 #include "common/base/result.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
-#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/topics/topic_client.hpp"
 
 namespace ballast::cli {

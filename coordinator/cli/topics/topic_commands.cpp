@@ -4,7 +4,7 @@
 
 #include "common/http/target.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"

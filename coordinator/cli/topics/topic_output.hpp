@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "common/kafka/metadata.hpp"
-#include "coordinator/cli/frame/args.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/cli/topics/topic_client.hpp"
 

@@ -1,4 +1,4 @@
-#include "coordinator/cli/commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 
 #include <fcntl.h>
 #include <fmt/ranges.h>

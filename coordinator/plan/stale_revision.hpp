@@ -6,7 +6,7 @@
 
 #include "common/document/document.hpp"
 
-namespace ballast::cli {
+namespace ballast::coordinator {
 
 // `history` has every revision from the base of `wanted` to the current one, oldest first, and is
 // not empty. Returns the latest change to each key that applying `wanted` would undo or overwrite.
@@ -14,4 +14,4 @@ namespace ballast::cli {
 std::vector<std::string> overwritten_changes(const std::vector<document::Document>& history,
                                              const document::Document& wanted);
 
-}  // namespace ballast::cli
+}  // namespace ballast::coordinator

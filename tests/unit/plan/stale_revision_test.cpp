@@ -1,9 +1,9 @@
-#include "coordinator/cli/config/stale_revision.hpp"
+#include "coordinator/plan/stale_revision.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace ballast::cli {
+namespace ballast::coordinator {
 namespace {
 
 document::Document configured_with(std::map<std::string, std::string> config) {
@@ -42,4 +42,4 @@ TEST(StaleRevision, ARollbackCountsAsANewerChange) {
 }
 
 }  // namespace
-}  // namespace ballast::cli
+}  // namespace ballast::coordinator

@@ -1,8 +1,8 @@
-#include "coordinator/cli/config/stale_revision.hpp"
+#include "coordinator/plan/stale_revision.hpp"
 
 #include <set>
 
-namespace ballast::cli {
+namespace ballast::coordinator {
 
 std::vector<std::string> overwritten_changes(const std::vector<document::Document>& history,
                                              const document::Document& wanted) {
@@ -21,4 +21,4 @@ std::vector<std::string> overwritten_changes(const std::vector<document::Documen
     return changes;
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast::coordinator

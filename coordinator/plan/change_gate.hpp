@@ -1,0 +1,22 @@
+// The confirmations that every change of the cluster configuration needs, however it arrives. Pure.
+#pragma once
+
+#include "common/base/result.hpp"
+#include "coordinator/plan/document_change.hpp"
+
+namespace ballast::coordinator {
+
+inline constexpr const char* kMayLoseRecords = "MAY_LOSE_RECORDS";
+inline constexpr const char* kLessSecurity = "LESS_SECURITY";
+
+// The risks that the requester has accepted.
+struct Confirmations {
+    bool loss = false;
+    bool less_security = false;
+};
+
+// Errors: refused, with one of the codes above. The message lists the differences concerned; the
+// caller adds how to confirm them.
+Result<void> check_confirmed(const DocumentChange& change, Confirmations given);
+
+}  // namespace ballast::coordinator
