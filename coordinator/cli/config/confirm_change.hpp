@@ -1,0 +1,27 @@
+// The questions that a command asks before a risky change of the cluster configuration.
+#pragma once
+
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "coordinator/cli/frame/command_table.hpp"
+#include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/plan/change_gate.hpp"
+
+namespace ballast::cli {
+
+struct ConfirmFlags {
+    bool yes = false;
+    bool allow_less_security = false;
+};
+
+// --allow-less-security and --yes (-y), in this order.
+std::vector<OptionSpec> confirm_options();
+ConfirmFlags read_confirm_flags(const Reader& read);
+
+// Only its flag confirms weaker security. A possible loss of records can also be confirmed at a
+// prompt. Errors: refused; the message names the flags that confirm the change.
+Result<coordinator::Confirmations> confirm_change(bool may_lose, bool less_secure,
+                                                  ConfirmFlags flags, Terminal& terminal);
+
+}  // namespace ballast::cli
