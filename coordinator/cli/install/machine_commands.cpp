@@ -9,7 +9,6 @@
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"
 #include "coordinator/cli/output/errors.hpp"
-#include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -42,13 +41,10 @@ Json::Value installed_result(const InstalledMachine& made) {
     return out;
 }
 
-}  // namespace
-
-int run_nodes_prepare(const NodesPrepareOptions& options, const ClusterChoice& choice,
-                      Terminal& terminal) {
-    const auto made = prepare_machines({.document = options.document,
-                                        .hosts = options.hosts,
-                                        .output = options.output,
+int run_nodes_prepare(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto made = prepare_machines({.document = read.all_arguments().at(0),
+                                        .hosts = read.all_arguments().at(1),
+                                        .output = read.text("output").value_or(""),
                                         .name = choice.name,
                                         .dir = choice.dir,
                                         .check_empty = release_brokers});
@@ -67,8 +63,7 @@ int run_nodes_prepare(const NodesPrepareOptions& options, const ClusterChoice& c
     return 0;
 }
 
-int run_coordinator_move(const CoordinatorMoveOptions& options, const ClusterChoice& choice,
-                         Terminal& terminal) {
+int run_coordinator_move(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto folder = find_cluster(choice.name, choice.dir);
     if (!folder) {
         return report_error(terminal, folder.error());
@@ -83,12 +78,12 @@ int run_coordinator_move(const CoordinatorMoveOptions& options, const ClusterCho
     const auto in_force = document_in_force(choice);  // its machine may be lost
     const auto made =
         prepare_machines({.document = folder->document(),
-                          .hosts = options.hosts,
-                          .output = options.output,
+                          .hosts = read.all_arguments().at(1),
+                          .output = read.text("output").value_or(""),
                           .name = {},
                           .dir = folder->root,
-                          .coordinator = options.machine,
-                          .without_journal = options.without_journal,
+                          .coordinator = read.argument(),
+                          .without_journal = read.flag("without-journal"),
                           .decided = in_force ? std::optional(*in_force) : std::nullopt});
     if (!made) {
         return report_error(terminal, made.error());
@@ -99,16 +94,15 @@ int run_coordinator_move(const CoordinatorMoveOptions& options, const ClusterCho
         "\nTo move the coordinator, run `ballast node install ARCHIVE` first on its current host, "
         "then on {}, then on the other hosts.\nOn other operator workstations, run: ballast "
         "context add {} --archive {}\n",
-        options.machine, made->layout.cluster.cluster, made->archives.back().filename().string()));
+        read.argument(), made->layout.cluster.cluster, made->archives.back().filename().string()));
     return 0;
 }
 
-int run_node_install(const NodeInstallOptions& options, const ClusterChoice& choice,
-                     Terminal& terminal) {
-    const auto made = install_machine({.archive = options.archive,
-                                       .user = options.user,
-                                       .kafka_home = options.kafka_home,
-                                       .java_home = options.java_home,
+int run_node_install(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto made = install_machine({.archive = read.argument(),
+                                       .user = read.text("user").value_or(""),
+                                       .kafka_home = read.text("kafka-home").value_or(""),
+                                       .java_home = read.text("java-home").value_or(""),
                                        .dir = choice.dir});
     if (!made) {
         return report_error(terminal, made.error());
@@ -121,6 +115,107 @@ int run_node_install(const NodeInstallOptions& options, const ClusterChoice& cho
             "command again after each reboot.\n");
     }
     return 0;
+}
+
+CommandSpec nodes_prepare_spec() {
+    return {
+        .path = "nodes prepare",
+        .run = run_nodes_prepare,
+        .summary = "Create the host bundles for a multi-host cluster",
+        .text =
+            "Assigns the nodes of the cluster configuration to the hosts in HOSTS, and creates "
+            "their keys and certificates. It writes one bundle for each host, and an operator "
+            "bundle for managing the cluster from other workstations. The private key of the "
+            "cluster's CA stays on this host.\nAfter you change HOSTS, run the command again. It "
+            "keeps all existing keys and creates only what is new.",
+        .arguments =
+            {{.value = value(ValueKind::file, "FILE"),
+              .help = "The cluster configuration, such as cluster.yaml"},
+             {.value = value(ValueKind::file, "HOSTS"),
+              .help =
+                  "The hosts file, in the form hosts: {a: {address: kafka-a.example}, b: ...}"}},
+        .options = {{.name = "output",
+                     .value = value(ValueKind::folder, "DIR"),
+                     .help = "Directory for the bundles (default: the current directory)"},
+                    result_output("output-format")},
+        .examples = {{"ballast nodes prepare cluster.yaml hosts.yaml",
+                      "Write the bundles to the current directory"}},
+        .exit_codes = {
+            {0, "the bundles were written"},
+            {1, "the cluster configuration is invalid, or a file could not be read or written"},
+            {2, "HOSTS is invalid or does not match the cluster configuration"},
+            {4, "refused: the change is not allowed for a cluster that already has data"}}};
+}
+
+CommandSpec node_install_spec() {
+    return {
+        .path = "node install",
+        .run = run_node_install,
+        .summary = "Install a host bundle and start its nodes",
+        .text =
+            "Run this command on the host that the bundle was created for. It installs systemd "
+            "units that supervise the nodes and start them at boot. On a host without systemd, it "
+            "starts the nodes directly, and you must run it again after each reboot.\nInstalling a "
+            "newer bundle updates the files without restarting nodes, and stops nodes that were "
+            "removed from the cluster.",
+        .arguments = {{.value = value(ValueKind::file, "ARCHIVE"),
+                       .help = "The host bundle CLUSTER-HOST.tar.gz from `ballast nodes prepare`"}},
+        .options = {{.name = "user",
+                     .value = value(ValueKind::text, "USER"),
+                     .help = "User that the nodes run as (default: the current user)"},
+                    {.name = "kafka-home",
+                     .value = value(ValueKind::folder, "DIR"),
+                     .help = "Kafka installation directory (default: that of the package "
+                             "ballast-kafka-VERSION)"},
+                    {.name = "java-home",
+                     .value = value(ValueKind::folder, "DIR"),
+                     .help = "Java installation directory (default: found in the same way as by "
+                             "`ballast up`)"},
+                    result_output()},
+        .examples = {{"sudo ballast node install demo-a.tar.gz --user kafka",
+                      "Install the bundle of host a and run its nodes as user kafka"}},
+        .exit_codes = {{0, "the bundle is installed, and its nodes were started"},
+                       {1, "Java, Kafka or a required file is missing"},
+                       {4,
+                        "refused: the directory belongs to another host, root or systemd is "
+                        "required, a node cannot join, or a removed broker still has partitions"}}};
+}
+
+CommandSpec coordinator_move_spec() {
+    return {.path = "coordinator move",
+            .run = run_coordinator_move,
+            .summary = "Move the coordinator to another host",
+            .text =
+                "Sets `coordinator:` in HOSTS and recreates the bundles, as `ballast nodes "
+                "prepare` does. The coordinator and its operation journal move when you install "
+                "the bundles: first on its current host, then on the new one. The nodes keep "
+                "running. Do not start an operation until the move is complete.",
+            .arguments = {{.value = value(ValueKind::text, "HOST"),
+                           .help = "The new host, as named in HOSTS"},
+                          {.value = value(ValueKind::file, "HOSTS"),
+                           .help = "The hosts file, such as hosts.yaml"}},
+            .options = {{.name = "output",
+                         .value = value(ValueKind::folder, "DIR"),
+                         .help = "Directory for the bundles (default: the current directory)"},
+                        {.name = "without-journal",
+                         .value = flag(),
+                         .help = "Move without the journal because the old host is lost; the new "
+                                 "coordinator has no record of earlier operations"},
+                        result_output("output-format")},
+            .examples = {{"ballast coordinator move b hosts.yaml",
+                          "Create bundles that move the coordinator to host b"}},
+            .exit_codes = {{0, "the bundles were written"},
+                           {1, "the bundles could not be written, or the cluster does not exist"},
+                           {2, "HOSTS is invalid or does not define that host"},
+                           {4,
+                            "refused: an operation is in progress, the coordinator is not "
+                            "responding, or this is a single-host cluster"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> machine_rows() {
+    return {node_install_spec(), nodes_prepare_spec(), coordinator_move_spec()};
 }
 
 }  // namespace ballast::cli

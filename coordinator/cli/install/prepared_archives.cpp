@@ -8,7 +8,6 @@
 #include "common/document/members.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/cli/topics/topic_access.hpp"
 
 namespace ballast::cli {
