@@ -1,5 +1,4 @@
-#include "coordinator/cli/up/down.hpp"
-
+// `ballast down`: stops a cluster the clean way, and with --purge deletes what Ballast made of it.
 #include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -10,6 +9,7 @@
 
 #include "coordinator/cli/client/agents.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -28,6 +28,14 @@ namespace {
 
 // A broker that is just starting may finish that first: a TERM then costs a recovery.
 constexpr auto kPatience = std::chrono::seconds(30);
+
+struct DownOptions {
+    std::string name;
+    std::filesystem::path dir;
+    bool purge = false;
+    bool yes = false;  // do not ask for the cluster's name before a purge
+    std::chrono::milliseconds timeout = std::chrono::minutes(10);
+};
 
 // Of a cluster whose certificates are gone: its nodes are stopped by signal.
 class NoAgent final : public agent_api::Agent {
@@ -268,9 +276,12 @@ int Down::run() {
     return kExitDone;
 }
 
-}  // namespace
-
-int run_down(const DownOptions& options, Terminal& terminal) {
+int run_down(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
+    const DownOptions options{.name = read.text("name").value_or(""),
+                              .dir = read.text("dir").value_or(""),
+                              .purge = read.flag("purge"),
+                              .yes = read.flag("yes"),
+                              .timeout = read.duration("timeout")};
     ::umask(077);
     const auto folder = find_cluster(options.name, options.dir);
     if (!folder) {
@@ -285,6 +296,38 @@ int run_down(const DownOptions& options, Terminal& terminal) {
         return print_error(terminal, record.error());
     }
     return Down(options, terminal, *folder, *std::move(record)).run();
+}
+
+CommandSpec down_spec() {
+    return {.path = "down",
+            .run = run_down,
+            .summary = "Stop a cluster, and optionally delete it",
+            .text =
+                "Stops the brokers first, each with a controlled shutdown, and then the KRaft "
+                "controllers or ZooKeeper servers. The data is kept for the next `ballast up`. "
+                "With --purge, everything that Ballast created for the cluster is deleted.",
+            .options = {{.name = "purge",
+                         .value = flag(),
+                         .help = "Delete the cluster's data and keys, after you confirm"},
+                        {.letter = 'y',
+                         .name = "yes",
+                         .value = flag(),
+                         .help = "Do not ask for confirmation of --purge"},
+                        timeout("10m", "How long to wait for the nodes to stop"),
+                        result_output()},
+            .examples = {{"ballast down", "Stop the cluster and keep its data"},
+                         {"ballast down --name demo --purge --yes",
+                          "Stop and delete the cluster without a prompt"}},
+            .exit_codes = {{0, "all nodes are down"},
+                           {1, "a node did not stop cleanly, or the cluster does not exist"},
+                           {4, "refused: the deletion was not confirmed"},
+                           {5, "not all nodes stopped in time"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> down_rows() {
+    return {down_spec()};
 }
 
 }  // namespace ballast::cli

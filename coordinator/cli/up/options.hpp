@@ -1,4 +1,4 @@
-// What the command line asked of `up` and `down`. An option that was not given is empty.
+// What the command line asked of `up`. An option that was not given is empty.
 #pragma once
 
 #include <chrono>
@@ -23,14 +23,6 @@ struct UpOptions {
     bool only_new_nodes = false;        // report only the nodes that this run starts
     bool archive = true;                // make class-data archives where they are missing
     bool allow_unavailable = false;     // of JVMs without a ballast-init: restart them all the same
-    std::chrono::milliseconds timeout = std::chrono::minutes(10);
-};
-
-struct DownOptions {
-    std::string name;
-    std::filesystem::path dir;
-    bool purge = false;
-    bool yes = false;  // do not ask for the cluster's name before a purge
     std::chrono::milliseconds timeout = std::chrono::minutes(10);
 };
 
