@@ -9,9 +9,20 @@
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/frame/command_table.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/cli/scaling/scale_command.hpp"
 
 namespace ballast::cli {
+
+// The most attempts to drain a broker or a log directory that keeps getting new partitions.
+inline constexpr int kMostRounds = 5;
+
+// `--throttle`, which `rebalance` and `scale` share.
+OptionSpec throttle_option();
+
+// The warnings of a plan, one on each line.
+std::string warning_lines(const Json::Value& plan);
 
 // A JSON array, also if it is empty.
 Json::Value json_names(const std::vector<std::string>& all);

@@ -9,6 +9,7 @@
 #include "common/document/migration.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -25,6 +26,16 @@ namespace {
 
 constexpr int kNewControllers = 3;
 constexpr std::chrono::seconds kMigrationFacts{30};
+
+struct MigrateOptions {
+    std::string goal;  // "kraft", "revert" or "finalize"
+    bool dry_run = false;
+    bool yes = false;
+    bool allow_unavailable = false;
+    std::filesystem::path hosts;     // as in ScaleOptions
+    std::filesystem::path archives;  // likewise
+    Deadline deadline = {};
+};
 
 struct Migration {
     const MigrateOptions& options;
@@ -194,9 +205,15 @@ int Migration::finish() const {
     return kExitDone;
 }
 
-}  // namespace
-
-int run_migrate(const MigrateOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+int run_migrate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const std::string goal(read.path().substr(read.path().find(' ') + 1));
+    const MigrateOptions options{.goal = goal,
+                                 .dry_run = read.flag("dry-run"),
+                                 .yes = goal == "finalize" && read.flag("yes"),
+                                 .allow_unavailable = read.flag("allow-unavailable"),
+                                 .hosts = read.text("hosts").value_or(""),
+                                 .archives = read.text("archives").value_or(""),
+                                 .deadline = read_deadline(read)};
     start_operation_result(options.dry_run, terminal);
     terminal.result()["goal"] = options.goal;
     terminal.result()["steps"] = Json::arrayValue;
@@ -212,6 +229,85 @@ int run_migrate(const MigrateOptions& options, const ClusterChoice& choice, Term
     const Migration migration{options, choice, terminal, *folder, *document};
     const int code = migration.run_phases();
     return code != kExitDone || options.dry_run ? code : migration.finish();
+}
+
+const std::vector<ExitCodeSpec> kMigrateCodes{
+    {0, "the command has completed all its steps"},
+    {1, "a step failed or was interrupted; run the command again to resume"},
+    {3, "an agent or the coordinator did not answer"},
+    {4, "the request was refused or not confirmed, or the migration is already finalized"},
+    {5, "--timeout expired or a node did not start in time; run the command again to resume"}};
+
+std::vector<OptionSpec> migrate_options(std::vector<OptionSpec> options = {}) {
+    options.insert(
+        options.end(),
+        {{.name = "dry-run", .value = flag(), .help = "Only show the steps, or what blocks them"},
+         {.name = "wait", .value = flag(), .help = "Has no effect: the command always waits"},
+         wait_timeout(),
+         result_output(),
+         {.name = "allow-unavailable",
+          .value = flag(),
+          .help = "Also restart brokers with partitions that can never spare a replica"},
+         {.name = "hosts",
+          .value = value(ValueKind::file, "FILE"),
+          .help = "For a cluster on several hosts: an updated hosts.yaml"},
+         {.name = "archives",
+          .value = value(ValueKind::folder, "DIR"),
+          .help = "For a cluster on several hosts: the directory for the host bundles"}});
+    return options;
+}
+
+CommandSpec migrate_kraft_spec() {
+    return {.path = "migrate kraft",
+            .run = run_migrate,
+            .summary = "Migrate a running cluster from ZooKeeper to KRaft",
+            .text =
+                "The migration requires Kafka 3.9, and the cluster keeps serving clients. Three "
+                "dedicated controllers start and copy the metadata from ZooKeeper. Then the "
+                "brokers restart one at a time and switch to the controllers.\nZooKeeper receives "
+                "every metadata change until you run `ballast migrate finalize`, so `ballast "
+                "migrate revert` is possible until then. The coordinator runs the migration as an "
+                "operation, which continues after Ctrl-C.",
+            .options = migrate_options(),
+            .examples = {{"ballast migrate kraft --dry-run",
+                          "Check whether the cluster is ready to migrate"},
+                         {"ballast migrate kraft", "Run or resume the migration"}},
+            .exit_codes = kMigrateCodes};
+}
+
+CommandSpec migrate_revert_spec() {
+    return {.path = "migrate revert",
+            .run = run_migrate,
+            .summary = "Revert a KRaft migration to ZooKeeper",
+            .text =
+                "Returns the cluster to ZooKeeper from any step of `ballast migrate kraft`, and "
+                "keeps the metadata changes made in the meantime. This is not possible once "
+                "`ballast migrate finalize` has started.",
+            .options = migrate_options(),
+            .examples = {{"ballast migrate revert", "Return to ZooKeeper"}},
+            .exit_codes = kMigrateCodes};
+}
+
+CommandSpec migrate_finalize_spec() {
+    return {
+        .path = "migrate finalize",
+        .run = run_migrate,
+        .summary = "Finalize a KRaft migration; this cannot be undone",
+        .text =
+            "All brokers must have switched to the controllers, and ZooKeeper must have caught up "
+            "with them. The controllers restart one at a time, then the ZooKeeper servers are "
+            "stopped. Their data is kept in `removed` in the cluster directory.",
+        .options = migrate_options({{.name = "yes",
+                                     .value = flag(),
+                                     .help = "Do not ask for the cluster name as confirmation"}}),
+        .examples = {{"ballast migrate finalize", "Complete the migration"}},
+        .exit_codes = kMigrateCodes};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> migrate_rows() {
+    return {migrate_kraft_spec(), migrate_revert_spec(), migrate_finalize_spec()};
 }
 
 }  // namespace ballast::cli

@@ -9,6 +9,7 @@
 #include "common/document/document.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/cli/scaling/scale_command.hpp"
 
 namespace ballast::cli {
 

@@ -11,6 +11,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/install/machine_departures.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/scaling/balance_requests.hpp"
@@ -300,6 +301,90 @@ int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal
         flatten_operation_result(terminal);
     }
     return code;
+}
+
+namespace {
+
+int run_scale_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const ScaleOptions options{
+        .role = read.all_arguments().front(),
+        .count = static_cast<int>(parse_integer(read.all_arguments().back()).value_or(0)),
+        .throttle = read.text("throttle").value_or("auto"),
+        .remove = read.texts("remove"),
+        .purge = read.flag("purge"),
+        .rebalance = !read.flag("no-rebalance"),
+        .hosts = read.text("hosts").value_or(""),
+        .archives = read.text("archives").value_or(""),
+        .dry_run = read.flag("dry-run"),
+        .wait = read_wait(read),
+        .output = read.output(),
+        .deadline = read_deadline(read)};
+    return run_scale(options, choice, terminal);
+}
+
+CommandSpec scale_spec() {
+    return {
+        .path = "scale",
+        .run = run_scale_command,
+        .summary = "Add or remove brokers and other nodes",
+        .text =
+            "Changes the number of nodes while the cluster keeps serving clients. Scaling out "
+            "starts the new brokers and then rebalances the replicas. Scaling in decommissions the "
+            "brokers with the highest IDs: their replicas are reassigned, then they are stopped. "
+            "ZooKeeper servers and dedicated controllers join the quorum one at a time, each when "
+            "it has caught up, and leave it one at a time.\nThe data of a removed node stays in "
+            "the cluster directory unless you add --purge. For a cluster on several hosts, the "
+            "command writes the host bundles and waits until the new nodes are installed.\nThe "
+            "command waits for every step except the rebalance after a scale-out; --wait waits for "
+            "that too. If it is interrupted, run it again to resume.",
+        .arguments = {{.value = choice("ROLE", {"kafka", "zookeeper", "controllers"}),
+                       .help = "The kind of node to scale"},
+                      {.value = integer("N", 1, kMaxBrokers),
+                       .help = "The desired number of nodes"}},
+        .options =
+            {throttle_option(),
+             {.name = "no-rebalance",
+              .value = flag(),
+              .help = "Do not move existing replicas to the new brokers"},
+             {.name = "remove",
+              .value = value(ValueKind::node, "NODE"),
+              .help = "Decommission this broker instead of the one with the highest ID",
+              .repeatable = true},
+             {.name = "purge",
+              .value = flag(),
+              .help = "Also delete the data of the removed nodes"},
+             {.name = "hosts",
+              .value = value(ValueKind::file, "FILE"),
+              .help = "For a cluster on several hosts: a hosts.yaml that includes the new nodes"},
+             {.name = "archives",
+              .value = value(ValueKind::folder, "DIR"),
+              .help = "For a cluster on several hosts: the directory for the host bundles"},
+             {.name = "dry-run",
+              .value = flag(),
+              .help = "Show what would change, and change nothing"},
+             wait_for_end(),
+             wait_timeout(),
+             output({"text", "json", "yaml"})},
+        .examples = {{"ballast scale kafka 5 --wait",
+                      "Scale out to 5 brokers and wait for the rebalance"},
+                     {"ballast scale kafka 3", "Scale down to 3 brokers"},
+                     {"ballast scale zookeeper 5", "Grow the ensemble; its size must be odd"},
+                     {"ballast scale kafka 4 --hosts hosts.yaml",
+                      "Add a broker to a cluster on several hosts"}},
+        .exit_codes = {
+            {0, "scaling is done; without --wait, replicas may still be moving to the new brokers"},
+            {1, "a step failed, or was paused, cancelled or interrupted"},
+            {3, kNoCoordinator},
+            {4, kOperationRefused},
+            {5,
+             "--timeout expired or a new node did not start in time; the message says how to "
+             "continue"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> scale_rows() {
+    return {scale_spec()};
 }
 
 }  // namespace ballast::cli

@@ -1,13 +1,36 @@
 // What `apply` and `diff` ask of `scale`, where a number of nodes is all that differs.
 #pragma once
 
+#include <filesystem>
+#include <string>
+#include <vector>
+
 #include "common/base/result.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 
+struct ScaleOptions {
+    std::string role = "kafka";  // or "zookeeper"
+    int count = 0;               // that there shall be
+    std::string throttle;
+    std::vector<std::string> remove;  // who shall go; none: the last ones
+    bool purge = false;               // with what they have on their disks
+    bool rebalance = true;            // new ones take their part
+    // Of a cluster on machines of its own.
+    std::filesystem::path hosts;     // empty: as they are
+    std::filesystem::path archives;  // where these go; empty: here
+    bool dry_run = false;
+    bool wait = false;
+    OutputFormat output = OutputFormat::text;
+    Deadline deadline = {};
+};
+
 // Errors: why run_scale() would not begin.
 Result<void> check_scale(const ScaleOptions& options, const ClusterChoice& choice);
+int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal);
 
 }  // namespace ballast::cli

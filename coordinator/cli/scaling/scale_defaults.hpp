@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 

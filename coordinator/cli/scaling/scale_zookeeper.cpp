@@ -11,6 +11,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/roll_commands.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"

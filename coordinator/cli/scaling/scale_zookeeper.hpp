@@ -4,6 +4,7 @@
 #include "common/document/document.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/cli/scaling/scale_command.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
