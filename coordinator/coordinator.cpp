@@ -13,6 +13,7 @@
 
 #include "common/base/json.hpp"
 #include "common/cluster/ports.hpp"
+#include "common/document/members.hpp"
 #include "common/http/envelope.hpp"
 #include "common/net/address.hpp"
 #include "common/net/blocking.hpp"
@@ -154,11 +155,14 @@ RunnerParts Coordinator::runner_parts() {
                 return in_.platform->replace(node, std::move(first));
             },
         .accept_document = [this](const Operation& done, const std::string& text) -> Result<void> {
-            const auto document = document::read_accepted(text, "the new cluster configuration");
+            auto document = document::read_accepted(text, "the new cluster configuration");
             if (!document) {
                 return fail(ErrorKind::invalid, document::to_lines(document.error()));
             }
             const auto present = in_.platform->document();
+            if (present) {
+                document = document::with_members_of(*present, *std::move(document));
+            }
             if (done.state != OperationState::done && present &&
                 document::revision(*present) == document::revision(*document)) {
                 return {};  // since the step before

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "common/cluster/roles.hpp"
 #include "common/document/checks.hpp"
@@ -77,6 +78,20 @@ Document with_replicas(Document document, Role role, int count,
         end_migration(document);
     } else if (!was_migrating && is_migrating(document)) {
         document.controllers.migration = kPrepared.name;
+    }
+    return document;
+}
+
+Document with_members_of(const Document& current, Document document) {
+    if (ids_of(current, Role::kafka) != ids_of(document, Role::kafka)) {
+        document.kafka.replicas = current.kafka.replicas;
+        document.kafka.removed = current.kafka.removed;
+        document.kafka.racks = current.kafka.racks;
+    }
+    for (const auto role : {Role::controller, Role::zookeeper}) {
+        if (replicas_of(current, role) != replicas_of(document, role)) {
+            document = with_replicas(std::move(document), role, replicas_of(current, role));
+        }
     }
     return document;
 }

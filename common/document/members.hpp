@@ -19,6 +19,10 @@ bool has_node(const Document& document, Role role, int id);
 Document with_replicas(Document document, Role role, int count,
                        const std::vector<std::string>& named = {});
 
+// Returns `document` with the nodes of `current`. An operation that began before the cluster was
+// scaled must not bring back the earlier members when it ends.
+Document with_members_of(const Document& current, Document document);
+
 // Their names.
 std::vector<std::string> nodes_only_in(const Document& one, const Document& other, Role role);
 
