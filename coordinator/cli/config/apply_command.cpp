@@ -1,4 +1,6 @@
 // `ballast diff` and `ballast apply`: another document for a cluster that runs.
+#include "coordinator/cli/config/apply_command.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -6,15 +8,13 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
-#include "common/document/protocol_version.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/config/document_edit.hpp"
 #include "coordinator/cli/config/document_file.hpp"
-#include "coordinator/cli/config/feature_command.hpp"
 #include "coordinator/cli/config/principal_notes.hpp"
 #include "coordinator/cli/config/revision_text.hpp"
-#include "coordinator/plan/stale_revision.hpp"
+#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/display_width.hpp"
@@ -23,6 +23,7 @@
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/scaling/scale_by_document.hpp"
 #include "coordinator/cli/scaling/scale_command.hpp"
+#include "coordinator/plan/stale_revision.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -118,22 +119,6 @@ std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
     return page;
 }
 
-std::string drift_page(const Json::Value& drift, const Terminal& terminal) {
-    if (drift["settings"].empty()) {
-        return "no drift: the brokers run with the cluster configuration\n";
-    }
-    Table table({{"BROKERS"}, {"SETTING"}, {"EFFECTIVE"}, {"CONFIGURED"}});
-    for (const auto& setting : drift["settings"]) {
-        const auto node = setting["node"].asString();
-        const auto document = setting["document"].asString();
-        table.add({{node.empty() ? "all" : node},
-                   {setting["name"].asString()},
-                   {setting["value"].asString()},
-                   {document.empty() ? "(default)" : document}});
-    }
-    return table.render(terminal);
-}
-
 // Every revision from `base` to the current one, oldest first.
 Result<std::vector<document::Document>> history_since(int base, const NumberedDocument& present,
                                                       const Coordinator& coordinator) {
@@ -164,8 +149,8 @@ std::string why_stale(const DocumentChoice& choice, const Coordinator& coordinat
         return {};
     }
     const auto history = history_since(wanted.of, present, coordinator);
-    const auto overwritten =
-        history ? overwritten_changes(*history, wanted.document) : std::vector<std::string>();
+    const auto overwritten = history ? coordinator::overwritten_changes(*history, wanted.document)
+                                     : std::vector<std::string>();
     if (history && overwritten.empty() && choice.against == 0) {
         return {};
     }
@@ -254,39 +239,6 @@ int scale_as_applied(ScaleOptions scale, const ApplyOptions& options, const Clus
     return run_scale(scale, choice, terminal);
 }
 
-// Of the newest revision that had another one.
-Result<std::string> version_before(const Coordinator& coordinator) {
-    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/revisions"}));
-    const auto& revisions = answer["revisions"];
-    for (const auto& revision : revisions) {
-        auto version = revision["kafka_version"].asString();
-        if (!version.empty() && version != revisions[0]["kafka_version"].asString()) {
-            return version;
-        }
-    }
-    return fail(ErrorKind::refused,
-                "cannot revert the upgrade: no retained revision has another Kafka version; see "
-                "`ballast revisions`");
-}
-
-Result<std::string> upgrade_assignment(const UpgradeOptions& options, const ClusterChoice& choice) {
-    if (options.step == UpgradeOptions::Step::change) {
-        return "kafka.version=" + options.to;
-    }
-    TRY(const auto coordinator, coordinator_of(choice));
-    if (options.step == UpgradeOptions::Step::revert) {
-        TRY(const auto version, version_before(coordinator));
-        return "kafka.version=" + version;
-    }
-    TRY(const auto present, present_document(coordinator));
-    const auto version = document::minor_version(present.document.kafka.version);
-    if (options.eligible_leaders) {
-        return fail(ErrorKind::refused,
-                    "--eligible-leaders requires KRaft mode, and this cluster uses ZooKeeper");
-    }
-    return fmt::format("kafka.config.{}={}", document::kProtocolKey, version);
-}
-
 // A rolling restart needs a broker that serves. Without one, a cluster on this machine changes its
 // version by `down` and `up`. Empty where that does not apply.
 std::string offline_version_change(const Error& error, const Json::Value& diff,
@@ -308,27 +260,141 @@ int exit_code_of(const Json::Value& diff) {
     return !diff["refused"].empty() ? kExitRefused : diff["changes"].empty() ? kExitDone : kExitNo;
 }
 
-}  // namespace
+DocumentChoice document_choice(const Reader& read) {
+    const auto& files = read.all_arguments();
+    return {.file = files.empty() ? read.text("file").value_or("") : files.front(),
+            .set = read.texts("set"),
+            .against = read.integer("against").value_or(0)};
+}
 
-int run_diff(const DiffOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto question = ask_what_differs(options.document, choice, terminal);
+int run_diff(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto question = ask_what_differs(document_choice(read), choice, terminal);
     if (!question) {
         return report_error(terminal, question.error());
     }
     if (!question->stale.empty()) {
         print_warning(terminal, question->stale);
     }
-    print(question->diff, options.output, diff_page, terminal);
+    print(question->diff, read.output(), diff_page, terminal);
     return question->stale.empty() ? exit_code_of(question->diff) : kExitRefused;
 }
 
-int run_drift(const DriftOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto drift = ask(choice, {.target = "/v1/drift"});
-    if (!drift) {
-        return report_error(terminal, drift.error());
-    }
-    print(*drift, options.output, drift_page, terminal);
-    return (*drift)["settings"].empty() ? kExitDone : kExitNo;
+int run_apply_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return run_apply({.document = document_choice(read),
+                      .reason = read.text("reason").value_or(""),
+                      .allow_unavailable = read.flag("allow-unavailable"),
+                      .allow_less_security = read.flag("allow-less-security"),
+                      .supersede = read.flag("supersede"),
+                      .dry_run = read.flag("dry-run"),
+                      .wait = read_wait(read),
+                      .yes = read.flag("yes"),
+                      .deadline = read_deadline(read)},
+                     choice, terminal);
+}
+
+ArgumentSpec one_document() {
+    return {.value = value(ValueKind::file, "FILE"),
+            .help =
+                "A cluster configuration, such as cluster.yaml, or - for standard input (default: "
+                "the current configuration)",
+            .required = false};
+}
+
+// As kubectl has it.
+OptionSpec file_option() {
+    return {.letter = 'f',
+            .name = "file",
+            .value = value(ValueKind::file, "FILE"),
+            .help = "The same as the FILE argument"};
+}
+
+OptionSpec set_option() {
+    return {.name = "set",
+            .value = value(ValueKind::text, "KEY=VALUE"),
+            .help = "Change one key; an empty VALUE restores its default",
+            .repeatable = true};
+}
+
+CommandSpec diff_spec() {
+    return {.path = "diff",
+            .run = run_diff,
+            .summary = "Preview a configuration change and its restarts",
+            .text =
+                "Compares a cluster configuration with the current one, and shows each change and "
+                "the nodes that it would restart. The command changes nothing. Differences in "
+                "notation or key order do not count as changes.",
+            .arguments = {one_document()},
+            .options = {file_option(), set_option(), output({"text", "json", "yaml"})},
+            .examples = {{"ballast diff cluster.yaml", "Preview the changes in a file"},
+                         {"ballast diff --set kafka.config.num.io.threads=16",
+                          "Preview a change of one key"}},
+            .exit_codes = {
+                {0, "there are no changes"},
+                {1, "there are changes, or the configuration is invalid"},
+                {3, kNoCoordinator},
+                {4, "a change cannot be applied to the running cluster, or the file is outdated"}}};
+}
+
+// For who changed a copy: somebody else may have changed the cluster meanwhile.
+OptionSpec against_option() {
+    return {.name = "against",
+            .value = integer("N", 1, kMaxRevision),
+            .help =
+                "Apply only if N is the current revision (default: refuse if FILE would overwrite "
+                "changes made since the revision in its first line)"};
+}
+
+CommandSpec apply_spec() {
+    return {
+        .path = "apply",
+        .run = run_apply_command,
+        .summary = "Apply a configuration to a running cluster",
+        .text =
+            "Shows the changes and applies them. Settings that Kafka can change dynamically need "
+            "no restart. For other changes, one broker restarts first, and the other affected "
+            "nodes follow as in `ballast roll`. If a node fails to start with the new "
+            "configuration, it returns to the previous one, the operation ends with Kafka's error "
+            "message, and the other nodes are left as they are. `ballast operations rollback` "
+            "undoes a change.\nA file from `ballast revisions show` names its revision in its "
+            "first line. If applying it would overwrite changes that were made since that "
+            "revision, it is refused until you confirm the current revision with --against.",
+        .arguments = {one_document()},
+        .options = {file_option(),
+                    set_option(),
+                    against_option(),
+                    operation_reason(),
+                    {.name = "allow-unavailable",
+                     .value = flag(),
+                     .help = "Also restart brokers with partitions that can never spare a replica"},
+                    {.name = "allow-less-security",
+                     .value = flag(),
+                     .help = "Allow changes that weaken security, such as removing authentication"},
+                    {.name = "supersede",
+                     .value = flag(),
+                     .help = "Replace an operation that has no restart in progress"},
+                    dry_run(),
+                    wait_for_end(),
+                    wait_timeout(),
+                    result_output(),
+                    yes_to_loss()},
+        .examples = {{"ballast apply cluster.yaml --wait", "Apply a file and follow the progress"},
+                     {"ballast apply --set kafka.config.num.io.threads=16", "Change one key"}},
+        .exit_codes = {
+            {0, "the operation has started, or there are no changes; with --wait, it is done"},
+            {1,
+             "the configuration is invalid, or its Kafka version is not installed; with --wait, "
+             "the operation was paused, halted or cancelled"},
+            {3, kNoCoordinator},
+            {4, "the change was refused or not confirmed; the reasons are printed"},
+            {5, kOperationTimedOut}}};
+}
+
+}  // namespace
+
+OptionSpec yes_to_loss() {
+    return {.name = "yes",
+            .value = flag(),
+            .help = "Do not ask for confirmation, even if records may be lost"};
 }
 
 int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal& terminal) {
@@ -400,35 +466,8 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
                             options.deadline, terminal);
 }
 
-int run_upgrade(const UpgradeOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    start_operation_result(options.dry_run, terminal);
-    if (options.step == UpgradeOptions::Step::finalize) {
-        const auto present = document_in_force(choice);
-        if (!present || !has_zookeeper(*present)) {
-            const auto raised = present ? raise_features(options, *present, choice, terminal)
-                                        : std::unexpected(present.error());
-            return raised ? kExitDone : report_error(terminal, raised.error());
-        }
-    }
-    const auto assignment = upgrade_assignment(options, choice);
-    if (!assignment) {
-        return report_error(terminal, assignment.error());
-    }
-    const int code = run_apply({.document = {.file = {}, .set = {*assignment}},
-                                .reason = options.reason,
-                                .dry_run = options.dry_run,
-                                .wait = options.wait,
-                                .deadline = options.deadline},
-                               choice, terminal);
-    if (code != kExitDone || terminal.result().get("changes", Json::Value()).empty()) {
-        return code;
-    }
-    if (options.dry_run) {
-        terminal.write("dry run: the version checks passed, and nothing was changed\n");
-    } else if (options.step == UpgradeOptions::Step::finalize && options.wait) {
-        terminal.write(kUpgradeIsFinal);
-    }
-    return code;
+std::vector<CommandSpec> apply_rows() {
+    return {diff_spec(), apply_spec()};
 }
 
 }  // namespace ballast::cli

@@ -2,9 +2,9 @@
 
 #include "common/cluster/plugins.hpp"
 #include "common/document/document.hpp"
-#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/config/document_check.hpp"
 #include "coordinator/cli/config/render_files.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -88,10 +88,8 @@ Answer to_answer(const std::vector<RenderedNode>& nodes) {
     return Answer::Members{{"nodes", std::move(list)}};
 }
 
-}  // namespace
-
-int run_config_validate(const ConfigValidateOptions& options, Terminal& terminal) {
-    auto checked = check_document(options.file);
+int run_config_validate(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
+    auto checked = check_document(read.argument());
     if (!checked) {
         return report_error(terminal, checked.error());
     }
@@ -110,8 +108,8 @@ int run_config_validate(const ConfigValidateOptions& options, Terminal& terminal
         }
     }
     const bool valid = checked->problems.empty();
-    if (options.output != OutputFormat::text) {
-        print(terminal, options.output, validation(*checked));
+    if (read.output() != OutputFormat::text) {
+        print(terminal, read.output(), validation(*checked));
         return valid ? 0 : 1;
     }
     print_findings(terminal, *checked);
@@ -121,8 +119,8 @@ int run_config_validate(const ConfigValidateOptions& options, Terminal& terminal
     return valid ? 0 : 1;
 }
 
-int run_config_render(const ConfigRenderOptions& options, Terminal& terminal) {
-    const auto checked = check_document(options.file);
+int run_config_render(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
+    const auto checked = check_document(read.argument());
     if (!checked) {
         return report_error(terminal, checked.error());
     }
@@ -130,16 +128,67 @@ int run_config_render(const ConfigRenderOptions& options, Terminal& terminal) {
     if (!checked->problems.empty()) {
         return 1;
     }
-    const auto nodes = render_files(*checked->document, options.node);
+    const auto nodes = render_files(*checked->document, read.text("node").value_or(""));
     if (!nodes) {
         return report_error(terminal, nodes.error());
     }
-    if (options.output == OutputFormat::text) {
+    if (read.output() == OutputFormat::text) {
         print_files(terminal, *nodes);
     } else {
-        print(terminal, options.output, to_answer(*nodes));
+        print(terminal, read.output(), to_answer(*nodes));
     }
     return 0;
+}
+
+OptionSpec document_file() {
+    return {.letter = 'f',
+            .name = "file",
+            .value = value(ValueKind::file, "FILE"),
+            .help = "Another way to give FILE",
+            .is_argument = true};
+}
+
+CommandSpec config_validate_spec() {
+    return {.path = "config validate",
+            .run = run_config_validate,
+            .summary = "Check a cluster configuration for errors",
+            .text =
+                "Prints each problem as file:line:column: key: message, with a suggested "
+                "correction. The files that `metrics` refers to are checked as well. The command "
+                "changes nothing and needs no cluster. If a cluster of the same name exists, a "
+                "setting that it already uses causes at most a warning.",
+            .arguments = {{.value = value(ValueKind::file, "FILE"),
+                           .help = "The cluster configuration, or - for standard input"}},
+            .options = {document_file(), output({"text", "json", "yaml"})},
+            .examples = {{"ballast config validate cluster.yaml", ""}},
+            .exit_codes = {{0, "the configuration is valid"},
+                           {1, "the configuration is invalid or cannot be read"}}};
+}
+
+CommandSpec config_render_spec() {
+    return {.path = "config render",
+            .run = run_config_render,
+            .summary = "Show the files that each node would get",
+            .text =
+                "Prints the files that Ballast generates from a cluster configuration, such as "
+                "server.properties and zoo.cfg, and the command line of each JVM. Secrets are "
+                "omitted. The command changes nothing and needs no running cluster.",
+            .arguments = {{.value = value(ValueKind::file, "FILE"),
+                           .help = "The cluster configuration, or - for standard input"}},
+            .options = {document_file(),
+                        {.name = "node",
+                         .value = value(ValueKind::node, "NODE"),
+                         .help = "Show only this node (default: all nodes)"},
+                        output({"text", "json", "yaml"})},
+            .examples = {{"ballast config render cluster.yaml --node kafka-0", ""}},
+            .exit_codes = {{0, "the output was printed"},
+                           {1, "the configuration is invalid or cannot be read"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> config_rows() {
+    return {config_validate_spec(), config_render_spec()};
 }
 
 }  // namespace ballast::cli

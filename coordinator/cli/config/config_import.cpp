@@ -7,9 +7,9 @@
 #include "common/base/properties.hpp"
 #include "common/base/utf8.hpp"
 #include "common/document/document.hpp"
-#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/config/broker_import.hpp"
 #include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -49,11 +49,9 @@ void print_list(Terminal& terminal, std::string_view title, const std::vector<st
     }
 }
 
-}  // namespace
-
-int run_config_import(const ConfigImportOptions& options, Terminal& terminal) {
+int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
     std::vector<ImportedProperties> files;
-    for (const auto& file : options.files) {
+    for (const auto& file : read.all_arguments()) {
         auto properties = read_properties_file(file);
         if (!properties) {
             return report_error(terminal, properties.error());
@@ -96,6 +94,30 @@ int run_config_import(const ConfigImportOptions& options, Terminal& terminal) {
                                              "the imported cluster configuration is not valid yet; "
                                              "correct the settings listed for review",
                                              kInvalidDocument});
+}
+
+CommandSpec config_import_spec() {
+    return {.path = "config import",
+            .run = run_config_import,
+            .summary = "Convert server.properties to cluster.yaml",
+            .text =
+                "Prints a cluster configuration with the same KRaft or ZooKeeper mode, listeners, "
+                "TLS, SASL, authorization and log directories. Standard error lists what was left "
+                "out and what differs. A controller's file or zookeeper.properties (zoo.cfg) can "
+                "be given as well.",
+            .arguments = {{.value = value(ValueKind::file, "FILE"),
+                           .help = "A server.properties file, or - for standard input",
+                           .many = true}},
+            .options = {result_output()},
+            .examples = {{"ballast config import server.properties > cluster.yaml", ""}},
+            .exit_codes = {{0, "the output was printed"},
+                           {1, "it was printed with invalid values, or a file cannot be read"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> config_import_rows() {
+    return {config_import_spec()};
 }
 
 }  // namespace ballast::cli

@@ -11,8 +11,10 @@
 
 #include "common/base/files.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/config/apply_command.hpp"
 #include "coordinator/cli/config/revision_text.hpp"
+#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 
@@ -88,9 +90,7 @@ Result<Draft> make_draft(const ClusterChoice& choice) {
     return draft;
 }
 
-}  // namespace
-
-int run_edit(const EditOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+int run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     start_operation_result(false, terminal);
     terminal.result()["changes"] = Json::arrayValue;
     const auto draft = make_draft(choice);
@@ -110,11 +110,11 @@ int run_edit(const EditOptions& options, const ClusterChoice& choice, Terminal& 
         terminal.write("nothing was changed\n");
     } else {
         code = run_apply({.document = {.file = file, .set = {}},
-                          .reason = options.reason,
-                          .wait = options.wait,
-                          .yes = options.yes,
+                          .reason = read.text("reason").value_or(""),
+                          .wait = read_wait(read),
+                          .yes = read.flag("yes"),
                           // The time in the editor does not count.
-                          .deadline = {.timeout = options.deadline.timeout}},
+                          .deadline = {.timeout = read_deadline(read).timeout}},
                          choice, terminal);
     }
     if (code == kExitDone) {
@@ -125,6 +125,33 @@ int run_edit(const EditOptions& options, const ClusterChoice& choice, Terminal& 
             "your edits were saved; to apply them, run `ballast apply {}`\n", file.string()));
     }
     return code;
+}
+
+CommandSpec edit_spec() {
+    return {.path = "edit",
+            .run = run_edit,
+            .summary = "Edit the cluster configuration and apply it",
+            .text =
+                "Opens the current configuration in $VISUAL, $EDITOR or `editor`, and applies the "
+                "saved file like `ballast apply`. If that fails, your edits are kept in a file and "
+                "its path is printed.",
+            .options = {operation_reason(), wait_for_end(), wait_timeout(), result_output(),
+                        yes_to_loss()},
+            .examples = {{"ballast edit --wait", "Edit, apply, and follow the progress"}},
+            .exit_codes = {
+                {0, "the operation has started, or nothing was changed; with --wait, it is done"},
+                {1,
+                 "the configuration is invalid, or its Kafka version is not installed; with "
+                 "--wait, the operation was paused, halted or cancelled"},
+                {3, kNoCoordinator},
+                {4, "the change was refused or not confirmed; the reasons are printed"},
+                {5, kOperationTimedOut}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> edit_rows() {
+    return {edit_spec()};
 }
 
 }  // namespace ballast::cli

@@ -40,7 +40,7 @@ Result<void> check_no_operation(const ClusterChoice& choice) {
 
 }  // namespace
 
-Result<void> raise_features(const UpgradeOptions& options, const document::Document& present,
+Result<void> raise_features(const FinalizeOptions& options, const document::Document& present,
                             const ClusterChoice& choice, Terminal& terminal) {
     terminal.result()["changes"] = Json::arrayValue;
     TRY_VOID(check_no_operation(choice));

@@ -178,8 +178,8 @@ class ListenerImport {
 
     void add(const SourceListener& source) {
         // A configuration takes fewer still, and says so.
-        constexpr std::size_t kMost = 32;
-        if (listeners_.size() >= kMost) {
+        constexpr std::size_t kMostListeners = 32;
+        if (listeners_.size() >= kMostListeners) {
             return;
         }
         Listener listener{.port = source.port, .type = "internal"};

@@ -5,8 +5,8 @@
 #include "common/document/document.hpp"
 #include "common/document/secrets.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/config/revision_text.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -88,30 +88,108 @@ void hide_secrets_on_screen(Json::Value& revision, Terminal& terminal) {
     }
 }
 
-}  // namespace
-
-int run_revisions(const RevisionsOptions& options, const ClusterChoice& choice,
-                  Terminal& terminal) {
-    const auto coordinator = coordinator_of(choice);
-    if (!coordinator) {
-        return report_error(terminal, coordinator.error());
+std::vector<int> revision_numbers(const Reader& read) {
+    std::vector<int> numbers;
+    for (const auto& number : read.all_arguments()) {
+        numbers.push_back(static_cast<int>(parse_integer(number).value_or(0)));
     }
-    auto answer = options.is_diff    ? compare(*coordinator, options.numbers)
-                  : !options.is_show ? ask_coordinator(*coordinator, {.target = "/v1/revisions"})
-                  : options.numbers.empty() ? get_current_revision(*coordinator)
-                                            : get_revision(*coordinator, options.numbers.front());
+    return numbers;
+}
+
+int run_revisions(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto answer = ask(choice, {.target = "/v1/revisions"});
     if (!answer) {
         return report_error(terminal, answer.error());
     }
-    if (options.is_show) {
-        hide_secrets_on_screen(*answer, terminal);
+    print(*answer, read.output(), list_page, terminal);
+    return kExitDone;
+}
+
+int run_revisions_show(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto numbers = revision_numbers(read);
+    const auto coordinator = coordinator_of(choice);
+    auto answer = !coordinator      ? std::unexpected(coordinator.error())
+                  : numbers.empty() ? get_current_revision(*coordinator)
+                                    : get_revision(*coordinator, numbers.front());
+    if (!answer) {
+        return report_error(terminal, answer.error());
     }
-    print(*answer, options.output,
-          options.is_diff   ? differences_page
-          : options.is_show ? text_page
-                            : list_page,
-          terminal);
-    return options.is_diff && !(*answer)["differences"].empty() ? kExitNo : kExitDone;
+    hide_secrets_on_screen(*answer, terminal);
+    print(*answer, read.output(), text_page, terminal);
+    return kExitDone;
+}
+
+int run_revisions_diff(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto coordinator = coordinator_of(choice);
+    const auto answer = coordinator ? compare(*coordinator, revision_numbers(read))
+                                    : std::unexpected(coordinator.error());
+    if (!answer) {
+        return report_error(terminal, answer.error());
+    }
+    print(*answer, read.output(), differences_page, terminal);
+    return (*answer)["differences"].empty() ? kExitDone : kExitNo;
+}
+
+ArgumentSpec revision_argument(std::string_view help, bool required) {
+    return {.value = integer("N", 1, kMaxRevision), .help = help, .required = required};
+}
+
+std::vector<ExitCodeSpec> revision_codes() {
+    return {{0, "the configuration was printed"},
+            {1, "there is no such revision"},
+            {3, kNoCoordinator}};
+}
+
+CommandSpec revisions_spec() {
+    return {.path = "revisions",
+            .run = run_revisions,
+            .summary = "List the revisions of the cluster configuration",
+            .text =
+                "Shows when each revision was applied, by whom, and why. The current revision is "
+                "listed first. The last 100 revisions are kept.",
+            .options = {output({"table", "json", "yaml"})},
+            .examples = {{"ballast revisions", "List the revisions"}},
+            .exit_codes = {{0, "the list was printed"}, {3, kNoCoordinator}}};
+}
+
+CommandSpec revisions_show_spec() {
+    return {.path = "revisions show",
+            .run = run_revisions_show,
+            .summary = "Print the current or an earlier configuration",
+            .text =
+                "Prints a configuration that you can edit and pass to `ballast apply`. Secrets are "
+                "hidden on a terminal and included in a file or pipe.\nThe first line names the "
+                "revision, so that `ballast apply` can refuse a file that would overwrite newer "
+                "changes. To restore an older revision, apply it with --against and the number of "
+                "the current revision.",
+            .arguments = {revision_argument("The revision number (default: the current revision)",
+                                            false)},
+            .options = {output({"text", "json", "yaml"})},
+            .examples = {{"ballast revisions show > cluster.yaml",
+                          "Save the current configuration for editing"},
+                         {"ballast revisions show 7", "Print revision 7"}},
+            .exit_codes = revision_codes()};
+}
+
+CommandSpec revisions_diff_spec() {
+    return {
+        .path = "revisions diff",
+        .run = run_revisions_diff,
+        .summary = "Show the differences between two revisions",
+        .text = "Prints each key that differs, with its old and its new value.",
+        .arguments = {revision_argument("The older revision", true),
+                      revision_argument("The newer revision (default: the current one)", false)},
+        .options = {output({"text", "json", "yaml"})},
+        .examples = {{"ballast revisions diff 6 7", "Compare revision 6 with revision 7"}},
+        .exit_codes = {{0, "there are no changes"},
+                       {1, "there are changes, or there is no such revision"},
+                       {3, kNoCoordinator}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> revision_rows() {
+    return {revisions_spec(), revisions_show_spec(), revisions_diff_spec()};
 }
 
 }  // namespace ballast::cli

@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 

@@ -9,9 +9,8 @@
 #include <string_view>
 
 #include "common/base/result.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 

@@ -1,42 +1,40 @@
-// roll and operations.
-#include <fmt/format.h>
+// roll and plan roll.
+#include "coordinator/cli/operations/roll_commands.hpp"
+#include "coordinator/cli/frame/command.hpp"
 
 #include <algorithm>
 #include <chrono>
-#include <utility>
+#include <iterator>
 
-#include "common/base/text.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/operations/operation_pages.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/status/pages.hpp"
 
 namespace ballast::cli {
 namespace {
 
-// "roll-12".
-bool is_operation(std::string_view id) {
-    return !id.empty() && std::ranges::all_of(id, [](char letter) {
-        return letter == '-' || is_digit(letter) || (letter >= 'a' && letter <= 'z');
-    });
-}
+constexpr std::int64_t kMaxSpare = 30;
 
-// The one that is not over, else the last one.
-Result<std::string> find_id(const Coordinator& coordinator, const std::string& given) {
-    if (!given.empty()) {
-        return is_operation(given)
-                   ? Result<std::string>(given)
-                   : fail(ErrorKind::not_found, fmt::format("there is no operation {}", given));
+// The body of POST /v1/plan, which is also the greater part of that of POST /v1/operations.
+Json::Value plan_request(const PlanRollOptions& options) {
+    Json::Value request;
+    request["kind"] = "roll";
+    request["role"] = options.role;
+    request["nodes"] = Json::arrayValue;
+    for (const auto& node : options.nodes) {
+        request["nodes"].append(node);
     }
-    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/operations"}));
-    const auto& operations = answer["operations"];
-    if (operations.empty()) {
-        return fail(ErrorKind::not_found, "no operation has run on this cluster yet");
-    }
-    return operations[0]["id"].asString();  // only the newest can be one that is not over
+    request["max_parallel"] =
+        options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
+    request["spare"] = options.spare;
+    request["allow_unavailable"] = options.allow_unavailable;
+    return request;
 }
 
 Json::Value operation_request(const RollOptions& options) {
@@ -57,6 +55,139 @@ int begin(const RollOptions& options, const Coordinator& coordinator, Terminal& 
                             options.deadline, terminal);
 }
 
+int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+    const auto nodes = find_nodes_of(choice, options.nodes, options.role);
+    const auto plan = nodes ? ask(choice, {.method = "POST",
+                                           .target = "/v1/plan",
+                                           .body = to_json(plan_request(options)),
+                                           .only_reads = true})
+                            : std::unexpected(nodes.error());
+    if (!plan) {
+        return report_error(terminal, plan.error());
+    }
+    print(*plan, options.output, plan_page, terminal);
+    const auto& refused = (*plan)["refused"];
+    const bool is_known = std::ranges::any_of(
+        refused, [](const Json::Value& blocker) { return !blocker["unknown"].asBool(); });
+    return refused.empty() ? kExitDone : is_known ? kExitRefused : kExitUnreachable;
+}
+
+PlanRollOptions read_plan(const Reader& read) {
+    return PlanRollOptions{.role = read.text("role").value_or("all"),
+                           .nodes = read.texts("node"),
+                           .max_parallel = read.integer("max-parallel"),  // not a number: auto
+                           .spare = read.integer("spare").value_or(0),
+                           .allow_unavailable = read.flag("allow-unavailable"),
+                           .output = read.output()};
+}
+
+int run_plan_roll_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return run_plan_roll(read_plan(read), choice, terminal);
+}
+
+int run_roll_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return run_roll({.plan = read_plan(read),
+                     .reason = read.text("reason").value_or(""),
+                     .progress_deadline = read.duration("progress-deadline"),
+                     .supersede = read.flag("supersede"),
+                     .dry_run = read.flag("dry-run"),
+                     .wait = read_wait(read),
+                     .deadline = read_deadline(read)},
+                    choice, terminal);
+}
+
+std::vector<OptionSpec> with_roll_options(std::vector<OptionSpec> more) {
+    std::vector<OptionSpec> options{
+        {.name = "role",
+         .value = choice("ROLE", {"kafka", "zookeeper", "controller", "all"}),
+         .fallback = "all",
+         .help = "Restart only the nodes with this role"},
+        {.name = "node",
+         .value = value(ValueKind::node, "NODE"),
+         .help = "Restart only these nodes",
+         .repeatable = true},
+        {.name = "max-parallel",
+         .value = integer_or("N|auto", 1, kMaxBrokers, "auto"),
+         .fallback = "auto",
+         .help = "Maximum number of brokers to restart at once; auto restarts as many as is safe"},
+        {.name = "spare",
+         .value = integer("K", 0, kMaxSpare),
+         .help = "Require every partition to tolerate K more broker failures during the restart "
+                 "(default: 0)"},
+        {.name = "allow-unavailable",
+         .value = flag(),
+         .help = "Also restart brokers with partitions that can never spare a replica (replication "
+                 "factor 1, or not above min.insync.replicas); the plan lists the partitions that "
+                 "become unavailable"}};
+    std::ranges::move(more, std::back_inserter(options));
+    return options;
+}
+
+CommandSpec plan_roll_spec() {
+    return {.path = "plan roll",
+            .run = run_plan_roll_command,
+            .summary = "Show the batches of a rolling restart",
+            .text =
+                "Shows each batch and why it is safe, and changes nothing. Brokers share a batch "
+                "if every partition can spare all of them at once; the active controller restarts "
+                "last. ZooKeeper servers restart one at a time, the leader last, and never "
+                "together with brokers. Nodes that cannot be restarted safely are listed with the "
+                "affected partitions.",
+            .options = with_roll_options({output({"text", "json", "yaml"})}),
+            .examples = {{"ballast plan roll", "Plan a restart of all nodes"},
+                         {"ballast plan roll --role kafka --max-parallel 1",
+                          "Plan a restart of the brokers, one at a time"},
+                         {"ballast plan roll --node kafka-1 kafka-2 -o json",
+                          "Print the plan for two brokers as JSON"}},
+            .exit_codes = {{0, "every node can be restarted"},
+                           {1, "there is no such node"},
+                           {3, kNoCoordinator},
+                           {4, "at least one node cannot be restarted safely"}}};
+}
+
+CommandSpec roll_spec() {
+    return {
+        .path = "roll",
+        .run = run_roll_command,
+        .summary = "Perform a safe rolling restart",
+        .text =
+            "Restarts the nodes in batches while the cluster keeps serving clients. ZooKeeper "
+            "servers or dedicated controllers restart one at a time, followers before the leader. "
+            "Brokers restart as many at a time as every partition can spare. The next batch starts "
+            "when the previous one is back in sync and leads its partitions again.\nIf the restart "
+            "is not safe now, it is refused and the affected partitions are listed. If it becomes "
+            "unsafe later, the operation waits. If a node does not recover, the operation halts "
+            "and restarts no other node.",
+        .options = with_roll_options(
+            {operation_reason(),
+             {.name = "progress-deadline",
+              .value = duration("DURATION", 30, 86'400),
+              .fallback = "15m",
+              .help = "Halt if a restarted node makes no progress for this long (30s to 24h)"},
+             {.name = "supersede",
+              .value = flag(),
+              .help =
+                  "Replace an operation that is paused, or is waiting with no restart in progress"},
+             {.name = "dry-run",
+              .value = flag(),
+              .help = "Only show the plan, like `ballast plan roll`"},
+             wait_for_end(),
+             wait_timeout(),
+             output({"text", "json", "yaml"})}),
+        .examples = {{"ballast roll --wait", "Restart all nodes and follow the progress"},
+                     {"ballast roll --role kafka --max-parallel 1 --reason 'new kernel'",
+                      "Restart the brokers one at a time"},
+                     {"ballast roll --node kafka-1 kafka-2 --dry-run",
+                      "Show how two brokers would be restarted"}},
+        .exit_codes = {
+            {0, "the rolling restart has started; with --wait, it is done"},
+            {1,
+             "there is no such node; with --wait, the operation was paused, halted or cancelled"},
+            {3, kNoCoordinator},
+            {4, kOperationRefused},
+            {5, kOperationTimedOut}}};
+}
+
 }  // namespace
 
 int run_roll(const RollOptions& options, const ClusterChoice& choice, Terminal& terminal) {
@@ -69,55 +200,8 @@ int run_roll(const RollOptions& options, const ClusterChoice& choice, Terminal& 
                        : report_error(terminal, coordinator.error());
 }
 
-int run_operation(const OperationOptions& options, const ClusterChoice& choice,
-                  Terminal& terminal) {
-    const auto coordinator = coordinator_of(choice);
-    if (!coordinator) {
-        return report_error(terminal, coordinator.error());
-    }
-    if (options.verb == "list") {
-        const auto answer = ask_coordinator(*coordinator, {.target = "/v1/operations"});
-        if (!answer) {
-            return report_error(terminal, answer.error());
-        }
-        print(*answer, options.output, operation_list_page, terminal);
-        return kExitDone;
-    }
-    const auto id = find_id(*coordinator, options.id);
-    if (!id) {
-        return report_error(terminal, id.error());
-    }
-    if (options.verb == "watch") {
-        return show_operation(*coordinator, *id, options.output, Told::each_change,
-                              options.deadline, terminal);
-    }
-    const bool looks = options.verb == "show" || options.verb == "explain";
-    http::ClientRequest request{.target = "/v1/operations/" + *id};
-    if (!looks) {
-        request.method = "POST";
-        request.target += "/" + options.verb;
-        request.body = "{}";
-    }
-    const auto operation = ask_coordinator(*coordinator, std::move(request));
-    if (!operation) {
-        return report_error(terminal, operation.error());
-    }
-    if (options.verb == "pause" && (*operation)["state"] == "PAUSING" &&
-        operation->isMember("moves")) {
-        terminal.write_error(
-            "note: partitions that are already being copied finish first; to abort them and move "
-            "the finished ones back, run `ballast operations cancel`\n");
-    }
-    if (!looks) {
-        return follow_operation(*coordinator, *operation, options.wait, options.output,
-                                options.deadline, terminal,
-                                options.verb == "pause"    ? "PAUSED"
-                                : options.verb == "cancel" ? "CANCELLED"
-                                                           : "DONE");
-    }
-    print(*operation, options.output, options.verb == "show" ? operation_page : operation_story,
-          terminal);
-    return kExitDone;
+std::vector<CommandSpec> roll_rows() {
+    return {plan_roll_spec(), roll_spec()};
 }
 
 }  // namespace ballast::cli

@@ -62,52 +62,102 @@ bool watch(const judge::Judge& judge, std::optional<std::chrono::milliseconds> l
     }
 }
 
-Result<judge::Report> measure(const CanaryRunOptions& options, const BrokerAccess& access,
+Result<judge::Report> measure(const Reader& read, const BrokerAccess& access,
                               CanaryProgress& progress) {
+    const auto topic = read.text("topic").value_or("");
+    const int rate = read.integer("rate").value_or(0);
+    const auto before = read.duration("before");
     InterruptWait interrupts;
     const SystemClock clock;
     TRY(const auto judge,
         judge::Judge::start(clock,
                             {.bootstrap = access.bootstrap,
-                             .topic = options.topic,
-                             .records_per_second = options.rate,
+                             .topic = topic,
+                             .records_per_second = rate,
                              .client = access.settings},
                             [&](std::chrono::milliseconds time) { return interrupts.wait(time); }));
-    progress.say(fmt::format("producing {} records a second to {} partitions of {}", options.rate,
-                             judge->watched_partitions().size(), options.topic));
+    progress.say(fmt::format("producing {} records a second to {} partitions of {}", rate,
+                             judge->watched_partitions().size(), topic));
     bool ended = false;
-    if (options.before.count() > 0) {
-        ended = watch(*judge, options.before, interrupts, progress);
+    if (before.count() > 0) {
+        ended = watch(*judge, before, interrupts, progress);
         if (!ended) {
             judge->disturb();
             progress.say("the baseline is complete; everything from now on counts as DURING");
         }
     }
     if (!ended) {
-        watch(*judge, options.time, interrupts, progress);
+        watch(*judge, read.text("for") ? std::optional(read.duration("for")) : std::nullopt,
+              interrupts, progress);
     }
     progress.say("reading back the acknowledged records");
     InterruptWait impatience;
     return judge->finish([&](std::chrono::milliseconds time) { return impatience.wait(time); });
 }
 
-}  // namespace
-
-int run_canary(const CanaryRunOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+int run_canary(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto folder = find_cluster(choice.name, choice.dir);
     const auto nodes = folder ? read_nodes(*folder) : std::unexpected(folder.error());
     const auto access = nodes ? broker_access(*folder, *nodes) : std::unexpected(nodes.error());
     if (!access) {
         return report_error(terminal, access.error());
     }
-    CanaryProgress progress(terminal, options.output);
-    const auto report = measure(options, *access, progress);
+    CanaryProgress progress(terminal, read.output());
+    const auto report = measure(read, *access, progress);
     progress.end();
     if (!report) {
         return report_error(terminal, report.error());
     }
-    terminal.write(render_report(*report, options.output, terminal));
+    terminal.write(render_report(*report, read.output(), terminal));
     return !report->clean() ? kExitNo : report->whole() ? kExitDone : kExitUnreachable;
+}
+
+CommandSpec canary_run_spec() {
+    return {
+        .path = "canary run",
+        .run = run_canary,
+        .summary = "Measure client errors, data loss and latency",
+        .text =
+            "Produces to the topic at a fixed rate, regardless of how the cluster responds. Each "
+            "monitored partition has one idempotent producer with acks=all. Latency is measured "
+            "from the time when a record was due to be sent. Two consumers read during the run, "
+            "and all records are read back at the end.\nThe command does not create the topic and "
+            "leaves its records in it, so use a dedicated topic. With --before, it first measures "
+            "a baseline; leave the cluster alone until it reports that the baseline is complete. "
+            "Ctrl-C stops producing, and a second Ctrl-C also stops the final read.\nAn additional "
+            "producer uses a delivery timeout of 5 s instead of 30 s. Records that it cannot "
+            "deliver also count as failures.",
+        .options =
+            {{.name = "topic",
+              .value = value(ValueKind::topic, "TOPIC"),
+              .help = "The topic to produce to",
+              .required = true},
+             {.name = "rate",
+              .value = integer("N", 20, 10'000),
+              .fallback = "200",
+              .help =
+                  "Records per second; one partition is monitored for every 20 records per second"},
+             {.name = "for",
+              .value = value(ValueKind::duration, "DURATION"),
+              .help = "How long to run (default: until Ctrl-C)"},
+             {.name = "before",
+              .value = value(ValueKind::duration, "DURATION"),
+              .help = "Measure a baseline for this long first"},
+             output({"text", "json", "yaml"})},
+        .examples = {{"ballast topic create canary --partitions 12", "Create a dedicated topic"},
+                     {"ballast canary run --topic canary --before 30s --for 5m",
+                      "Measure a baseline, then the impact of your change"}},
+        .exit_codes = {
+            {0, "no request failed and no record was lost"},
+            {1, "a request failed, a record was lost, or there is no such topic"},
+            {3, "no broker answered, or part of the result could not be verified"},
+            {5, "the cluster accepted no records within a minute, or the run was interrupted"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> canary_rows() {
+    return {canary_run_spec()};
 }
 
 }  // namespace ballast::cli

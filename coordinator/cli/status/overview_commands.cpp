@@ -1,11 +1,9 @@
-// health, top, may-stop, plan roll and dashboard.
+// health, top, may-stop and dashboard.
 #include <fmt/format.h>
 
-#include <algorithm>
-
-#include "common/base/json.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -37,17 +35,17 @@ Result<Json::Value> ask_top(const Coordinator& coordinator, OutputFormat format)
     return nodes;
 }
 
-int watch_top(const Coordinator& coordinator, const TopOptions& options, Terminal& terminal) {
+int watch_top(const Coordinator& coordinator, OutputFormat format, Terminal& terminal) {
     constexpr std::chrono::seconds kPeriod{1};
     InterruptWait interrupts;
     LiveArea area(terminal);
     do {
-        const auto nodes = ask_top(coordinator, options.output);
+        const auto nodes = ask_top(coordinator, format);
         if (!nodes) {
             return report_error(terminal, nodes.error());
         }
-        if (is_structured(options.output)) {
-            terminal.write(stream_item(to_answer(*nodes), options.output));
+        if (is_structured(format)) {
+            terminal.write(stream_item(to_answer(*nodes), format));
         } else if (terminal.is_tty()) {
             area.show(to_live_lines(top_page(*nodes, terminal)));
         } else {
@@ -57,9 +55,7 @@ int watch_top(const Coordinator& coordinator, const TopOptions& options, Termina
     return kExitDone;
 }
 
-}  // namespace
-
-int run_health(const HealthOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+int run_health(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto health = ask(choice, {.target = "/v1/health?catch_up=true"});
     if (!health) {
         return report_error(terminal, health.error());
@@ -67,57 +63,39 @@ int run_health(const HealthOptions& options, const ClusterChoice& choice, Termin
     const Page page = [](const Json::Value& told, const Terminal& shown) {
         return suggest_for(told["cluster"].asString(), health_page(told, shown));
     };
-    print(*health, options.output, page, terminal);
+    print(*health, read.output(), page, terminal);
     const auto verdict = (*health)["verdict"].asString();
     return verdict == "OK" ? kExitDone : verdict == "UNKNOWN" ? kExitUnreachable : kExitNo;
 }
 
-int run_top(const TopOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+int run_top(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto coordinator = coordinator_of(choice);
     if (!coordinator) {
         return report_error(terminal, coordinator.error());
     }
-    if (options.watch) {
-        return watch_top(*coordinator, options, terminal);
+    if (read.flag("watch")) {
+        return watch_top(*coordinator, read.output(), terminal);
     }
-    const auto nodes = ask_top(*coordinator, options.output);
+    const auto nodes = ask_top(*coordinator, read.output());
     if (!nodes) {
         return report_error(terminal, nodes.error());
     }
-    print(*nodes, options.output, top_page, terminal);
+    print(*nodes, read.output(), top_page, terminal);
     return kExitDone;
 }
 
-int run_may_stop(const MayStopOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto target = may_stop_target(choice, options.nodes);
+int run_may_stop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto target = may_stop_target(choice, read.all_arguments());
     const auto answer = target ? ask(choice, {.target = *target}) : std::unexpected(target.error());
     if (!answer) {
         return report_error(terminal, answer.error());
     }
-    print(*answer, options.output, may_stop_page, terminal);
+    print(*answer, read.output(), may_stop_page, terminal);
     const auto said = (*answer)["answer"].asString();
     return said == "yes" ? kExitDone : said == "no" ? kExitRefused : kExitUnreachable;
 }
 
-int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto nodes = find_nodes_of(choice, options.nodes, options.role);
-    const auto plan = nodes ? ask(choice, {.method = "POST",
-                                           .target = "/v1/plan",
-                                           .body = to_json(plan_request(options)),
-                                           .only_reads = true})
-                            : std::unexpected(nodes.error());
-    if (!plan) {
-        return report_error(terminal, plan.error());
-    }
-    print(*plan, options.output, plan_page, terminal);
-    const auto& refused = (*plan)["refused"];
-    const bool is_known = std::ranges::any_of(
-        refused, [](const Json::Value& blocker) { return !blocker["unknown"].asBool(); });
-    return refused.empty() ? kExitDone : is_known ? kExitRefused : kExitUnreachable;
-}
-
-int run_dashboard(const DashboardOptions& options, const ClusterChoice& choice,
-                  Terminal& terminal) {
+int run_dashboard(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto coordinator = coordinator_of(choice);
     const auto link =
         coordinator ? ask_coordinator(*coordinator,
@@ -129,10 +107,89 @@ int run_dashboard(const DashboardOptions& options, const ClusterChoice& choice,
     Json::Value answer = *link;
     answer["url"] = url_of(*coordinator) + answer["path"].asString();
     print(
-        answer, options.output,
+        answer, read.output(),
         [](const Json::Value& told, const Terminal&) { return told["url"].asString() + "\n"; },
         terminal);
     return kExitDone;
+}
+
+CommandSpec health_spec() {
+    return {.path = "health",
+            .run = run_health,
+            .summary = "Check the health of the cluster",
+            .text =
+                "Prints a verdict, the findings behind it, and the nodes that are not safe to "
+                "restart. Each finding has a code, a message and the next step.\nThe verdict is "
+                "OK, DEGRADED (something is missing, but no data is at risk now), UNSAFE (data "
+                "cannot be written or read, or the next failure may lose data) or UNKNOWN (the "
+                "coordinator does not know enough about the cluster state).",
+            .options = {output({"text", "json", "yaml"})},
+            .examples = {{"ballast health", "Check the cluster"},
+                         {"ballast health -o json | jq -r '.findings[].code'",
+                          "List the finding codes, for example for an alert"}},
+            .exit_codes = {{0, "the verdict is OK"},
+                           {1, "the verdict is DEGRADED or UNSAFE"},
+                           {3, kNoCoordinator}}};
+}
+
+CommandSpec top_spec() {
+    return {.path = "top",
+            .run = run_top,
+            .summary = "Show leaders, ISR and disk usage for each node",
+            .text =
+                "Shows the leaders, partitions, ISR state and disk usage of each broker, followed "
+                "by the KRaft controller quorum, or by the ZooKeeper servers and their latency. "
+                "LAST-SEEN is the number of seconds since the coordinator last heard from the "
+                "node. A dash means that the value is unknown.",
+            .options = {output({"table", "json", "yaml"}),
+                        {.letter = 'w',
+                         .name = "watch",
+                         .value = flag(),
+                         .help = "Refresh every second until Ctrl-C"}},
+            .examples = {{"ballast top --watch", "Keep the tables up to date"}},
+            .exit_codes = {{0, "the tables were printed"}, {3, kNoCoordinator}}};
+}
+
+CommandSpec may_stop_spec() {
+    return {.path = "may-stop",
+            .run = run_may_stop,
+            .summary = "Check whether nodes can be stopped safely",
+            .text =
+                "Answers yes only if, with all of these nodes stopped together, every partition "
+                "keeps min.insync.replicas and the controller quorum or ZooKeeper ensemble keeps "
+                "its majority. The answer is based on what Kafka and the agents report, and is "
+                "never yes if that state is unknown. Any other answer lists its reasons.",
+            .arguments = {{.value = value(ValueKind::node, "NODE"),
+                           .help = "A node name, such as kafka-0 or zookeeper-1",
+                           .required = true,
+                           .many = true}},
+            .options = {output({"text", "json", "yaml"})},
+            .examples = {{"ballast may-stop kafka-1", "Check one broker"},
+                         {"ballast may-stop kafka-1 && ballast node stop kafka-1",
+                          "Stop a broker only if that is safe"}},
+            .exit_codes = {{0, "the nodes can be stopped"},
+                           {1, "there is no such node"},
+                           {3, kNoCoordinator},
+                           {4, "stopping the nodes would put partitions or the quorum at risk"}}};
+}
+
+CommandSpec dashboard_spec() {
+    return {.path = "dashboard",
+            .run = run_dashboard,
+            .summary = "Print a one-time login link for the dashboard",
+            .text =
+                "The dashboard shows a live map of the cluster, its health and the partitions that "
+                "have problems. The link logs in one browser. The coordinator of a local cluster "
+                "serves the dashboard only on this host.",
+            .options = {output({"text", "json", "yaml"})},
+            .examples = {{"xdg-open \"$(ballast dashboard)\"", "Open the dashboard in a browser"}},
+            .exit_codes = {{0, "the link was printed"}, {3, kNoCoordinator}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> overview_rows() {
+    return {health_spec(), top_spec(), may_stop_spec(), dashboard_spec()};
 }
 
 }  // namespace ballast::cli

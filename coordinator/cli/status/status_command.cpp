@@ -86,47 +86,72 @@ std::string appended(const ClusterStatus& status, OutputFormat format, const Ter
     return to_rfc3339(now) + '\n' + render_status(status, format, terminal, now) + '\n';
 }
 
-int watch(const StatusOptions& options, const ClusterFolder& folder, Terminal& terminal) {
+int watch(OutputFormat format, const ClusterFolder& folder, Terminal& terminal) {
     constexpr std::chrono::seconds kPeriod{1};
     const SystemClock clock;
     InterruptWait interrupts;
     LiveArea area(terminal);
     ClusterStatus shown;
-    const bool redraw = terminal.is_tty() && (options.output == OutputFormat::table ||
-                                              options.output == OutputFormat::wide);
+    const bool redraw =
+        terminal.is_tty() && (format == OutputFormat::table || format == OutputFormat::wide);
     do {
-        const auto status = look(folder, options.output);
+        const auto status = look(folder, format);
         if (!status) {
             return report_error(terminal, status.error());
         }
         ClusterStatus now = without_memory(*status);
         if (redraw) {
-            area.show(
-                to_live_lines(render_status(*status, options.output, terminal, clock.wall())));
+            area.show(to_live_lines(render_status(*status, format, terminal, clock.wall())));
         } else if (now != shown) {
-            terminal.write(appended(*status, options.output, terminal, clock.wall()));
+            terminal.write(appended(*status, format, terminal, clock.wall()));
         }
         shown = std::move(now);
     } while (!terminal.reader_gone() && !interrupts.wait(kPeriod));
     return 0;
 }
 
-}  // namespace
-
-int run_status(const StatusOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+int run_status(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto folder = find_cluster(choice.name, choice.dir);
     if (!folder) {
         return report_error(terminal, folder.error());
     }
-    if (options.watch) {
-        return watch(options, *folder, terminal);
+    if (read.flag("watch")) {
+        return watch(read.output(), *folder, terminal);
     }
-    const auto status = look(*folder, options.output);
+    const auto status = look(*folder, read.output());
     if (!status) {
         return report_error(terminal, status.error());
     }
-    terminal.write(render_status(*status, options.output, terminal, SystemClock().wall()));
+    terminal.write(render_status(*status, read.output(), terminal, SystemClock().wall()));
     return exit_code(*status);
+}
+
+CommandSpec status_spec() {
+    return {
+        .path = "status",
+        .run = run_status,
+        .summary = "Show the state and address of each node",
+        .text =
+            "Queries all agents in parallel and waits up to 2 seconds for each. A node whose agent "
+            "does not respond is shown as UNKNOWN and never counts as ready.",
+        .options = {output({"table", "wide", "json", "yaml"}),
+                    {.letter = 'w',
+                     .name = "watch",
+                     .value = flag(),
+                     .help = "Keep the output up to date until Ctrl-C; without a terminal, print "
+                             "each change"}},
+        .examples = {{"ballast status", "Show all nodes"},
+                     {"ballast status -o json | jq -r .bootstrap", "Print the bootstrap servers"},
+                     {"ballast status --name demo --watch", "Watch the cluster start"}},
+        .exit_codes = {{0, "all nodes are ready, or --watch was stopped with Ctrl-C"},
+                       {1, "a node is not ready, or the cluster does not exist"},
+                       {3, "no agent responded"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> status_rows() {
+    return {status_spec()};
 }
 
 }  // namespace ballast::cli

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "coordinator/cli/client/cluster_status.hpp"
-#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {

@@ -1,0 +1,38 @@
+// `ballast apply`, for the commands that end by applying a cluster configuration.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/frame/command_table.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
+#include "coordinator/cli/output/terminal.hpp"
+
+namespace ballast::cli {
+
+struct DocumentChoice {
+    std::filesystem::path file;    // empty: the cluster's own
+    std::vector<std::string> set;  // KEY=VALUE, on top
+    int against = 0;               // revision; 0: the one that the file names, if it does
+};
+
+struct ApplyOptions {
+    DocumentChoice document;
+    std::string reason;
+    bool allow_unavailable = false;
+    bool allow_less_security = false;
+    bool supersede = false;
+    bool dry_run = false;
+    bool wait = false;
+    bool yes = false;
+    Deadline deadline = {};
+};
+
+// The option that sets ApplyOptions::yes.
+OptionSpec yes_to_loss();
+
+int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal& terminal);
+
+}  // namespace ballast::cli

@@ -1,0 +1,164 @@
+// `ballast upgrade`: change the Kafka version, then finalize or revert the change.
+#include <fmt/format.h>
+
+#include "common/document/members.hpp"
+#include "common/document/protocol_version.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/config/apply_command.hpp"
+#include "coordinator/cli/config/feature_command.hpp"
+#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// Of the newest revision that had another one.
+Result<std::string> version_before(const Coordinator& coordinator) {
+    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/revisions"}));
+    const auto& revisions = answer["revisions"];
+    for (const auto& revision : revisions) {
+        auto version = revision["kafka_version"].asString();
+        if (!version.empty() && version != revisions[0]["kafka_version"].asString()) {
+            return version;
+        }
+    }
+    return fail(ErrorKind::refused,
+                "cannot revert the upgrade: no retained revision has another Kafka version; see "
+                "`ballast revisions`");
+}
+
+// Applies one KEY=VALUE. `when_done` is printed if the command changed it and waited for the end.
+int apply_upgrade_step(const std::string& assignment, const Reader& read,
+                       const ClusterChoice& choice, Terminal& terminal,
+                       std::string_view when_done = {}) {
+    const ApplyOptions options{.document = {.file = {}, .set = {assignment}},
+                               .reason = read.text("reason").value_or(""),
+                               .dry_run = read.flag("dry-run"),
+                               .wait = read_wait(read),
+                               .deadline = read_deadline(read)};
+    const int code = run_apply(options, choice, terminal);
+    if (code != kExitDone || terminal.result().get("changes", Json::Value()).empty()) {
+        return code;
+    }
+    if (options.dry_run) {
+        terminal.write("dry run: the version checks passed, and nothing was changed\n");
+    } else if (options.wait && !when_done.empty()) {
+        terminal.write(when_done);
+    }
+    return code;
+}
+
+int run_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return apply_upgrade_step("kafka.version=" + read.text("to").value_or(""), read, choice,
+                              terminal);
+}
+
+int run_upgrade_finalize(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const FinalizeOptions options{.dry_run = read.flag("dry-run"),
+                                  .eligible_leaders = read.flag("eligible-leaders")};
+    start_operation_result(options.dry_run, terminal);
+    const auto present = document_in_force(choice);
+    if (!present) {
+        return report_error(terminal, present.error());
+    }
+    if (!has_zookeeper(*present)) {
+        const auto raised = raise_features(options, *present, choice, terminal);
+        return raised ? kExitDone : report_error(terminal, raised.error());
+    }
+    if (options.eligible_leaders) {
+        return report_error(
+            terminal, {ErrorKind::refused,
+                       "--eligible-leaders requires KRaft mode, and this cluster uses ZooKeeper",
+                       {}});
+    }
+    const auto version = document::minor_version(present->kafka.version);
+    return apply_upgrade_step(fmt::format("kafka.config.{}={}", document::kProtocolKey, version),
+                              read, choice, terminal, kUpgradeIsFinal);
+}
+
+int run_upgrade_revert(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    start_operation_result(read.flag("dry-run"), terminal);
+    const auto coordinator = coordinator_of(choice);
+    const auto version =
+        coordinator ? version_before(*coordinator) : std::unexpected(coordinator.error());
+    return version ? apply_upgrade_step("kafka.version=" + *version, read, choice, terminal)
+                   : report_error(terminal, version.error());
+}
+
+std::vector<OptionSpec> upgrade_options() {
+    return {operation_reason(), dry_run(), wait_for_end(), wait_timeout(), result_output()};
+}
+
+std::vector<ExitCodeSpec> upgrade_codes() {
+    return {{0, "the operation has started, or there is nothing to do; with --wait, it is done"},
+            {1,
+             "the Kafka version is not installed; with --wait, the operation was paused, halted or "
+             "cancelled"},
+            {3, kNoCoordinator},
+            {4, "the change was refused or not confirmed; the reasons are printed"},
+            {5, kOperationTimedOut}};
+}
+
+CommandSpec upgrade_spec() {
+    auto options = upgrade_options();
+    options.insert(options.begin(),
+                   {.name = "to",
+                    .value = value(ValueKind::text, "VERSION"),
+                    .help = "The new Kafka version, which must already be installed on every host",
+                    .required = true});
+    return {
+        .path = "upgrade",
+        .run = run_upgrade,
+        .summary = "Perform a rolling upgrade of Kafka",
+        .text =
+            "This is the same as `ballast apply --set kafka.version=VERSION`. One broker restarts "
+            "first, and the other nodes follow as in `ballast roll`. The metadata.version (with "
+            "ZooKeeper, the inter-broker protocol version) stays unchanged, so you can downgrade "
+            "with `ballast upgrade revert` or `ballast operations rollback` until you run `ballast "
+            "upgrade finalize`. --dry-run also checks that the version is installed.",
+        .options = std::move(options),
+        .examples = {{"ballast upgrade --to 3.9.2 --wait", "Upgrade and follow the progress"}},
+        .exit_codes = upgrade_codes()};
+}
+
+CommandSpec upgrade_finalize_spec() {
+    auto options = upgrade_options();
+    options.push_back({.name = "eligible-leaders",
+                       .value = flag(),
+                       .help = "Also enable eligible leader replicas (KIP-966)"});
+    return {
+        .path = "upgrade finalize",
+        .run = run_upgrade_finalize,
+        .summary = "Finalize an upgrade; this cannot be undone",
+        .text =
+            "In KRaft mode, raises metadata.version and the other feature levels one at a time, "
+            "without a restart. With ZooKeeper, raises the inter-broker protocol version, which "
+            "takes another rolling restart of the brokers. You cannot downgrade Kafka afterwards. "
+            "The command does not ask for confirmation, so check with --dry-run first.",
+        .options = std::move(options),
+        .examples = {{"ballast upgrade finalize --wait", "Finalize the upgrade"}},
+        .exit_codes = upgrade_codes()};
+}
+
+CommandSpec upgrade_revert_spec() {
+    return {.path = "upgrade revert",
+            .run = run_upgrade_revert,
+            .summary = "Downgrade to the previous Kafka version",
+            .text =
+                "Performs a rolling downgrade with the same safety checks as an upgrade. The rest "
+                "of the cluster configuration stays unchanged. The downgrade is refused once "
+                "`ballast upgrade finalize` has started.",
+            .options = upgrade_options(),
+            .examples = {{"ballast upgrade revert --wait", "Downgrade and follow the progress"}},
+            .exit_codes = upgrade_codes()};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> upgrade_rows() {
+    return {upgrade_spec(), upgrade_finalize_spec(), upgrade_revert_spec()};
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,248 @@
+// `ballast operations`: list, watch and control the operations of the coordinator.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/text.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
+#include "coordinator/cli/operations/operation_pages.hpp"
+#include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// "roll-12".
+bool is_operation(std::string_view id) {
+    return !id.empty() && std::ranges::all_of(id, [](char letter) {
+        return letter == '-' || is_digit(letter) || (letter >= 'a' && letter <= 'z');
+    });
+}
+
+// The one that is not over, else the last one.
+Result<std::string> find_id(const Coordinator& coordinator, const std::string& given) {
+    if (!given.empty()) {
+        return is_operation(given)
+                   ? Result<std::string>(given)
+                   : fail(ErrorKind::not_found, fmt::format("there is no operation {}", given));
+    }
+    TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/operations"}));
+    const auto& operations = answer["operations"];
+    if (operations.empty()) {
+        return fail(ErrorKind::not_found, "no operation has run on this cluster yet");
+    }
+    return operations[0]["id"].asString();  // only the newest can be one that is not over
+}
+
+struct ChosenOperation {
+    Coordinator coordinator;
+    std::string id;
+};
+
+Result<ChosenOperation> chosen_operation(const Reader& read, const ClusterChoice& choice) {
+    TRY(auto coordinator, coordinator_of(choice));
+    TRY(auto id, find_id(coordinator, read.all_arguments().empty() ? "" : read.argument()));
+    return ChosenOperation{std::move(coordinator), std::move(id)};
+}
+
+int print_operation(Page page, const Reader& read, const ClusterChoice& choice,
+                    Terminal& terminal) {
+    const auto chosen = chosen_operation(read, choice);
+    const auto operation =
+        chosen ? ask_coordinator(chosen->coordinator, {.target = "/v1/operations/" + chosen->id})
+               : std::unexpected(chosen.error());
+    if (!operation) {
+        return report_error(terminal, operation.error());
+    }
+    print(*operation, read.output(), page, terminal);
+    return kExitDone;
+}
+
+Result<Json::Value> post_verb(const ChosenOperation& chosen, std::string_view verb) {
+    return ask_coordinator(chosen.coordinator,
+                           {.method = "POST",
+                            .target = fmt::format("/v1/operations/{}/{}", chosen.id, verb),
+                            .body = "{}"});
+}
+
+int steer(std::string_view verb, std::string_view wanted_state, const Reader& read,
+          const ClusterChoice& choice, Terminal& terminal) {
+    const auto deadline = read_deadline(read);
+    const auto chosen = chosen_operation(read, choice);
+    const auto operation = chosen ? post_verb(*chosen, verb) : std::unexpected(chosen.error());
+    if (!operation) {
+        return report_error(terminal, operation.error());
+    }
+    if (verb == "pause" && (*operation)["state"] == "PAUSING" && operation->isMember("moves")) {
+        terminal.write_error(
+            "note: partitions that are already being copied finish first; to abort them and move "
+            "the finished ones back, run `ballast operations cancel`\n");
+    }
+    return follow_operation(chosen->coordinator, *operation, read_wait(read), read.output(),
+                            deadline, terminal, wanted_state);
+}
+
+int run_operations_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto answer = ask(choice, {.target = "/v1/operations"});
+    if (!answer) {
+        return report_error(terminal, answer.error());
+    }
+    print(*answer, read.output(), operation_list_page, terminal);
+    return kExitDone;
+}
+
+int run_operations_watch(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto deadline = read_deadline(read);
+    const auto chosen = chosen_operation(read, choice);
+    return chosen ? show_operation(chosen->coordinator, chosen->id, read.output(),
+                                   Told::each_change, deadline, terminal)
+                  : report_error(terminal, chosen.error());
+}
+
+int run_operations_show(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return print_operation(operation_page, read, choice, terminal);
+}
+
+int run_operations_explain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return print_operation(operation_story, read, choice, terminal);
+}
+
+int run_operations_pause(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return steer("pause", "PAUSED", read, choice, terminal);
+}
+
+int run_operations_resume(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return steer("resume", "DONE", read, choice, terminal);
+}
+
+int run_operations_cancel(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return steer("cancel", "CANCELLED", read, choice, terminal);
+}
+
+int run_operations_rollback(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return steer("rollback", "DONE", read, choice, terminal);
+}
+
+ArgumentSpec one_operation() {
+    return {.value = value(ValueKind::text, "ID"),
+            .help =
+                "An operation ID, such as roll-3 (default: the active operation, or else the most "
+                "recent one)",
+            .required = false};
+}
+
+CommandSpec list_spec() {
+    return {.path = "operations list",
+            .run = run_operations_list,
+            .summary = "List operations, newest first",
+            .text = "The coordinator keeps the last 100 operations.",
+            .options = {output({"table", "json", "yaml"})},
+            .examples = {{"ballast operations list", "List the recent operations"}},
+            .exit_codes = {{0, "the list was printed"}, {3, kNoCoordinator}}};
+}
+
+CommandSpec about_one(std::string_view path, Handler run, std::string_view summary,
+                      std::string_view text, ExampleSpec example) {
+    return {.path = path,
+            .run = run,
+            .summary = summary,
+            .text = text,
+            .arguments = {one_operation()},
+            .options = {output({"text", "json", "yaml"})},
+            .examples = {example},
+            .exit_codes = {{0, "the operation was printed"},
+                           {1, "there is no such operation"},
+                           {3, kNoCoordinator}}};
+}
+
+// A command that changes the course of an operation. The texts are the meanings of exit codes.
+CommandSpec steering(CommandSpec command, std::string_view success, std::string_view failure,
+                     std::string_view refusal) {
+    command.options.insert(command.options.begin(), {wait_for_end(), wait_timeout()});
+    command.exit_codes = {
+        {0, success}, {1, failure}, {3, kNoCoordinator}, {4, refusal}, {5, kOperationTimedOut}};
+    return command;
+}
+
+CommandSpec watch_spec() {
+    auto watch =
+        about_one("operations watch", run_operations_watch, "Follow an operation until it finishes",
+                  "Prints the progress of the operation until it is done, paused, halted "
+                  "or cancelled. Ctrl-C stops watching, but does not stop the operation. "
+                  "With -o json, each change is printed as one line.",
+                  {"ballast operations watch", "Follow the current operation"});
+    auto limit = wait_timeout();
+    limit.help = "Stop watching after this time (default: no limit)";
+    watch.options.insert(watch.options.begin(), limit);
+    watch.exit_codes = {{0, "the operation is done"},
+                        {1,
+                         "the operation was paused, halted or cancelled, there is no such "
+                         "operation, or you pressed Ctrl-C"},
+                        {3, kNoCoordinator},
+                        {5, kOperationTimedOut}};
+    return watch;
+}
+
+}  // namespace
+
+std::vector<CommandSpec> operation_rows() {
+    return {
+
+        list_spec(),
+        about_one("operations show", run_operations_show, "Show the progress of an operation",
+                  "Shows the state of the operation and of each of its nodes, what it is waiting "
+                  "for, and the estimated time left.",
+                  {"ballast operations show roll-3", "Show the operation roll-3"}),
+        watch_spec(),
+        about_one("operations explain", run_operations_explain,
+                  "Show the steps of an operation and their reasons",
+                  "Lists each batch with the reason why it was chosen, anything that was refused, "
+                  "and what the operation is waiting for.",
+                  {"ballast operations explain", "Find out why the current operation is waiting"}),
+        steering(about_one("operations pause", run_operations_pause,
+                           "Pause an operation after the current batch",
+                           "Restarts that are in progress finish first. If one of those nodes does "
+                           "not recover, the operation halts instead.",
+                           {"ballast operations pause --wait",
+                            "Pause, and wait until the operation is paused"}),
+                 "the pause was requested; with --wait, the operation is paused or done",
+                 "there is no such operation; with --wait, it was halted or cancelled",
+                 "refused: the operation is not running"),
+        steering(
+            about_one("operations resume", run_operations_resume,
+                      "Resume a paused or halted operation",
+                      "Nodes that the operation has already restarted are not restarted again.",
+                      {"ballast operations resume --wait",
+                       "Resume, and follow the operation to its end"}),
+            "the operation was resumed; with --wait, it is done",
+            "there is no such operation; with --wait, it was paused, halted or cancelled",
+            "refused: the operation is not paused or halted"),
+        steering(about_one("operations cancel", run_operations_cancel,
+                           "Cancel an operation after the current batch",
+                           "Restarts that are in progress finish first. A node that does not "
+                           "recover is left as it is; inspect it with `ballast node show`. "
+                           "Cancelling a rebalance moves its partitions back.",
+                           {"ballast operations cancel --wait",
+                            "Cancel, and wait until the operation has ended"}),
+                 "the cancellation was requested; with --wait, the operation has ended",
+                 "there is no such operation, or you pressed Ctrl-C",
+                 "refused: the operation has already ended"),
+        steering(
+            about_one("operations rollback", run_operations_rollback,
+                      "Roll back a configuration change",
+                      "Starts a new operation that applies the cluster configuration from before "
+                      "the given one, with the same safety checks as `ballast apply`. The rollback "
+                      "is refused if another configuration has been applied since.",
+                      {"ballast operations rollback apply-3 --wait",
+                       "Undo the change that apply-3 made"}),
+            "the rollback has started; with --wait, it is done",
+            "there is no such operation; with --wait, the rollback was paused, halted or cancelled",
+            "refused: the operation is still in progress or did not change the configuration, the "
+            "configuration has changed since, or the rollback is not safe now")};
+}
+
+}  // namespace ballast::cli

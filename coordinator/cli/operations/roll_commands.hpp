@@ -1,0 +1,37 @@
+// `ballast roll`, for the commands that restart nodes as one of their steps.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
+#include "coordinator/cli/output/output_format.hpp"
+#include "coordinator/cli/output/terminal.hpp"
+
+namespace ballast::cli {
+
+struct PlanRollOptions {
+    std::string role;                 // kafka, zookeeper or all
+    std::vector<std::string> nodes;   // empty: all of the role
+    std::optional<int> max_parallel;  // empty: as many as is safe
+    int spare = 0;
+    bool allow_unavailable = false;
+    OutputFormat output = OutputFormat::text;
+};
+
+struct RollOptions {
+    PlanRollOptions plan;
+    std::string reason;
+    std::chrono::milliseconds progress_deadline{0};
+    bool supersede = false;
+    bool dry_run = false;
+    bool wait = false;
+    Deadline deadline = {};
+};
+
+int run_roll(const RollOptions& options, const ClusterChoice& choice, Terminal& terminal);
+
+}  // namespace ballast::cli
