@@ -8,7 +8,8 @@
 namespace ballast::coordinator {
 namespace {
 
-std::string differences_that(const DocumentChange& change, bool DocumentChange::Difference::* risk) {
+std::string differences_that(const DocumentChange& change,
+                             bool DocumentChange::Difference::* risk) {
     std::vector<std::string> found;
     for (const auto& difference : change.differences) {
         if (difference.*risk) {

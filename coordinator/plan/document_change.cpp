@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
 #include <set>
 
+#include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/config_values.hpp"
@@ -58,6 +60,18 @@ constexpr std::array<std::string_view, 8> kMayLose{
     "log.retention.ms",    "log.retention.minutes",      "log.retention.hours",
     "log.retention.bytes", "log.cleanup.policy",         "unclean.leader.election.enable",
     "min.insync.replicas", "log.segment.delete.delay.ms"};
+
+// Settings that make brokers delete committed offsets or compacted records earlier if lowered.
+struct KeepTime {
+    const char* key;
+    std::int64_t kafka_default;
+};
+constexpr std::array<KeepTime, 4> kKeepTimes{{
+    {"offsets.retention.minutes", 10'080},
+    {"log.cleaner.delete.retention.ms", 86'400'000},
+    {"log.cleaner.min.compaction.lag.ms", 0},
+    {"log.cleaner.max.compaction.lag.ms", std::numeric_limits<std::int64_t>::max()},
+}};
 
 bool is_about(std::string_view what, std::string_view setting) {
     return what.starts_with(fmt::format("kafka.config.{}:", setting));
@@ -135,8 +149,28 @@ bool is_for_controllers(std::string_view what) {
            what.starts_with("kafka.plugins:") || what.starts_with("authorization.");
 }
 
-bool may_lose_records(std::string_view what) {
-    return std::ranges::any_of(kMayLose, [&](std::string_view key) { return is_about(what, key); });
+// A value that is not a number, such as ${dir:...}, may be lower.
+bool may_shorten(const KeepTime& setting, const document::Document& from,
+                 const document::Document& to) {
+    const auto value_in = [&](const document::Document& each) -> std::optional<std::int64_t> {
+        const auto found = each.kafka.config.find(setting.key);
+        if (found == each.kafka.config.end()) {
+            return setting.kafka_default;
+        }
+        return parse_integer(found->second);
+    };
+    const auto before = value_in(from);
+    const auto after = value_in(to);
+    return !before || !after || *after < *before;
+}
+
+bool may_lose_records(std::string_view what, const document::Document& from,
+                      const document::Document& to) {
+    return std::ranges::any_of(kMayLose,
+                               [&](std::string_view key) { return is_about(what, key); }) ||
+           std::ranges::any_of(kKeepTimes, [&](const KeepTime& setting) {
+               return is_about(what, setting.key) && may_shorten(setting, from, to);
+           });
 }
 
 constexpr const char* kMinInsync = "min.insync.replicas";
@@ -180,7 +214,7 @@ DocumentChange compare_documents(const document::Document& from, const document:
         const bool sets_min_isr = is_about(difference.what, kMinInsync) ||
                                   is_about(difference.what, "default.replication.factor");
         difference.may_lose =
-            sets_min_isr ? !keeps_min_isr(from, to) : may_lose_records(difference.what);
+            sets_min_isr ? !keeps_min_isr(from, to) : may_lose_records(difference.what, from, to);
         difference.less_secure = coordinator::is_less_secure(difference.what, from, to);
         if (difference.what.starts_with("kafka.listeners:")) {
             difference.cuts_off = cut_off_listeners(from, to);

@@ -106,6 +106,33 @@ TEST(DocumentChange, MarksWhatMayCostRecords) {
     EXPECT_FALSE(change("", "kafka: {config: {log.retention.check.interval.ms: 1000}}").may_lose());
 }
 
+TEST(DocumentChange, MarksEarlierDeletionOfOffsetsAndCompactedRecords) {
+    for (const std::string key :
+         {"offsets.retention.minutes", "log.cleaner.delete.retention.ms",
+          "log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms"}) {
+        const auto set_to = [&](const char* value) {
+            return "kafka: {config: {" + key + ": " + value + "}}";
+        };
+        EXPECT_TRUE(change(set_to("2000"), set_to("1000")).may_lose()) << key;
+        EXPECT_FALSE(change(set_to("1000"), set_to("2000")).may_lose()) << key;
+    }
+    EXPECT_TRUE(change("", "kafka: {config: {offsets.retention.minutes: 60}}").may_lose());
+    EXPECT_FALSE(change("", "kafka: {config: {offsets.retention.minutes: 20160}}").may_lose());
+    EXPECT_TRUE(change("kafka: {config: {offsets.retention.minutes: 20160}}", "").may_lose());
+
+    document::Document unresolved;
+    unresolved.kafka.config["offsets.retention.minutes"] = "${dir:/a:b}";
+    EXPECT_TRUE(compare_documents({}, unresolved, {}).may_lose());
+}
+
+// `ballast up` makes such a change on a stopped cluster.
+TEST(DocumentChange, MarksTheRiskOfAChangeThatARunningClusterRefuses) {
+    const std::string kraft = "kafka: {version: 4.4.0}\nzookeeper: {replicas: 0}\n";
+    const auto found = change(kraft + "tls: {replication: true}", kraft);
+    EXPECT_FALSE(found.refused.empty());
+    EXPECT_TRUE(found.is_less_secure());
+}
+
 document::Document with_settings(const std::map<std::string, std::string>& config) {
     document::Document document;
     document.kafka.config = config;
