@@ -12,7 +12,9 @@
 #include "common/document/protocol_version.hpp"
 #include "common/kafka/uuid.hpp"
 #include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/cli/config/revision_text.hpp"
 #include "coordinator/cli/up/facts.hpp"
+#include "coordinator/cli/up/offline_change.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
@@ -45,6 +47,7 @@ Result<void> ClusterStart::open() {
     std::optional<DocumentFile> file;
     if (!options_.file.empty()) {
         TRY(file, open_document(options_.file));
+        file_revision_ = revision_named_in(file->text);
     }
     TRY(place_, choose_place(options_, file ? file->cluster : "", index_));
     TRY_VOID(check_is_local(place_.folder, LocalCommand::up));
@@ -176,6 +179,16 @@ Result<void> ClusterStart::decide() {
     }
     plan_ = plan_start(facts, wanted_, names, options_.grows);
     return read_variables();
+}
+
+Result<coordinator::DocumentChange> ClusterStart::change() const {
+    if (!present_ || plan_.differences.empty()) {
+        return coordinator::DocumentChange{};
+    }
+    TRY(const auto revisions, read_revisions(place_.folder));
+    TRY_VOID(check_base_revision(revisions, wanted_, file_revision_, options_));
+    // Its refusals concern a running cluster; plan() has those of a stopped one.
+    return coordinator::compare_documents(*present_, wanted_, {});
 }
 
 const NodePlan* ClusterStart::plan_of(const std::string& name) const {

@@ -18,6 +18,7 @@
 #include "coordinator/cli/up/start_plan.hpp"
 #include "coordinator/cli/up/variable_changes.hpp"
 #include "coordinator/cli/up/wanted_cluster.hpp"
+#include "coordinator/plan/document_change.hpp"
 #include "coordinator/platform/local/addresses.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/platform/local/processes.hpp"
@@ -44,6 +45,9 @@ class ClusterStart {
     // Claims addresses, asks the running nodes and decides. Blockers are in plan(). Errors: refused
     // (addresses), io.
     Result<void> decide();
+    // The differences that plan() accepts, with their risks. Errors: those of
+    // check_base_revision(), io.
+    Result<coordinator::DocumentChange> change() const;
     // All that keeps this machine from running the nodes that are to be started; empty when there
     // are none to start.
     std::vector<Finding> preflight();
@@ -113,6 +117,7 @@ class ClusterStart {
     ClusterRecord record_;
     std::optional<document::Document> present_;  // what the cluster runs by
     document::Document wanted_;
+    int file_revision_ = 0;  // from the first line of the file
     std::vector<std::string> notes_;
     StartPlan plan_;
     QuorumLayout quorum_;

@@ -6,6 +6,8 @@
 #include <optional>
 #include <string>
 
+#include "coordinator/cli/config/confirm_change.hpp"
+
 namespace ballast::cli {
 
 struct UpOptions {
@@ -24,6 +26,8 @@ struct UpOptions {
     bool archive = true;                // make class-data archives where they are missing
     bool allow_unavailable = false;     // of JVMs without a ballast-init: restart them all the same
     std::chrono::milliseconds timeout = std::chrono::minutes(10);
+    int against = 0;  // the revision that a change is based on; 0: see the file's first line
+    ConfirmFlags confirmed = {};
 };
 
 }  // namespace ballast::cli

@@ -18,6 +18,7 @@
 #include "coordinator/cli/output/suggestion.hpp"
 #include "coordinator/cli/up/cluster_start.hpp"
 #include "coordinator/cli/up/first_verdict.hpp"
+#include "coordinator/cli/up/offline_change.hpp"
 #include "coordinator/cli/up/stopper.hpp"
 #include "coordinator/cli/up/takeover.hpp"
 #include "coordinator/cli/up/up_report.hpp"
@@ -50,7 +51,7 @@ class Up {
     Terminal& terminal_;
     SystemClock clock_;
     SystemProcesses processes_;
-    Interrupts interrupts_;
+    std::optional<Interrupts> interrupts_{std::in_place};  // empty during a prompt
     ClusterStart start_;
     SteadyTime begin_;
     bool has_coordinator_ = false;
@@ -61,10 +62,11 @@ class Up {
     void announce(std::string_view text);
     void record(const char* member, Json::Value value);
     void phase(std::string_view subject, std::string_view state, SteadyTime since);
-    bool broken_off() { return interrupts_.count() > 0; }
+    bool broken_off() { return interrupts_->count() > 0; }
     int leave_early();
 
     int decide();
+    int confirm(const coordinator::DocumentChange& change);
     int check_machine();
     int make_and_start();
     void make_archives();
@@ -140,19 +142,35 @@ int Up::decide() {
                     node.name, node.lost_jvm->process.pid, node.lost_jvm->command));
         }
     }
-    if (!start_.plan().differences.empty()) {
+    const auto change = start_.change();
+    if (!change) {
+        return fail_with(change.error());
+    }
+    if (!change->differences.empty()) {
         announce("  changes to the cluster configuration:\n");
-        for (const auto& difference : start_.plan().differences) {
-            announce("    " + difference + "\n");
+        for (const auto& difference : change->differences) {
+            announce("    " + with_risks(difference) + "\n");
         }
     }
     for (const auto& note : start_.plan().notes) {
         terminal_.write("  note: " + suggest_for(start_.name(), note) + "\n");
     }
-    for (const auto& change : start_.variable_changes()) {
-        terminal_.write("  " + suggest_for(start_.name(), change) + "\n");
+    for (const auto& line : start_.variable_changes()) {
+        terminal_.write("  " + suggest_for(start_.name(), line) + "\n");
     }
-    return kExitDone;
+    return change->may_lose() || change->is_less_secure() ? confirm(*change) : kExitDone;
+}
+
+// Nothing is written yet, so Ctrl-C at the prompt may end the process.
+int Up::confirm(const coordinator::DocumentChange& change) {
+    if (broken_off()) {
+        return leave_early();
+    }
+    interrupts_.reset();
+    const auto confirmed = confirm_offline_change(change, options_.confirmed, terminal_);
+    interrupts_.emplace();
+    begin_ = clock_.steady();  // the time at the prompt does not count toward --timeout
+    return confirmed ? kExitDone : fail_with(confirmed.error());
 }
 
 int Up::check_machine() {
@@ -309,7 +327,7 @@ int Up::cancel() {
         "finish starting first (press Ctrl-C again to stop them immediately)\n",
         targets.size()));
     const auto now = clock_.steady();
-    const int so_far = interrupts_.count();
+    const int so_far = interrupts_->count();
     StopInput input{.agents = start_.agents(),
                     .processes = processes_,
                     .clock = clock_,
@@ -317,8 +335,8 @@ int Up::cancel() {
                     .reason = "`ballast up` was interrupted",
                     .deadline = now + options_.timeout,
                     .patience = now + kStartPatience,
-                    .hurry = [&] { return interrupts_.count() > so_far; },
-                    .leave = [&] { return interrupts_.count() > so_far + 1; }};
+                    .hurry = [&] { return interrupts_->count() > so_far; },
+                    .leave = [&] { return interrupts_->count() > so_far + 1; }};
     boost::asio::co_spawn(start_.io(), stop_nodes(std::move(input), std::move(targets)),
                           [&](const std::exception_ptr& thrown, const StopResult& result) {
                               if (thrown) {

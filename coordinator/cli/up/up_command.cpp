@@ -1,4 +1,7 @@
 // The command line of `ballast up`.
+#include <algorithm>
+#include <iterator>
+
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/up/up.hpp"
 
@@ -20,12 +23,14 @@ int run_up_command(const Reader& read, const ClusterChoice& /*choice*/, Terminal
                    .java_home = read.text("java-home").value_or(""),
                    .archive = !read.flag("no-archive"),
                    .allow_unavailable = read.flag("allow-unavailable"),
-                   .timeout = read.duration("timeout")},
+                   .timeout = read.duration("timeout"),
+                   .against = read.integer("against").value_or(0),
+                   .confirmed = read_confirm_flags(read)},
                   terminal);
 }
 
 CommandSpec up_spec() {
-    return {
+    CommandSpec spec{
         .path = "up",
         .run = run_up_command,
         .summary = "Create or start a cluster on this host",
@@ -37,7 +42,9 @@ CommandSpec up_spec() {
             "Options override the file.\nYou can run the command again at any time: it starts only "
             "the nodes that are not running. It never changes the size or configuration of a "
             "running cluster; use `ballast scale` or `ballast apply` for that. Ctrl-C stops the "
-            "nodes that it started, and a second Ctrl-C forces them to stop.",
+            "nodes that it started, and a second Ctrl-C forces them to stop.\nOn a stopped "
+            "cluster, a file or options that change the configuration need the same confirmations "
+            "as `ballast apply`.",
         .options =
             {{.letter = 'f',
               .name = "file",
@@ -80,6 +87,10 @@ CommandSpec up_spec() {
               .value = flag(),
               .help = "Restart JVMs whose ballast-init has exited, even if that makes partitions "
                       "or a single ZooKeeper server unavailable, or if the impact is unknown"},
+             {.name = "against",
+              .value = integer("N", 1, kMaxRevision),
+              .help = "Change the configuration only if N is the current revision (default: refuse "
+                      "if FILE would overwrite changes made since the revision in its first line)"},
              timeout("10m", "How long to wait for all nodes to be ready"),
              result_output()},
         .examples =
@@ -94,8 +105,12 @@ CommandSpec up_spec() {
             {0, "all nodes are ready"},
             {1, "a node is not ready"},
             {3, "a JVM lost its ballast-init, and the impact of restarting it is unknown"},
-            {4, "refused: the running cluster differs, or restarting such a JVM is unsafe"},
+            {4,
+             "refused: the running cluster differs, the file is outdated, a change was not "
+             "confirmed, or restarting such a JVM is unsafe"},
             {5, "not all nodes were ready in time"}}};
+    std::ranges::copy(confirm_options(), std::back_inserter(spec.options));
+    return spec;
 }
 
 }  // namespace

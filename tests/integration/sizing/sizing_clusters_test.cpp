@@ -24,14 +24,16 @@ class SizingCluster : public TestCluster {
     SizingCluster(const std::string& name, std::string version, std::string rest)
         : TestCluster(name), version_(std::move(version)), rest_(std::move(rest)) {}
 
-    bool start(int brokers, const std::string& config = "") const {
+    bool start(int brokers, const std::string& config = "",
+               std::vector<std::string> flags = {}) const {
         const auto file = folder().parent_path() / "wanted.yaml";
         std::ofstream(file) << fmt::format(
             "apiVersion: ballast/v1\nkafka:\n  version: {}\n  replicas: {}\n  jvm: {{heap: "
             "256Mi}}\n"
             "  config: {{offsets.topic.num.partitions: 1{}}}\n{}",
             version_, brokers, config, rest_);
-        return up({"--file", file, "--timeout", "280s"}).exit_code == 0;
+        flags.insert(flags.end(), {"--file", file.string(), "--timeout", "280s"});
+        return up(std::move(flags)).exit_code == 0;
     }
 
     // Expects success; returns the output.
@@ -87,7 +89,9 @@ void sizing_change_min_isr(const SizingCluster& cluster) {
     for (const auto* const file : {"operations.db", "operations.db-wal", "operations.db-shm"}) {
         std::filesystem::remove(cluster.folder() / "coordinator" / file);
     }
-    ASSERT_TRUE(cluster.start(1, ", num.io.threads: 10"));
+    ASSERT_FALSE(cluster.start(1, ", num.io.threads: 10"))
+        << "a lower min ISR needs a confirmation";
+    ASSERT_TRUE(cluster.start(1, ", num.io.threads: 10", {"--yes"}));
     EXPECT_TRUE(eventually([&] { return cluster.min_isr() == "1"; }));
     EXPECT_TRUE(eventually([&] { return cluster.setting("kafka-0", "num.io.threads") == "10"; }));
     cluster.run("drift");

@@ -1,0 +1,89 @@
+#include "coordinator/cli/up/offline_change.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/plan/stale_revision.hpp"
+
+namespace ballast::cli {
+namespace {
+
+// The configuration of every revision from `base` to the current one, oldest first.
+Result<std::vector<document::Document>> stored_history(
+    const std::vector<coordinator::Revision>& revisions, int base) {
+    auto revision = std::ranges::find(revisions, base, &coordinator::Revision::number);
+    if (revision == revisions.end()) {
+        return fail(ErrorKind::not_found, fmt::format("there is no revision {}", base));
+    }
+    std::vector<document::Document> history;
+    for (; revision != revisions.end(); ++revision) {
+        auto stored = document::read_accepted(revision->text, "revision");
+        if (!stored) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("revision {} cannot be read", revision->number));
+        }
+        history.push_back(*std::move(stored));
+    }
+    return history;
+}
+
+}  // namespace
+
+Result<void> check_base_revision(const std::vector<coordinator::Revision>& revisions,
+                                 const document::Document& wanted, int file_revision,
+                                 const UpOptions& options) {
+    const int base = options.against != 0 ? options.against : file_revision;
+    const int current = revisions.back().number;
+    if (base == 0 || base == current) {
+        return {};
+    }
+    const auto history = stored_history(revisions, base);
+    const auto overwritten =
+        history ? coordinator::overwritten_changes(*history, wanted) : std::vector<std::string>();
+    if (history && overwritten.empty() && options.against == 0) {
+        return {};
+    }
+    auto words = options.against != 0
+                     ? fmt::format("--against names revision {}", base)
+                     : fmt::format("{} is based on revision {} (see its first line)",
+                                   shown_name(options.file), base);
+    words += fmt::format(", but the current revision is {}", current);
+    if (!history) {
+        words += ". The changes since then were not compared: " + history.error().message;
+    } else if (!overwritten.empty()) {
+        words += ". Applying it would overwrite these newer changes: " + join(overwritten, "; ");
+    }
+    return fail(ErrorKind::refused,
+                fmt::format("{}. Nothing was changed. Without --file, `ballast up` starts the "
+                            "cluster with its current configuration. To make the change, merge the "
+                            "newer changes and repeat this command with `--against {}`, which "
+                            "overwrites whatever you did not merge",
+                            words, current),
+                "CHANGED_MEANWHILE");
+}
+
+std::string with_risks(const coordinator::DocumentChange::Difference& difference) {
+    return fmt::format("{}{}{}", difference.what,
+                       difference.may_lose ? "  (records may be lost)" : "",
+                       difference.less_secure ? "  (less secure)" : "");
+}
+
+Result<void> confirm_offline_change(const coordinator::DocumentChange& change, ConfirmFlags flags,
+                                    Terminal& terminal) {
+    auto confirmed = confirm_change(change.may_lose(), change.is_less_secure(), flags, terminal);
+    if (confirmed) {
+        return {};
+    }
+    auto error = std::move(confirmed).error();
+    for (const auto& difference : change.differences) {
+        if (difference.may_lose || difference.less_secure) {
+            error.message += "\n  " + with_risks(difference);
+        }
+    }
+    return std::unexpected(std::move(error));
+}
+
+}  // namespace ballast::cli

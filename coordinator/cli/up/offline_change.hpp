@@ -1,0 +1,28 @@
+// The checks of `ballast apply`, for a configuration change that `ballast up` makes.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "coordinator/cli/up/options.hpp"
+#include "coordinator/model/revision.hpp"
+#include "coordinator/plan/document_change.hpp"
+
+namespace ballast::cli {
+
+// `revisions` is what read_revisions() returns. `file_revision` is the number in the first line of
+// the file, or 0. Errors: refused, if --against does not name the current revision, or if `wanted`
+// could overwrite a change that is newer than the file.
+Result<void> check_base_revision(const std::vector<coordinator::Revision>& revisions,
+                                 const document::Document& wanted, int file_revision,
+                                 const UpOptions& options);
+
+// The difference, followed by its risks in parentheses.
+std::string with_risks(const coordinator::DocumentChange::Difference& difference);
+
+// Errors: those of confirm_change(), followed by the risky differences.
+Result<void> confirm_offline_change(const coordinator::DocumentChange& change, ConfirmFlags flags,
+                                    Terminal& terminal);
+
+}  // namespace ballast::cli
