@@ -1,7 +1,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
+#include <limits>
 
+#include "common/base/clock.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/cli/client/broker_agents.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/groups/group_changes.hpp"
@@ -38,45 +43,62 @@ int report_unconfirmed(Terminal& terminal, std::string_view deed) {
         "type the group's name at the prompt, or pass --yes; use --dry-run to preview the change");
 }
 
-}  // namespace
-
-int run_group_list(const GroupListOptions& options, const ClusterChoice& choice,
-                   Terminal& terminal) {
+int run_group_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     auto agents = broker_agents(choice);
     if (!agents) {
         return report_error(terminal, agents.error());
     }
     GroupReader reader(*std::move(agents), kGroupLimit);
-    auto groups = reader.list(options.states);
+    auto groups = reader.list(read.texts("state"));
     if (!groups) {
         return report_error(terminal, groups.error());
     }
+    const auto min_lag = read.integer("lag-above");
     std::erase_if(*groups, [&](const Group& group) {
-        return options.lag_above && !may_be_above(lag_of(group), *options.lag_above);
+        return min_lag && !may_be_above(lag_of(group), *min_lag);
     });
-    terminal.write(render_groups(*groups, options.output, terminal));
+    terminal.write(render_groups(*groups, read.output(), terminal));
     return report_gaps(terminal, reader);
 }
 
-int run_group_describe(const GroupDescribeOptions& options, const ClusterChoice& choice,
-                       Terminal& terminal) {
+int run_group_describe(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     auto agents = broker_agents(choice);
     if (!agents) {
         return report_error(terminal, agents.error());
     }
     GroupReader reader(*std::move(agents), kGroupLimit);
-    const auto group = reader.describe(options.group);
+    const auto group = reader.describe(read.argument());
     if (!group) {
         return report_error(terminal, group.error());
     }
-    terminal.write(render_group(*group, options.lag_above, options.output, terminal));
+    terminal.write(render_group(*group, read.integer("lag-above"), read.output(), terminal));
     return report_gaps(terminal, reader);
 }
 
-int run_group_reset(const GroupResetOptions& options, const ClusterChoice& choice,
-                    Terminal& terminal) {
+ResetTarget reset_target(const Reader& read) {
+    using enum ResetTarget::To;
+    const auto number = [&](const char* name) {
+        return parse_integer(read.text(name).value_or("")).value_or(0);
+    };
+    if (const auto moment = read.text("to-datetime")) {
+        const auto ago = parse_duration(*moment);
+        const auto then = ago ? SystemClock().wall() - *ago : *parse_rfc3339(*moment);
+        return {
+            .to = time,
+            .number = std::chrono::duration_cast<std::chrono::milliseconds>(then.time_since_epoch())
+                          .count()};
+    }
+    return read.flag("to-offset")   ? ResetTarget{.to = offset, .number = number("to-offset")}
+           : read.flag("shift-by")  ? ResetTarget{.to = shift, .number = number("shift-by")}
+           : read.flag("to-latest") ? ResetTarget{.to = latest}
+                                    : ResetTarget{.to = earliest};
+}
+
+int run_group_reset(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto target = reset_target(read);
+    const bool is_dry_run = read.flag("dry-run");
     std::vector<ResetTopic> topics;
-    for (const auto& text : options.topics) {
+    for (const auto& text : read.texts("topic")) {
         auto topic = parse_reset_topic(text);
         if (!topic) {
             return report_error(terminal, topic.error());
@@ -88,65 +110,206 @@ int run_group_reset(const GroupResetOptions& options, const ClusterChoice& choic
         return report_error(terminal, agents.error());
     }
     GroupReader reader(*std::move(agents), kGroupLimit);
-    const auto group = idle_group(reader, options.group, "reset");
-    const auto moves = group ? plan_reset(reader.brokers(), *group, topics, options.target)
+    const auto group = idle_group(reader, read.argument(), "reset");
+    const auto moves = group ? plan_reset(reader.brokers(), *group, topics, target)
                              : std::unexpected(group.error());
     if (!moves) {
         return report_error(terminal, moves.error());
     }
-    const bool for_people = options.output == OutputFormat::table;
+    const bool for_people = read.output() == OutputFormat::table;
     if (for_people) {
-        terminal.write(render_moves(group->name, *moves, false, options.output, terminal));
+        terminal.write(render_moves(group->name, *moves, false, read.output(), terminal));
     }
-    const auto costs = consequences(*moves, options.dry_run);
-    if (!options.dry_run) {
+    const auto costs = consequences(*moves, is_dry_run);
+    if (!is_dry_run) {
         const auto question =
             fmt::format("This resets the offsets of the group {}{}.", printable(group->name),
                         costs.empty() ? "" : ": " + costs);
-        if (!options.yes && !terminal.confirm(question, group->name)) {
+        if (!read.flag("yes") && !terminal.confirm(question, group->name)) {
             return report_unconfirmed(terminal, "reset");
         }
         if (const auto done = commit_offsets(reader.brokers(), *group, *moves); !done) {
             return report_error(terminal, done.error());
         }
     }
-    terminal.write(
-        for_people ? fmt::format("group {} {}{}\n", printable(group->name),
-                                 options.dry_run ? "would be reset" : "reset",
-                                 costs.empty() ? "" : ": " + costs)
-                   : render_moves(group->name, *moves, !options.dry_run, options.output, terminal));
+    terminal.write(for_people
+                       ? fmt::format("group {} {}{}\n", printable(group->name),
+                                     is_dry_run ? "would be reset" : "reset",
+                                     costs.empty() ? "" : ": " + costs)
+                       : render_moves(group->name, *moves, !is_dry_run, read.output(), terminal));
     return kExitDone;
 }
 
-int run_group_delete(const GroupDeleteOptions& options, const ClusterChoice& choice,
-                     Terminal& terminal) {
+int run_group_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const bool is_dry_run = read.flag("dry-run");
     auto agents = broker_agents(choice);
     if (!agents) {
         return report_error(terminal, agents.error());
     }
     GroupReader reader(*std::move(agents), kGroupLimit);
-    const auto group = idle_group(reader, options.group, "deleted");
+    const auto group = idle_group(reader, read.argument(), "deleted");
     if (!group) {
         return report_error(terminal, group.error());
     }
-    if (!options.dry_run) {
+    if (!is_dry_run) {
         const auto question =
             fmt::format("This deletes the group {} and its committed offsets in {} partitions.",
                         printable(group->name), group->partitions.size());
-        if (!options.yes && !terminal.confirm(question, group->name)) {
+        if (!read.flag("yes") && !terminal.confirm(question, group->name)) {
             return report_unconfirmed(terminal, "deleted");
         }
         if (const auto done = delete_group(reader.brokers(), *group); !done) {
             return report_error(terminal, done.error());
         }
     }
-    const Answer answer = Answer::Members{{"group", group->name}, {"deleted", !options.dry_run}};
-    terminal.write(options.output == OutputFormat::json ? answer.json()
-                   : options.output == OutputFormat::yaml
+    const Answer answer = Answer::Members{{"group", group->name}, {"deleted", !is_dry_run}};
+    terminal.write(read.output() == OutputFormat::json ? answer.json()
+                   : read.output() == OutputFormat::yaml
                        ? answer.yaml()
                        : fmt::format("group {} {}\n", printable(group->name),
-                                     options.dry_run ? "would be deleted" : "deleted"));
+                                     is_dry_run ? "would be deleted" : "deleted"));
     return kExitDone;
+}
+
+constexpr std::int64_t kMaxOffset = std::numeric_limits<std::int64_t>::max();
+constexpr std::string_view kNotAllKnown =
+    "a broker or its agent did not respond, so the output is incomplete";
+
+OptionSpec lag_above(std::string_view help) {
+    return {.name = "lag-above", .value = integer("N", 0, 2'000'000'000), .help = help};
+}
+
+CommandSpec group_list_spec() {
+    return {
+        .path = "group list",
+        .run = run_group_list,
+        .summary = "List consumer groups and their lag",
+        .text =
+            "LAG is the consumer lag: the number of records past the group's committed offsets, "
+            "summed over all its partitions. A dash means that the group has no committed offsets. "
+            "A plus sign means that it reads a partition for which it has no committed offset. "
+            "'unknown' means that a partition has no leader or that its leader did not respond. "
+            "TYPE is the group protocol: classic, consumer, share or streams.",
+        .options = {{.name = "state",
+                     .value = choice(
+                         "STATE", {"Stable", "Empty", "PreparingRebalance", "CompletingRebalance",
+                                   "Assigning", "Reconciling", "NotReady"}),
+                     .help = "Show only groups in this state; can be repeated",
+                     .repeatable = true},
+                    lag_above("Show only groups whose lag is above N or unknown"),
+                    output({"table", "json", "yaml"})},
+        .examples = {{"ballast group list", "List all groups"},
+                     {"ballast group list --state Empty --lag-above 0",
+                      "Find groups that have lag but no consumers"}},
+        .exit_codes = {{0, "the result was printed"}, {3, kNotAllKnown}}};
+}
+
+CommandSpec group_describe_spec() {
+    return {.path = "group describe",
+            .run = run_group_describe,
+            .summary = "Show a consumer group's members, offsets and lag",
+            .text =
+                "The table has a row for each partition that the group reads or has a committed "
+                "offset for, and a row for each member that has no partitions. A dash means that "
+                "no offset was committed. For a share group, CURRENT-OFFSET is the start offset, "
+                "and a partition has a row for each member that reads it.",
+            .arguments = {{.value = value(ValueKind::group, "GROUP"),
+                           .help = "Name of the consumer group"}},
+            .options = {lag_above("Show only partitions whose lag is above N or unknown"),
+                        output({"table", "json", "yaml"})},
+            .examples = {{"ballast group describe billing", "Show the lag of each partition"},
+                         {"ballast group describe billing -o json | jq '.lag, .lag_known'",
+                          "Get the total lag for an alert"}},
+            .exit_codes = {
+                {0, "the result was printed"}, {1, "the group does not exist"}, {3, kNotAllKnown}}};
+}
+
+constexpr std::string_view kWhich = "the topic selection";
+constexpr std::string_view kWhere = "the target offset";
+
+CommandSpec group_reset_spec() {
+    return {.path = "group reset",
+            .run = run_group_reset,
+            .summary = "Reset the offsets of a consumer group",
+            .text =
+                "The command shows the current and the new offset of each partition and asks for "
+                "confirmation before it commits them. It is refused while the group has active "
+                "members, so stop the consumers first. An offset outside the range of the log is "
+                "replaced by the nearest valid offset.",
+            .arguments = {{.value = value(ValueKind::group, "GROUP"),
+                           .help = "Name of the consumer group"}},
+            .options = {{.name = "topic",
+                         .value = value(ValueKind::text, "TOPIC[:N,N]"),
+                         .help = "Reset this topic, or only the listed partitions; can be repeated",
+                         .repeatable = true,
+                         .one_of = kWhich},
+                        {.name = "all-topics",
+                         .value = flag(),
+                         .help = "Reset every partition for which the group has a committed offset",
+                         .one_of = kWhich},
+                        {.name = "to-earliest",
+                         .value = flag(),
+                         .help = "Reset to the earliest offset, to read all records again",
+                         .one_of = kWhere},
+                        {.name = "to-latest",
+                         .value = flag(),
+                         .help = "Reset to the latest offset, to skip all existing records",
+                         .one_of = kWhere},
+                        {.name = "to-offset",
+                         .value = integer("N", 0, kMaxOffset),
+                         .help = "Reset to this offset",
+                         .one_of = kWhere},
+                        {.name = "to-datetime",
+                         .value = value(ValueKind::moment, "TIME"),
+                         .help = "Reset to the first record at or after this time: "
+                                 "2026-01-31T09:00:00Z, or 2h for two hours ago",
+                         .one_of = kWhere},
+                        {.name = "shift-by",
+                         .value = integer("N", -kMaxOffset, kMaxOffset),
+                         .help = "Move the offsets forward by N, or back if N is negative",
+                         .one_of = kWhere},
+                        dry_run(),
+                        {.letter = 'y',
+                         .name = "yes",
+                         .value = flag(),
+                         .help = "Do not ask for confirmation"},
+                        output({"table", "json", "yaml"})},
+            .examples = {{"ballast group reset billing --all-topics --to-datetime 2h --dry-run",
+                          "Preview a replay of the last two hours"},
+                         {"ballast group reset billing --topic orders:0 --shift-by 1",
+                          "Skip a record that the consumer cannot process"}},
+            .exit_codes = {{0, "the offsets were reset, or the dry run succeeded"},
+                           {1, "the group, topic or partition does not exist"},
+                           {3, "a broker or its agent did not respond"},
+                           {4, "the group has active members, or the change was not confirmed"}}};
+}
+
+CommandSpec group_delete_spec() {
+    return {.path = "group delete",
+            .run = run_group_delete,
+            .summary = "Delete a consumer group and its offsets",
+            .text =
+                "The command is refused while the group has active members. Consumers that join "
+                "the group later start at the position that their auto.offset.reset selects.",
+            .arguments = {{.value = value(ValueKind::group, "GROUP"),
+                           .help = "Name of the consumer group"}},
+            .options = {dry_run(),
+                        {.letter = 'y',
+                         .name = "yes",
+                         .value = flag(),
+                         .help = "Do not ask for confirmation"},
+                        output({"text", "json", "yaml"})},
+            .examples = {{"ballast group delete billing", "Delete the group after confirmation"}},
+            .exit_codes = {{0, "the group was deleted, or the dry run succeeded"},
+                           {1, "the group does not exist"},
+                           {3, "a broker or its agent did not respond"},
+                           {4, "the group has active members, or the change was not confirmed"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> group_rows() {
+    return {group_list_spec(), group_describe_spec(), group_reset_spec(), group_delete_spec()};
 }
 
 }  // namespace ballast::cli

@@ -10,8 +10,8 @@
 
 #include "common/base/result.hpp"
 #include "common/kafka/offset_commit.hpp"
-#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/groups/group.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
@@ -24,6 +24,13 @@ struct ResetTopic {
 };
 // Errors: invalid.
 Result<ResetTopic> parse_reset_topic(std::string_view text);
+
+// Where a group shall go on.
+struct ResetTarget {
+    enum class To : std::uint8_t { earliest, latest, offset, time, shift };
+    To to = To::earliest;
+    std::int64_t number = 0;  // an offset, milliseconds since 1970, or by how many
+};
 
 // Of one partition, as its leader tells.
 struct LogRange {

@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -83,10 +84,10 @@ std::string page_of(std::vector<Acl> acls, const Terminal& terminal) {
     return table.render(terminal);
 }
 
-void print_acls(const std::vector<Acl>& acls, const AclOptions& options, Terminal& terminal) {
-    terminal.write(options.output == OutputFormat::json   ? to_answer(acls).json()
-                   : options.output == OutputFormat::yaml ? to_answer(acls).yaml()
-                                                          : page_of(acls, terminal));
+void print_acls(const std::vector<Acl>& acls, OutputFormat format, Terminal& terminal) {
+    terminal.write(format == OutputFormat::json   ? to_answer(acls).json()
+                   : format == OutputFormat::yaml ? to_answer(acls).yaml()
+                                                  : page_of(acls, terminal));
 }
 
 Result<void> create_acls(const ClusterChoice& choice, const std::vector<Acl>& acls) {
@@ -96,19 +97,19 @@ Result<void> create_acls(const ClusterChoice& choice, const std::vector<Acl>& ac
     });
 }
 
-int show_missing(const AclOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+int run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto present = read_acls(choice);  // refused where nobody asks for any
-    const auto missing =
-        present ? missing_acls(options.time, choice, terminal) : std::unexpected(present.error());
+    const auto missing = present ? missing_acls(read.duration("for"), choice, terminal)
+                                 : std::unexpected(present.error());
     if (!missing) {
         return report_error(terminal, missing.error());
     }
-    if (missing->empty() && options.output == OutputFormat::table) {
+    if (missing->empty() && read.output() == OutputFormat::table) {
         terminal.write("no client used a resource that has no ACL during this period\n");
         return kExitDone;
     }
-    print_acls(*missing, options, terminal);
-    if (missing->empty() || !options.allows) {
+    print_acls(*missing, read.output(), terminal);
+    if (missing->empty() || !read.flag("allow")) {
         return missing->empty() ? kExitDone : kExitNo;
     }
     if (const auto made = create_acls(choice, *missing); !made) {
@@ -162,13 +163,35 @@ std::string report_acls(const char* verb, const std::vector<Acl>& acls, Terminal
     return lines;
 }
 
-Result<std::string> change(const AclOptions& options, const ClusterChoice& choice,
-                           Terminal& terminal) {
-    TRY(auto acls, acls_of(options));
-    if (options.verb == AclOptions::Verb::create) {
-        TRY_VOID(add_acls(acls, choice, terminal));
-        return report_acls("created", acls, terminal);
+AclOptions read_acl_resources(const Reader& read) {
+    return {.topics = read.texts("topic"),
+            .groups = read.texts("group"),
+            .transactional_ids = read.texts("transactional-id"),
+            .cluster = read.flag("cluster")};
+}
+
+Result<std::vector<Acl>> given_acls(const Reader& read) {
+    const auto& words = read.all_arguments();
+    auto options = read_acl_resources(read);
+    options.denies = read.path() == "acl deny" || read.flag("deny");
+    options.user = words.front();
+    options.operations.assign(words.begin() + 1, words.end());
+    options.prefix = read.flag("prefix");
+    options.host = read.text("host").value_or("");
+    return acls_of(options);
+}
+
+int run_acl_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    auto acls = given_acls(read);
+    const auto done = acls ? add_acls(*acls, choice, terminal) : std::unexpected(acls.error());
+    if (!done) {
+        return report_error(terminal, done.error());
     }
+    terminal.write(report_acls("created", *acls, terminal));
+    return kExitDone;
+}
+
+Result<void> remove_acls(std::vector<Acl>& acls, const ClusterChoice& choice) {
     TRY(const auto present, read_acls(choice));
     // Whatever Kafka has can be removed as it is listed, also an ACL with a host name.
     for (auto& acl : acls) {
@@ -189,34 +212,160 @@ Result<std::string> change(const AclOptions& options, const ClusterChoice& choic
         return exchange.ask(ApiKey::delete_acls, kafka::encode_delete_acls(acls),
                             kafka::decode_delete_acls, limit);
     }));
-    return report_acls("removed", acls, terminal);
+    return {};
 }
 
-}  // namespace
+int run_acl_remove(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    auto acls = given_acls(read);
+    const auto done = acls ? remove_acls(*acls, choice) : std::unexpected(acls.error());
+    if (!done) {
+        return report_error(terminal, done.error());
+    }
+    terminal.write(report_acls("removed", *acls, terminal));
+    return kExitDone;
+}
 
-int run_acl(const AclOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    if (options.verb == AclOptions::Verb::missing) {
-        return show_missing(options, choice, terminal);
-    }
-    if (options.verb != AclOptions::Verb::list) {
-        const auto done = change(options, choice, terminal);
-        if (!done) {
-            return report_error(terminal, done.error());
-        }
-        terminal.write(*done);
-        return kExitDone;
-    }
+int run_acl_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto acls = read_acls(choice);
     if (!acls) {
         return report_error(terminal, acls.error());
     }
-    const auto matching = filter_acls(*acls, options);
-    if (matching.empty() && !acls->empty() && options.output == OutputFormat::table) {
+    auto filter = read_acl_resources(read);
+    filter.user = read.text("user").value_or("");
+    const auto matching = filter_acls(*acls, filter);
+    if (matching.empty() && !acls->empty() && read.output() == OutputFormat::table) {
         terminal.write("no ACL matches the filter\n");
         return kExitDone;
     }
-    print_acls(matching, options, terminal);
+    print_acls(matching, read.output(), terminal);
     return kExitDone;
+}
+
+ValueSpec topic_or_all() {
+    auto spec = value(ValueKind::topic, "TOPIC");
+    spec.word = "*";
+    return spec;
+}
+
+std::vector<OptionSpec> acl_resource_options() {
+    return {{.name = "topic",
+             .value = topic_or_all(),
+             .help = "Topic; '*' means all topics",
+             .repeatable = true},
+            {.name = "group",
+             .value = value(ValueKind::group, "GROUP"),
+             .help = "Consumer group; '*' means all groups",
+             .repeatable = true},
+            {.name = "transactional-id",
+             .value = value(ValueKind::text, "ID"),
+             .help = "Transactional ID; '*' means all of them",
+             .repeatable = true},
+            {.name = "cluster", .value = flag(), .help = "Select the cluster resource"}};
+}
+
+std::vector<OptionSpec> with_acl_options(std::vector<OptionSpec> more) {
+    auto options = acl_resource_options();
+    options.push_back(
+        {.name = "prefix", .value = flag(), .help = "Treat the resource names as prefixes"});
+    options.push_back({.name = "host",
+                       .value = value(ValueKind::text, "ADDRESS"),
+                       .help = "IP address of the client (default: any)"});
+    options.insert(options.end(), more.begin(), more.end());
+    options.push_back(result_output());
+    return options;
+}
+
+CommandSpec acl_list_spec() {
+    auto options = acl_resource_options();
+    options.push_back({.name = "user",
+                       .value = value(ValueKind::text, "USER"),
+                       .help = "User name or principal; ACLs for all users are included"});
+    options.push_back(output({"table", "json", "yaml"}));
+    return {
+        .path = "acl list",
+        .run = run_acl_list,
+        .summary = "List ACLs",
+        .text =
+            "With --topic, --group, --transactional-id or --cluster, the command lists only the "
+            "ACLs that apply to any of those resources, including prefixed and wildcard ACLs that "
+            "match the name. With --user, it lists only the ACLs that apply to that user.",
+        .options = std::move(options),
+        .examples = {{"ballast acl list", "List all ACLs"},
+                     {"ballast acl list --topic orders", "List the ACLs that apply to a topic"},
+                     {"ballast acl list --user billing", "List the ACLs that apply to a user"}},
+        .exit_codes = {{0, "the result was printed"},
+                       {3, "no broker responded"},
+                       {4, "authorization is not enabled"}}};
+}
+
+CommandSpec acl_missing_spec() {
+    return {
+        .path = "acl missing",
+        .run = run_acl_missing,
+        .summary = "Find client requests that no ACL covers yet",
+        .text =
+            "The command lists the client requests that would be denied if "
+            "allowEveryoneIfNoAclFound were false. The brokers log every request for the duration "
+            "of --for. The first ACL on a resource denies all other clients, so --allow creates "
+            "the ACLs for all observed clients together.",
+        .options = {{.name = "for",
+                     .value = duration("TIME", 1, 86'400),
+                     .fallback = "30s",
+                     .help =
+                         "How long to observe requests; a longer time finds infrequent clients"},
+                    {.name = "allow", .value = flag(), .help = "Create the missing ACLs"},
+                    output({"table", "json", "yaml"})},
+        .examples = {{"ballast acl missing --for 10m", "Observe the clients for 10 minutes"}},
+        .exit_codes = {{0, "no ACLs are missing, or --allow created them"},
+                       {1, "ACLs are missing"},
+                       {3, "no broker responded"},
+                       {4, "authorization is not enabled"}}};
+}
+
+CommandSpec acl_change_spec(std::string_view path, Handler run, std::string_view summary,
+                            ExampleSpec example, std::vector<OptionSpec> more = {}) {
+    return {
+        .path = path,
+        .run = run,
+        .summary = summary,
+        .text =
+            "The change takes effect immediately. OPERATION is a Kafka operation, such as read, "
+            "write, describe, alter-configs or all. It can also be produce or consume, which stand "
+            "for the operations that a producer or a consumer needs.",
+        .arguments = {{.value = value(ValueKind::text, "USER"),
+                       .help = "User name, or a principal such as User:alice; '*' means all users"},
+                      {.value = value(ValueKind::text, "OPERATION"),
+                       .help = "Operations that the ACL applies to",
+                       .many = true}},
+        .options = with_acl_options(std::move(more)),
+        .examples = {example},
+        .exit_codes = {{0, "the ACLs were created"},
+                       {3, "no broker responded"},
+                       {4, "authorization is not enabled, or Kafka rejected the request"}}};
+}
+
+CommandSpec acl_remove_spec() {
+    auto command = acl_change_spec(
+        "acl remove", run_acl_remove, "Remove ACLs",
+        {"ballast acl remove billing consume --topic orders --group billing",
+         "Remove the ACLs that the same `acl allow` command created"},
+        {{.name = "deny", .value = flag(), .help = "Remove deny ACLs instead of allow ACLs"}});
+    command.exit_codes.front() = {0, "the ACLs were removed"};
+    command.exit_codes.push_back({1, "one of the ACLs does not exist, so none was removed"});
+    return command;
+}
+
+}  // namespace
+
+std::vector<CommandSpec> acl_rows() {
+    return {acl_list_spec(), acl_missing_spec(),
+            acl_change_spec("acl allow", run_acl_create, "Create ACLs that allow operations",
+                            {"ballast acl allow billing consume --topic orders --group billing",
+                             "Allow the user billing to consume from orders"}),
+            acl_change_spec("acl deny", run_acl_create, "Create ACLs that deny operations",
+                            {"ballast acl deny billing delete --topic orders",
+                             "Deny deletion of orders, even if another ACL allows it"}),
+            acl_remove_spec()};
 }
 
 }  // namespace ballast::cli

@@ -8,9 +8,20 @@
 
 #include "common/base/result.hpp"
 #include "common/kafka/acls.hpp"
-#include "coordinator/cli/output/output_format.hpp"
 
 namespace ballast::cli {
+
+struct AclOptions {
+    bool denies = false;
+    std::string user;                     // "alice", or a principal
+    std::vector<std::string> operations;  // see acls_of()
+    std::vector<std::string> topics;
+    std::vector<std::string> groups;
+    std::vector<std::string> transactional_ids;
+    bool cluster = false;
+    bool prefix = false;  // all whose names begin so
+    std::string host;     // empty: any
+};
 
 // `produce` and `consume` stand for what producers and consumers need. Errors: invalid.
 Result<std::vector<kafka::Acl>> acls_of(const AclOptions& options);

@@ -11,6 +11,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/client/node_choice.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -25,7 +26,7 @@
 namespace ballast::cli {
 namespace {
 
-constexpr const char* in_words(Served served) {
+constexpr const char* served_word(Served served) {
     return served == Served::yes ? "yes" : served == Served::another ? "another" : "unknown";
 }
 
@@ -41,7 +42,7 @@ Json::Value to_json_value(const std::vector<KeptCertificate>& certificates) {
         entry["ends"] = ends ? to_rfc3339(*ends) : "";
         entry["file"] = certificate.file.string();
         for (const auto& port : certificate.ports) {
-            entry["served"][port.name] = in_words(port.served);
+            entry["served"][port.name] = served_word(port.served);
         }
         out["certificates"].append(std::move(entry));
     }
@@ -83,7 +84,7 @@ Result<std::vector<KeptCertificate>> look(const ClusterFolder& folder,
 
 // A broken-off one is completed by `ballast up`.
 Result<int> make_anew(const ClusterFolder& folder, const std::vector<NodeIdentity>& nodes,
-                      const CertificatesOptions& options) {
+                      const Reader& read) {
     if (runs_elsewhere(folder)) {
         return fail(ErrorKind::refused,
                     "cannot rotate the certificates of a cluster that does not run on this host: "
@@ -93,11 +94,11 @@ Result<int> make_anew(const ClusterFolder& folder, const std::vector<NodeIdentit
     TRY(const auto lock, FileLock::take(folder.lock()));
     TRY(const auto record, read_record(folder));
     TRY(const auto document, read_cluster_document(folder));
-    if (options.authority) {
+    if (read.flag("ca")) {
         TRY_VOID(check_authority_step(folder, nodes));
         TRY_VOID(take_authority_step(folder, record.name, SystemClock().wall()));
     } else {
-        TRY(const auto meant, choose_nodes(nodes, options.nodes));
+        TRY(const auto meant, choose_nodes(nodes, read.texts("node")));
         for (const auto& node : meant) {
             std::error_code error;
             std::filesystem::remove(folder.node(node.name).certificate(), error);
@@ -133,43 +134,43 @@ bool wait_until_shown(const ClusterFolder& folder, std::vector<KeptCertificate>&
     return false;
 }
 
-}  // namespace
-
-int run_certificates(const CertificatesOptions& options, const ClusterChoice& choice,
-                     Terminal& terminal) {
+int run_certificates(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto folder = find_cluster(choice.name, choice.dir);
     const auto nodes = folder ? read_nodes(*folder) : std::unexpected(folder.error());
-    if (!nodes) {
-        return report_error(terminal, nodes.error());
-    }
-    auto certificates = look(*folder, *nodes);
+    const auto certificates = nodes ? look(*folder, *nodes) : std::unexpected(nodes.error());
     if (!certificates) {
         return report_error(terminal, certificates.error());
     }
-    if (!options.rotate) {
-        print(to_json_value(*certificates), options.output, certificates_page, terminal);
-        return kExitDone;
+    print(to_json_value(*certificates), read.output(), certificates_page, terminal);
+    return kExitDone;
+}
+
+int run_certificates_rotate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    const auto nodes = folder ? read_nodes(*folder) : std::unexpected(folder.error());
+    auto certificates = nodes ? look(*folder, *nodes) : std::unexpected(nodes.error());
+    if (!certificates) {
+        return report_error(terminal, certificates.error());
     }
     const auto step = next_authority_step(*folder);
-    const auto made = make_anew(*folder, *nodes, options);
+    const auto made = make_anew(*folder, *nodes, read);
     if (!made) {
         return report_error(terminal, made.error());
     }
     terminal.write(
-        options.authority
+        read.flag("ca")
             ? in_words(step, *folder)
             : fmt::format("issued {} new certificate(s); agents and brokers load them within "
                           "seconds, without a restart (check with `ballast certificates`)\n",
                           *made));
     auto& result = terminal.result();
     result["issued"] = *made;
-    result["ca_step"] =
-        options.authority ? Json::Value(std::to_underlying(step) + 1) : Json::Value();
+    result["ca_step"] = read.flag("ca") ? Json::Value(std::to_underlying(step) + 1) : Json::Value();
     result["ca_file"] = folder->ca_certificate().string();
-    if (!options.wait) {
+    if (!read_wait(read)) {
         return kExitDone;
     }
-    const bool in_use = wait_until_shown(*folder, *certificates, options.timeout);
+    const bool in_use = wait_until_shown(*folder, *certificates, read_deadline(read).timeout);
     const auto state = to_json_value(*certificates);
     result["in_use"] = in_use;
     result["certificates"] = state["certificates"];
@@ -184,6 +185,60 @@ int run_certificates(const CertificatesOptions& options, const ClusterChoice& ch
     }
     terminal.write("every port presents its current certificate\n");
     return kExitDone;
+}
+
+CommandSpec certificates_spec() {
+    return {.path = "certificates",
+            .run = run_certificates,
+            .summary = "Show certificates and their expiry dates",
+            .text =
+                "The command connects to each TLS port to check whether it presents the current "
+                "certificate or still a previous one.",
+            .options = {output({"table", "json", "yaml"})},
+            .examples = {{"ballast certificates", "Check when each certificate expires"}},
+            .exit_codes = {{0, "the result was printed"}}};
+}
+
+CommandSpec certificates_rotate_spec() {
+    auto limit = wait_timeout();
+    limit.help = "Stop waiting after this long; implies --wait";
+    return {.path = "certificates rotate",
+            .run = run_certificates_rotate,
+            .summary = "Rotate the node certificates or the CA",
+            .text =
+                "The nodes get new keys and certificates, signed by the same CA, without a "
+                "restart. Existing connections stay open, and new connections get the new "
+                "certificates.\nTo rotate the CA, run the command three times with --ca. After the "
+                "first run, add the new CA to the client truststores. After the second, reissue "
+                "the client certificates. The third run removes the old CA.",
+            .options = {{.name = "ca",
+                         .value = flag(),
+                         .help = "Perform the next step of a CA rotation"},
+                        {.name = "node",
+                         .value = value(ValueKind::node, "NODE"),
+                         .help = "Rotate only this node's certificate; can be repeated",
+                         .repeatable = true},
+                        {.name = "wait",
+                         .value = flag(),
+                         .help = "Wait until every port presents its new certificate, for up to "
+                                 "one minute unless --timeout is set"},
+                        limit,
+                        result_output()},
+            .examples = {{"ballast certificates rotate --wait",
+                          "Rotate all node certificates and wait until they are in use"},
+                         {"ballast certificates rotate --ca", "Start or continue a CA rotation"}},
+            .exit_codes = {
+                {0, "the certificates were rotated"},
+                {4, "the cluster does not run on this host, or a node or user would be locked out"},
+                {5,
+                 "the certificates were rotated, but the wait ended before every port presented "
+                 "them"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> certificate_rows() {
+    return {certificates_spec(), certificates_rotate_spec()};
 }
 
 }  // namespace ballast::cli

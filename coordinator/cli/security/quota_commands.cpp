@@ -70,21 +70,25 @@ std::string quota_page(const std::vector<kafka::ClientQuota>& quotas, const Term
     return table.render(terminal);
 }
 
-}  // namespace
-
-int run_quota_list(const QuotaListOptions& options, const ClusterChoice& choice,
-                   Terminal& terminal) {
+int run_quota_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto quotas = ask_any_broker<std::vector<kafka::ClientQuota>>(choice, read_quotas);
     if (!quotas) {
         return report_error(terminal, quotas.error());
     }
-    terminal.write(options.output == OutputFormat::json   ? to_answer(*quotas).json()
-                   : options.output == OutputFormat::yaml ? to_answer(*quotas).yaml()
-                                                          : quota_page(*quotas, terminal));
+    terminal.write(read.output() == OutputFormat::json   ? to_answer(*quotas).json()
+                   : read.output() == OutputFormat::yaml ? to_answer(*quotas).yaml()
+                                                         : quota_page(*quotas, terminal));
     return kExitDone;
 }
 
-int run_quota_set(const QuotaSetOptions& options, const ClusterChoice& choice, Terminal& terminal) {
+int run_quota_set(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    QuotaSetOptions options{
+        .whose = {}, .quotas = read.all_arguments(), .dry_run = read.flag("dry-run")};
+    for (const auto* type : {"user", "client", "ip"}) {
+        if (const auto name = read.text(type)) {
+            options.whose[type] = *name;
+        }
+    }
     const auto request = quota_request(options);
     if (!request) {
         return report_error(terminal, request.error());
@@ -112,6 +116,56 @@ int run_quota_set(const QuotaSetOptions& options, const ClusterChoice& choice, T
                        ? "Kafka would accept this change; nothing was changed (dry run)\n"
                        : "done\n");
     return kExitDone;
+}
+
+CommandSpec quota_list_spec() {
+    return {.path = "quota list",
+            .run = run_quota_list,
+            .summary = "List client quotas",
+            .text =
+                "A <default> quota applies to every user, client ID or IP address that has no "
+                "quota of its own.",
+            .options = {output({"table", "json", "yaml"})},
+            .examples = {{"ballast quota list", "List all quotas"}},
+            .exit_codes = {{0, "the result was printed"}, {3, "no broker responded"}}};
+}
+
+OptionSpec whose(std::string_view name, std::string_view placeholder, std::string_view help) {
+    return {.name = name, .value = value(ValueKind::text, placeholder), .help = help};
+}
+
+CommandSpec quota_set_spec() {
+    return {
+        .path = "quota set",
+        .run = run_quota_set,
+        .summary = "Set or remove client quotas",
+        .text =
+            "Quotas take effect immediately, and each broker enforces them separately. A client "
+            "that exceeds a quota is throttled and loses no records. QUOTA is producer_byte_rate "
+            "or consumer_byte_rate (bytes per second), request_percentage (percent of one thread) "
+            "or controller_mutation_rate. With --ip, it is connection_creation_rate.",
+        .arguments = {{.value = value(ValueKind::text, "QUOTA=VALUE"),
+                       .help = "Quota to set; an empty VALUE removes it",
+                       .many = true}},
+        .options = {whose("user", "USER",
+                          "Authenticated user; '<default>' means every user without its own quota"),
+                    whose("client", "ID", "Value of client.id, or '<default>'"),
+                    whose("ip", "ADDRESS", "IP address of the clients, or '<default>'"), dry_run(),
+                    result_output()},
+        .examples = {{"ballast quota set --client report producer_byte_rate=10M",
+                      "Limit the produce rate of one client ID"},
+                     {"ballast quota set --user '<default>' request_percentage=50",
+                      "Set a default quota for all users"},
+                     {"ballast quota set --client report producer_byte_rate=", "Remove a quota"}},
+        .exit_codes = {{0, "the quotas were changed, or the dry run succeeded"},
+                       {3, "no broker responded"},
+                       {4, "Kafka rejected the change"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> quota_rows() {
+    return {quota_list_spec(), quota_set_spec()};
 }
 
 }  // namespace ballast::cli

@@ -3,14 +3,21 @@
 
 #include <json/value.h>
 
+#include <map>
 #include <string>
+#include <vector>
 
 #include "common/base/result.hpp"
 #include "common/kafka/client_quotas.hpp"
-#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 
 namespace ballast::cli {
+
+struct QuotaSetOptions {
+    std::map<std::string, std::string> whose;  // by "user", "client", "ip"
+    std::vector<std::string> quotas;           // NAME=VALUE
+    bool dry_run = false;
+};
 
 // Errors: invalid.
 Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options);

@@ -15,6 +15,7 @@
 #include "common/tls/node_files.hpp"
 #include "common/tls/server_pair.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -29,6 +30,13 @@ namespace {
 
 using document::Listener;
 using kafka::ScramMechanism;
+
+struct ClientConfigOptions {
+    std::string user;      // empty: of nobody
+    std::string listener;  // empty: the first that asks who clients are, else the first with TLS
+    std::string format = "java";
+    bool with_password = false;
+};
 
 struct Place {
     ClusterFolder folder;
@@ -77,24 +85,25 @@ UserAccounts accounts_of(const Place& place, CredentialIssuer& issuer) {
             issuer};
 }
 
-Result<std::string> change_user(const UserOptions& options, const ClusterChoice& choice,
-                                const Place& place, Json::Value& result) {
+using UserChange = Result<std::string> (UserAccounts::*)(const std::string& name);
+
+// Runs `change` on the user `name`, and records it as the result's member `verb`.
+Result<std::string> change_user(UserChange change, const char* verb, const std::string& name,
+                                const ClusterChoice& choice, Json::Value& result) {
+    TRY(const auto place, find_place(choice));
     TRY_VOID(make_folders(users_folder(place.folder), kPrivateFolder));
     // Two commands at once could leave one password in Kafka and another in the file.
     TRY(const auto lock, FileLock::wait(users_folder(place.folder) / ".lock"));
     ClusterIssuer issuer(choice, place.folder);
     auto accounts = accounts_of(place, issuer);
-    TRY(auto text, options.verb == UserOptions::Verb::create   ? accounts.create(options.name)
-                   : options.verb == UserOptions::Verb::rotate ? accounts.rotate(options.name)
-                                                               : accounts.remove(options.name));
-    result["user"] = options.name;
-    if (options.verb == UserOptions::Verb::remove) {
-        result["deleted"] = true;
+    TRY(auto text, (accounts.*change)(name));
+    result["user"] = name;
+    result[verb] = true;
+    if (change == &UserAccounts::remove) {
         return text;
     }
-    const auto files = accounts.files(options.name);
-    result[options.verb == UserOptions::Verb::create ? "created" : "rotated"] = true;
-    result["directory"] = place.user(options.name).string();
+    const auto files = accounts.files(name);
+    result["directory"] = place.user(name).string();
     result["has_password"] = files.password;
     result["has_certificate"] = files.certificate;
     return text;
@@ -283,37 +292,157 @@ int report(Terminal& terminal, const Result<std::string>& done) {
     return kExitDone;
 }
 
-}  // namespace
-
-int run_user(const UserOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    using enum UserOptions::Verb;
+int run_user_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto place = find_place(choice);
     if (!place) {
         return report_error(terminal, place.error());
     }
-    if (options.verb == list) {
-        const auto users = list_users(choice, place->folder);
-        if (!users) {
-            return report_error(terminal, users.error());
-        }
-        print(to_json_value(*users), options.output, users_page, terminal);
-        ClusterIssuer issuer(choice, place->folder);
-        const auto accounts = accounts_of(*place, issuer);
-        for (const auto& [name, user] : *users) {
-            if (const auto files = accounts.files(name); files.pending_password) {
-                print_warning(terminal, unfinished_change(name, files));
-            }
-        }
-        return kExitDone;
+    const auto users = list_users(choice, place->folder);
+    if (!users) {
+        return report_error(terminal, users.error());
     }
-    return report(terminal, change_user(options, choice, *place, terminal.result()));
+    print(to_json_value(*users), read.output(), users_page, terminal);
+    ClusterIssuer issuer(choice, place->folder);
+    const auto accounts = accounts_of(*place, issuer);
+    for (const auto& [name, user] : *users) {
+        if (const auto files = accounts.files(name); files.pending_password) {
+            print_warning(terminal, unfinished_change(name, files));
+        }
+    }
+    return kExitDone;
 }
 
-int run_client_config(const ClientConfigOptions& options, const ClusterChoice& choice,
-                      Terminal& terminal) {
+int run_user_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return report(terminal, change_user(&UserAccounts::create, "created", read.argument(), choice,
+                                        terminal.result()));
+}
+
+int run_user_rotate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return report(terminal, change_user(&UserAccounts::rotate, "rotated", read.argument(), choice,
+                                        terminal.result()));
+}
+
+int run_user_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return report(terminal, change_user(&UserAccounts::remove, "deleted", read.argument(), choice,
+                                        terminal.result()));
+}
+
+int run_client_config(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& words = read.all_arguments();
+    const ClientConfigOptions options{.user = words.empty() ? "" : words.front(),
+                                      .listener = read.text("listener").value_or(""),
+                                      .format = read.text("format").value_or("java"),
+                                      .with_password = read.flag("with-password")};
     const auto place = find_place(choice);
     return report(terminal, place ? client_config(*place, options, choice, terminal)
                                   : std::unexpected(place.error()));
+}
+
+ArgumentSpec one_user() {
+    return {.value = value(ValueKind::text, "USER"),
+            .help = "User name, as used in ACLs and quotas"};
+}
+
+CommandSpec user_list_spec() {
+    return {.path = "user list",
+            .run = run_user_list,
+            .summary = "List the users that can authenticate",
+            .options = {output({"table", "json", "yaml"})},
+            .examples = {{"ballast user list", "List all users and their credential types"}},
+            .exit_codes = {{0, "the result was printed"}, {3, "no broker responded"}}};
+}
+
+CommandSpec user_create_spec() {
+    return {
+        .path = "user create",
+        .run = run_user_create,
+        .summary = "Create a user with SCRAM or mTLS credentials",
+        .text =
+            "The user gets the credentials that the listeners require: a certificate signed by the "
+            "cluster's CA for mTLS, and a password for SCRAM. They are stored in the cluster "
+            "directory, in files that only their owner can read. `ballast client-config` prints "
+            "the client settings that use them.\nA user that Kafka already has keeps its password, "
+            "whoever created it. If the command is interrupted, run it again.",
+        .arguments = {one_user()},
+        .options = {result_output()},
+        .examples = {{"ballast user create billing", "Create the user billing"}},
+        .exit_codes = {
+            {0, "the user was created"},
+            {3, "no broker responded"},
+            {4, "the user exists, the name is reserved, or no listener uses mTLS or SCRAM"}}};
+}
+
+CommandSpec user_rotate_spec() {
+    return {
+        .path = "user rotate",
+        .run = run_user_rotate,
+        .summary = "Issue a new password and certificate for a user",
+        .text =
+            "The old password stops working immediately, but existing connections stay open. The "
+            "old certificate remains valid until it expires.\nThe command also works for a user "
+            "that was created with another tool. If the command is interrupted, run it again.",
+        .arguments = {one_user()},
+        .options = {result_output()},
+        .examples = {{"ballast user rotate billing", "Replace the credentials of billing"}},
+        .exit_codes = {{0, "the credentials were replaced"},
+                       {1, "the user does not exist"},
+                       {3, "no broker responded"},
+                       {4, "the name is reserved, or no listener uses mTLS or SCRAM"}}};
+}
+
+CommandSpec user_delete_spec() {
+    return {
+        .path = "user delete",
+        .run = run_user_delete,
+        .summary = "Delete a user and its credentials",
+        .text =
+            "The command deletes the user's SCRAM credentials from Kafka and its files from the "
+            "cluster directory. A certificate cannot be revoked, so also remove the user's ACLs.",
+        .arguments = {one_user()},
+        .options = {result_output()},
+        .examples = {{"ballast user delete billing", "Delete the user billing"}},
+        .exit_codes = {{0, "the user was deleted"},
+                       {1, "the user does not exist"},
+                       {3, "no broker responded"},
+                       {4, "Kafka rejected the request"}}};
+}
+
+CommandSpec client_config_spec() {
+    return {.path = "client-config",
+            .run = run_client_config,
+            .summary = "Print the client settings for a listener",
+            .text =
+                "The output is ready to use as a client configuration. The truststore, keystore "
+                "and other files that it refers to are on this host.",
+            .arguments = {{.value = value(ValueKind::text, "USER"),
+                           .help = "User from `ballast user create`, or the name in your Kerberos "
+                                   "realm, OAuth provider or CA",
+                           .required = false}},
+            .options = {{.name = "listener",
+                         .value = value(ValueKind::text, "NAME"),
+                         .help = "Listener name (default: the first with authentication, then the "
+                                 "first with TLS, then the plaintext listener on port 9092)"},
+                        {.name = "format",
+                         .value = choice("FORMAT", {"java", "librdkafka", "kcat", "python"}),
+                         .help = "Client type: java (the default), kcat, python for "
+                                 "confluent_kafka, or librdkafka for any client built on it"},
+                        {.name = "with-password",
+                         .value = flag(),
+                         .help = "Include the SCRAM password instead of a placeholder"},
+                        result_output()},
+            .examples = {{"ballast client-config billing --with-password >client.properties",
+                          "Write a properties file for a Java client"}},
+            .exit_codes = {{0, "the result was printed"},
+                           {1,
+                            "the user or listener does not exist, or the user's credentials are "
+                            "not on this host"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> user_rows() {
+    return {user_list_spec(), user_create_spec(), user_rotate_spec(), user_delete_spec(),
+            client_config_spec()};
 }
 
 }  // namespace ballast::cli

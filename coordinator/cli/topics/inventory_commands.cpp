@@ -10,6 +10,7 @@
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -36,9 +37,10 @@ Result<Inventory> read_present(const ClusterChoice& choice) {
     return ask_any_broker<Inventory>(choice, coordinator::read_inventory, kEachAnswer);
 }
 
-Result<Json::Value> exported(const ExportOptions& options, const ClusterChoice& choice) {
-    if (!options.before.empty()) {
-        return ask(choice, {.target = fmt::format("/v1/operations/{}/inventory", options.before)});
+// `before` names the operation whose saved export is wanted; empty means the current state.
+Result<Json::Value> exported(const std::string& before, const ClusterChoice& choice) {
+    if (!before.empty()) {
+        return ask(choice, {.target = fmt::format("/v1/operations/{}/inventory", before)});
     }
     TRY(const auto inventory, read_present(choice));
     return to_json_value(inventory);
@@ -55,8 +57,7 @@ Result<std::vector<TopicPlan>> plan_topics(TopicClient& client, const InventoryC
     std::vector<TopicPlan> plans;
     for (const auto& [name, wanted] : changes.topics) {
         TRY(const auto topic, client.describe(name));
-        TRY(auto change, plan_change(topic, {.topic = name,
-                                             .partitions = wanted.partitions,
+        TRY(auto change, plan_change(topic, {.partitions = wanted.partitions,
                                              .config = wanted.config,
                                              .unset = wanted.unset}));
         plans.push_back({name, std::move(change)});
@@ -148,10 +149,8 @@ bool may_lose_records(const std::vector<TopicPlan>& plans, Terminal& terminal) {
     return !loses || terminal.confirm("Records may be lost.", "yes");
 }
 
-}  // namespace
-
-int run_export(const ExportOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto inventory = exported(options, choice);
+int run_export(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto inventory = exported(read.text("before").value_or(""), choice);
     if (!inventory) {
         return report_error(terminal, inventory.error());
     }
@@ -162,27 +161,28 @@ int run_export(const ExportOptions& options, const ClusterChoice& choice, Termin
     return kExitDone;
 }
 
-int run_import(const ImportOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto wanted = read_inventory_file(options.file);
+int run_import(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const bool is_dry_run = read.flag("dry-run");
+    const auto wanted = read_inventory_file(read.argument());
     const auto present = wanted ? read_present(choice) : std::unexpected(wanted.error());
     auto client = present ? open_topic_client(choice) : std::unexpected(present.error());
     if (!client) {
         return report_error(terminal, client.error());
     }
-    const auto changes = compare(*present, *wanted, options.prune);
+    const auto changes = compare(*present, *wanted, read.flag("prune"));
     const auto plans = plan_topics(*client, changes);
     if (!plans) {
         return report_error(terminal, plans.error());
     }
     terminal.write(describe_import(changes, *plans));
     terminal.result()["changes"] = import_json(changes, *plans);
-    terminal.result()["dry_run"] = options.dry_run;
+    terminal.result()["dry_run"] = is_dry_run;
     terminal.result()["applied"] = false;
     warn_of_ineffective_acls(changes.new_acls, choice, terminal);
-    if (options.dry_run || changes.is_empty()) {
+    if (is_dry_run || changes.is_empty()) {
         return kExitDone;
     }
-    if (!options.yes && !may_lose_records(*plans, terminal)) {
+    if (!read.flag("yes") && !may_lose_records(*plans, terminal)) {
         return report_error(terminal,
                             {ErrorKind::refused, "not confirmed: nothing was changed", {}},
                             "type yes at the prompt, or pass --yes");
@@ -195,6 +195,55 @@ int run_import(const ImportOptions& options, const ClusterChoice& choice, Termin
     terminal.result()["applied"] = true;
     terminal.write("done\n");
     return kExitDone;
+}
+
+CommandSpec export_inventory_spec() {
+    return {.path = "export",
+            .run = run_export,
+            .summary = "Export topics, configs, quotas and ACLs as JSON",
+            .text =
+                "Prints the metadata that Kafka stores, without records, internal topics or "
+                "secrets. The coordinator also saves an export before each operation.",
+            .options = {{.name = "before",
+                         .value = value(ValueKind::text, "OPERATION"),
+                         .help = "Print the export that was saved before this operation"},
+                        output({"json", "yaml"})},
+            .examples = {{"ballast export >before.json", "Save the current state"},
+                         {"ballast export --before apply-7 | ballast import -",
+                          "Restore the state from before apply-7"}},
+            .exit_codes = {{0, "the export was printed"},
+                           {1, "there is no such operation, or its export is no longer kept"},
+                           {3, "no broker is reachable, or the coordinator is unreachable"}}};
+}
+
+CommandSpec import_inventory_spec() {
+    return {
+        .path = "import",
+        .run = run_import,
+        .summary = "Restore topics, configs, quotas and ACLs",
+        .text =
+            "Compares FILE with the cluster, shows the differences and applies them. Missing "
+            "topics are recreated empty. Anything that is not in FILE is kept, unless you add "
+            "--prune.",
+        .arguments = {{.value = value(ValueKind::file, "FILE"),
+                       .help = "The output of `ballast export`, or - for standard input"}},
+        .options = {{.name = "prune",
+                     .value = flag(),
+                     .help = "Also remove quotas, ACLs and configs that are not in FILE"},
+                    dry_run(),
+                    {.name = "yes", .value = flag(), .help = "Do not ask for confirmation"},
+                    result_output()},
+        .examples = {{"ballast import before.json --dry-run", "Show what an import would change"}},
+        .exit_codes = {{0, "the import is done, or there are no changes"},
+                       {1, "the file cannot be read"},
+                       {3, "no broker is reachable"},
+                       {4, "Kafka refused a change, or the import was not confirmed"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> inventory_rows() {
+    return {export_inventory_spec(), import_inventory_spec()};
 }
 
 }  // namespace ballast::cli

@@ -8,6 +8,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
+#include <iterator>
 #include <system_error>
 
 #include "common/base/files.hpp"
@@ -175,9 +176,9 @@ Result<std::vector<std::string>> connected_arguments(const KafkaTool& tool,
     return with_bootstrap(tool, std::move(arguments), bootstrap, own.settings_file);
 }
 
-Result<std::vector<std::string>> command_line(const KafkaToolOptions& options,
-                                              const ClusterChoice& choice) {
-    TRY(const auto* const listed, find_tool(options.tool));
+Result<std::vector<std::string>> command_line(const Reader& read, const ClusterChoice& choice) {
+    const auto& words = read.all_arguments();
+    TRY(const auto* const listed, find_tool(words.front()));
     TRY(const auto cluster, find_nodes(choice, {}));
     if (std::ranges::find(cluster.nodes, Role::kafka, &NodeIdentity::role) == cluster.nodes.end()) {
         return fail(ErrorKind::not_found,
@@ -194,16 +195,14 @@ Result<std::vector<std::string>> command_line(const KafkaToolOptions& options,
     add_options(argv, "KAFKA_OPTS", "");
     TRY(const auto tool, tool_in_version(*listed, kafka_version_in(kafka_home)));
     argv.insert(argv.end(), {"-cp", path, std::string(tool.main_class)});
-    TRY(const auto arguments, connected_arguments(tool, options.arguments, cluster));
+    TRY(const auto arguments, connected_arguments(tool, {words.begin() + 1, words.end()}, cluster));
     argv.insert(argv.end(), arguments.begin(), arguments.end());
     return argv;
 }
 
-}  // namespace
-
-int run_kafka_tool(const KafkaToolOptions& options, const ClusterChoice& choice,
-                   Terminal& terminal) {
-    auto words = command_line(options, choice);
+// Returns only where the tool cannot be run.
+int run_kafka_tool(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    auto words = command_line(read, choice);
     if (!words) {
         return report_error(terminal, words.error());
     }
@@ -217,6 +216,44 @@ int run_kafka_tool(const KafkaToolOptions& options, const ClusterChoice& choice,
         terminal, {ErrorKind::io,
                    fmt::format("{}: {}", words->front(), std::generic_category().message(errno)),
                    {}});
+}
+
+CommandSpec kafka_spec() {
+    auto tool = value(ValueKind::text, "TOOL");
+    std::ranges::transform(kafka_tools(), std::back_inserter(tool.choices), &KafkaTool::name);
+    return {
+        .path = "kafka",
+        .run = run_kafka_tool,
+        .summary = "Run one of Kafka's command-line tools",
+        .text =
+            "Runs kafka-TOOL.sh with the cluster's Kafka and Java installations. Ballast adds "
+            "--bootstrap-server unless you give it, and authenticates if the cluster requires "
+            "that. Everything after TOOL is passed to the tool, and the command exits with the "
+            "tool's exit code. KAFKA_OPTS, KAFKA_HEAP_OPTS and KAFKA_LOG4J_OPTS are honored.\nWith "
+            "your own --command-config (or --producer.config, --consumer.config), the tool "
+            "authenticates as that file says and connects to its bootstrap.servers.\nTools that "
+            "start, stop or format servers are refused, because Ballast does that itself.",
+        .arguments = {{.value = std::move(tool),
+                       .help = "A tool such as topics, console-consumer or acls"},
+                      {.value = value(ValueKind::anything, "ARGUMENT"),
+                       .help = "The tool's own options; see `ballast kafka topics --help`",
+                       .required = false,
+                       .many = true}},
+        .examples = {{"ballast kafka topics --list", ""},
+                     {"ballast kafka console-consumer --topic orders --from-beginning", ""},
+                     {"ballast --name demo kafka configs --describe --entity-type brokers",
+                      "Ballast's options go before the tool's name"}},
+        .exit_codes = {{0, "the tool succeeded"},
+                       {1,
+                        "the tool failed, Java is missing, or this Kafka version lacks the tool"},
+                       {4, "refused: use the Ballast command that the error names"}},
+        .passes_on = true};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> kafka_rows() {
+    return {kafka_spec()};
 }
 
 }  // namespace ballast::cli

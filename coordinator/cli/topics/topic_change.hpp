@@ -14,6 +14,12 @@
 
 namespace ballast::cli {
 
+struct TopicAlterOptions {
+    std::optional<int> partitions;
+    std::map<std::string, std::string> config;
+    std::vector<std::string> unset;
+};
+
 struct SettingChange {
     std::string name;
     std::string from;               // in force now

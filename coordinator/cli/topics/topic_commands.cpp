@@ -1,6 +1,8 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
+#include <iterator>
 
 #include "common/http/target.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
@@ -72,24 +74,28 @@ Result<Json::Value> troubled_topics(const Trouble& trouble, const ClusterChoice&
     }
 }
 
-}  // namespace
+Trouble read_trouble(const Reader& read) {
+    return {.under_replicated = read.flag("under-replicated"),
+            .at_min_isr = read.flag("at-min-isr"),
+            .unavailable = read.flag("unavailable")};
+}
 
-int run_topic_create(const TopicCreateOptions& options, const ClusterChoice& choice,
-                     Terminal& terminal) {
+int run_topic_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& name = read.argument();
     auto client = open_topic_client(choice);
     if (!client) {
         return report_error(terminal, client.error());
     }
-    const auto factor = options.replication_factor ? options.replication_factor
-                                                   : pending_replication_factor(choice);
+    const auto given_factor = read.integer("replication-factor");
+    const auto factor = given_factor ? given_factor : pending_replication_factor(choice);
     const kafka::CreatableTopic topic{
-        .name = options.topic,
-        .partitions = options.partitions.value_or(-1),
+        .name = name,
+        .partitions = read.integer("partitions").value_or(-1),
         .replication_factor = static_cast<std::int16_t>(factor.value_or(-1)),
         .assignments = {},
-        .configs = options.config};
+        .configs = read.key_values("config")};
     Result<bool> created = true;
-    if (options.if_not_exists) {
+    if (read.flag("if-not-exists")) {
         created = client->create_if_missing(topic);
     } else if (const auto done = client->create(topic); !done) {
         created = std::unexpected(done.error());
@@ -98,22 +104,22 @@ int run_topic_create(const TopicCreateOptions& options, const ClusterChoice& cho
         return report_error(terminal, created.error());
     }
     if (!*created) {
-        report_change(terminal, options.output, options.topic, "created", "already exists");
+        report_change(terminal, read.output(), name, "created", "already exists");
         return kExitDone;
     }
-    wait_until_known(terminal, *client, options.topic, true);
-    report_change(terminal, options.output, options.topic, "created");
+    wait_until_known(terminal, *client, name, true);
+    report_change(terminal, read.output(), name, "created");
     return 0;
 }
 
-int run_topic_list(const TopicListOptions& options, const ClusterChoice& choice,
-                   Terminal& terminal) {
-    if (options.trouble.any()) {
-        const auto topics = troubled_topics(options.trouble, choice);
+int run_topic_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto trouble = read_trouble(read);
+    if (trouble.any()) {
+        const auto topics = troubled_topics(trouble, choice);
         if (!topics) {
             return report_error(terminal, topics.error());
         }
-        terminal.write(render_troubled_topics(*topics, options.output, terminal));
+        terminal.write(render_troubled_topics(*topics, read.output(), terminal));
         return 0;
     }
     auto client = open_topic_client(choice);
@@ -122,22 +128,23 @@ int run_topic_list(const TopicListOptions& options, const ClusterChoice& choice,
         return report_error(terminal, topics.error());
     }
     tell_way(terminal, *client);
-    terminal.write(render_topics(*topics, options.output, terminal));
+    terminal.write(render_topics(*topics, read.output(), terminal));
     return 0;
 }
 
-int run_topic_describe(const TopicDescribeOptions& options, const ClusterChoice& choice,
-                       Terminal& terminal) {
+int run_topic_describe(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& name = read.argument();
+    const auto trouble = read_trouble(read);
     auto client = open_topic_client(choice);
-    const auto topic = client ? client->describe(options.topic) : std::unexpected(client.error());
+    const auto topic = client ? client->describe(name) : std::unexpected(client.error());
     if (!topic) {
         return report_error(terminal, topic.error());
     }
     tell_way(terminal, *client);
-    if (options.trouble.at_min_isr && !topic->config_failure.empty()) {
+    if (trouble.at_min_isr && !topic->config_failure.empty()) {
         return report_error(terminal, {ErrorKind::unreachable, topic->config_failure, {}});
     }
-    terminal.write(render_topic(*topic, options.trouble, options.output, terminal));
+    terminal.write(render_topic(*topic, trouble, read.output(), terminal));
     if (!topic->config_failure.empty()) {
         terminal.write_error(fmt::format("warning: {}\n", topic->config_failure));
         return kExitUnreachable;
@@ -145,25 +152,27 @@ int run_topic_describe(const TopicDescribeOptions& options, const ClusterChoice&
     return kExitDone;
 }
 
-int run_topic_alter(const TopicAlterOptions& options, const ClusterChoice& choice,
-                    Terminal& terminal) {
+int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& name = read.argument();
     auto client = open_topic_client(choice);
-    const auto topic = client ? client->describe(options.topic) : std::unexpected(client.error());
+    const auto topic = client ? client->describe(name) : std::unexpected(client.error());
     if (!topic) {
         return report_error(terminal, topic.error());
     }
     if (topic->in_force.empty()) {  // what would be lost cannot be told
         return report_error(terminal, {ErrorKind::unreachable, topic->config_failure, {}});
     }
-    const auto change = plan_change(*topic, options);
-    const auto checked = change ? alter_topic(*client, options.topic, *change, true)
-                                : std::unexpected(change.error());
+    const auto change = plan_change(*topic, {.partitions = read.integer("partitions"),
+                                             .config = read.key_values("config"),
+                                             .unset = read.texts("unset")});
+    const auto checked =
+        change ? alter_topic(*client, name, *change, true) : std::unexpected(change.error());
     if (!checked) {
         return report_error(terminal, checked.error());
     }
-    const bool for_people = options.output == OutputFormat::text;
+    const bool for_people = read.output() == OutputFormat::text;
     if (for_people) {
-        terminal.write(render_change(options.topic, *change, false, options.output));
+        terminal.write(render_change(name, *change, false, read.output()));
     }
     for (const auto& warning : change->warnings) {
         print_warning(terminal, warning);
@@ -171,22 +180,22 @@ int run_topic_alter(const TopicAlterOptions& options, const ClusterChoice& choic
     for (const auto& loss : change->losses) {
         print_warning(terminal, "this may lose records: " + loss);
     }
-    const bool does = !options.dry_run && !change->is_empty();
-    if (does && !change->losses.empty() && !options.yes &&
-        !terminal.confirm("Records may be lost.", options.topic)) {
+    const bool does = !read.flag("dry-run") && !change->is_empty();
+    if (does && !change->losses.empty() && !read.flag("yes") &&
+        !terminal.confirm("Records may be lost.", name)) {
         return report_error(terminal,
                             {ErrorKind::refused, "not confirmed: nothing was altered", {}},
                             "type the topic's name at the prompt, or pass --yes");
     }
     if (does) {
-        if (const auto done = alter_topic(*client, options.topic, *change, false); !done) {
+        if (const auto done = alter_topic(*client, name, *change, false); !done) {
             return report_error(terminal, done.error());
         }
     }
     if (!for_people) {
-        terminal.write(render_change(options.topic, *change, does, options.output));
+        terminal.write(render_change(name, *change, does, read.output()));
     } else {
-        terminal.write(fmt::format("topic {} {}\n", options.topic,
+        terminal.write(fmt::format("topic {} {}\n", name,
                                    change->is_empty() ? "is unchanged"
                                    : does             ? "altered"
                                                       : "would be altered"));
@@ -194,30 +203,179 @@ int run_topic_alter(const TopicAlterOptions& options, const ClusterChoice& choic
     return kExitDone;
 }
 
-int run_topic_delete(const TopicDeleteOptions& options, const ClusterChoice& choice,
-                     Terminal& terminal) {
+int run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& name = read.argument();
     auto client = open_topic_client(choice);
     if (!client) {
         return report_error(terminal, client.error());
     }
     // Asked only about what exists.
-    if (const auto topic = client->read(options.topic); !topic) {
+    if (const auto topic = client->read(name); !topic) {
         return report_error(terminal, topic.error());
     }
-    if (!options.yes &&
-        !terminal.confirm(
-            fmt::format("This deletes the topic {} and all its records.", options.topic),
-            options.topic)) {
+    if (!read.flag("yes") &&
+        !terminal.confirm(fmt::format("This deletes the topic {} and all its records.", name),
+                          name)) {
         return report_error(terminal,
                             {ErrorKind::refused, "not confirmed: nothing was deleted", {}},
                             "type the topic's name at the prompt, or pass --yes");
     }
-    if (const auto done = client->remove(options.topic); !done) {
+    if (const auto done = client->remove(name); !done) {
         return report_error(terminal, done.error());
     }
-    wait_until_known(terminal, *client, options.topic, false);
-    report_change(terminal, options.output, options.topic, "deleted");
+    wait_until_known(terminal, *client, name, false);
+    report_change(terminal, read.output(), name, "deleted");
     return 0;
+}
+
+constexpr std::int64_t kMaxPartitions = 1'000'000;
+constexpr std::int64_t kMaxReplicas = 32767;  // INT16 in CreateTopics
+constexpr std::string_view kTopicTimedOut = "the request timed out; it may still complete";
+
+CommandSpec topic_create_spec() {
+    return {
+        .path = "topic create",
+        .run = run_topic_create,
+        .summary = "Create a topic",
+        .text = "The broker defaults apply to everything that you do not specify.",
+        .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
+        .options = {{.name = "partitions",
+                     .value = integer("N", 1, kMaxPartitions),
+                     .help = "Number of partitions (default: the broker's num.partitions)"},
+                    {.name = "replication-factor",
+                     .value = integer("R", 1, kMaxReplicas),
+                     .help = "Number of replicas of each partition (default: the broker's "
+                             "default.replication.factor)"},
+                    {.name = "config",
+                     .value = value(ValueKind::key_value, "KEY=VALUE"),
+                     .help = "Topic setting; can be repeated",
+                     .repeatable = true},
+                    {.name = "if-not-exists",
+                     .value = flag(),
+                     .help = "Succeed if the topic already exists; its settings are neither "
+                             "compared nor changed"},
+                    output({"text", "json", "yaml"})},
+        .examples = {{"ballast topic create orders --partitions 12",
+                      "Create a topic with 12 partitions"},
+                     {"ballast topic create audit --config retention.ms=-1",
+                      "Create a topic with unlimited retention"}},
+        .exit_codes = {{0, "the topic was created, or it exists and --if-not-exists was passed"},
+                       {3, "no broker responded"},
+                       {4, "the topic already exists, or Kafka rejected the request"},
+                       {5, kTopicTimedOut}}};
+}
+
+// What narrows a list down to what needs a look, and the options given.
+std::vector<OptionSpec> trouble_options(std::vector<OptionSpec> more) {
+    std::vector<OptionSpec> options{{.name = "under-replicated",
+                                     .value = flag(),
+                                     .help = "Filter for under-replicated partitions"},
+                                    {.name = "at-min-isr",
+                                     .value = flag(),
+                                     .help = "Filter for partitions at or under min ISR"},
+                                    {.name = "unavailable",
+                                     .value = flag(),
+                                     .help = "Filter for partitions that have no leader"}};
+    std::ranges::move(more, std::back_inserter(options));
+    return options;
+}
+
+CommandSpec topic_list_spec() {
+    return {.path = "topic list",
+            .run = run_topic_list,
+            .summary = "List topics",
+            .text =
+                "The table has one row for each topic, and internal topics are marked. With a "
+                "filter, it lists only topics that have such partitions. The filters need the "
+                "coordinator, which knows each topic's min.insync.replicas.",
+            .options = trouble_options({output({"table", "json", "yaml"})}),
+            .examples = {{"ballast topic list", "List all topics"},
+                         {"ballast topic list --unavailable",
+                          "List topics that have offline partitions"}},
+            .exit_codes = {{0, "the result was printed"},
+                           {3, "no broker responded, or the coordinator did not respond"}}};
+}
+
+CommandSpec topic_describe_spec() {
+    return {.path = "topic describe",
+            .run = run_topic_describe,
+            .summary = "Show a topic's partitions, replicas and settings",
+            .text = "Partitions that have no leader or have out-of-sync replicas are marked.",
+            .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
+            .options = trouble_options({output({"table", "json", "yaml"})}),
+            .examples = {{"ballast topic describe orders", "Show all partitions of a topic"},
+                         {"ballast topic describe orders --under-replicated",
+                          "Show only its under-replicated partitions"}},
+            .exit_codes = {{0, "the result was printed"},
+                           {1, "the topic does not exist"},
+                           {3, "no broker responded, or the topic's settings could not be read"}}};
+}
+
+CommandSpec topic_delete_spec() {
+    return {
+        .path = "topic delete",
+        .run = run_topic_delete,
+        .summary = "Delete a topic and its records",
+        .text = "The command asks you to confirm by typing the topic's name.",
+        .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
+        .options =
+            {{.letter = 'y', .name = "yes", .value = flag(), .help = "Do not ask for confirmation"},
+             output({"text", "json", "yaml"})},
+        .examples = {{"ballast topic delete orders --yes", "Delete a topic without confirmation"}},
+        .exit_codes = {{0, "the topic was deleted"},
+                       {1, "the topic does not exist"},
+                       {3, "no broker responded"},
+                       {4, "the change was not confirmed, or Kafka rejected it"},
+                       {5, kTopicTimedOut}}};
+}
+
+CommandSpec topic_alter_spec() {
+    return {
+        .path = "topic alter",
+        .run = run_topic_alter,
+        .summary = "Change a topic's settings or add partitions",
+        .text =
+            "The command shows the changes and applies them. If records may be lost, for example "
+            "through a shorter retention or a different cleanup policy, it warns you and asks for "
+            "confirmation. The number of partitions can only be increased. Adding partitions "
+            "cannot be undone, and it changes which partition a key maps to.",
+        .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
+        .options =
+            {{.name = "config",
+              .value = value(ValueKind::key_value, "KEY=VALUE"),
+              .help = "Topic setting; can be repeated",
+              .repeatable = true},
+             {.name = "unset",
+              .value = value(ValueKind::text, "KEY"),
+              .help = "Remove a topic setting so that the broker default applies; can be repeated",
+              .repeatable = true},
+             {.name = "partitions",
+              .value = integer("N", 1, kMaxPartitions),
+              .help = "New total number of partitions"},
+             dry_run(),
+             {.letter = 'y',
+              .name = "yes",
+              .value = flag(),
+              .help = "Do not ask for confirmation, even if records may be lost"},
+             output({"text", "json", "yaml"})},
+        .examples = {{"ballast topic alter orders --partitions 12 --dry-run",
+                      "Preview an increase to 12 partitions"},
+                     {"ballast topic alter orders --config retention.ms=86400000",
+                      "Retain records for one day"},
+                     {"ballast topic alter orders --unset retention.ms",
+                      "Return to the default retention"}},
+        .exit_codes = {{0, "the topic was altered or needed no change, or the dry run succeeded"},
+                       {1, "the topic does not exist"},
+                       {3, "no broker responded"},
+                       {4, "the change was not confirmed, or Kafka rejected it"},
+                       {5, kTopicTimedOut}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> topic_rows() {
+    return {topic_create_spec(), topic_list_spec(), topic_describe_spec(), topic_alter_spec(),
+            topic_delete_spec()};
 }
 
 }  // namespace ballast::cli

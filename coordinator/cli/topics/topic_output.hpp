@@ -13,6 +13,15 @@
 
 namespace ballast::cli {
 
+// Only topics, or partitions of one, that have any of these; none: all.
+struct Trouble {
+    bool under_replicated = false;
+    bool at_min_isr = false;
+    bool unavailable = false;
+
+    bool any() const { return under_replicated || at_min_isr || unavailable; }
+};
+
 std::string render_topics(const std::vector<kafka::Topic>& topics, OutputFormat format,
                           const Terminal& terminal);
 
