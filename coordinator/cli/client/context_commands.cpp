@@ -1,4 +1,6 @@
 // `ballast context ...`, and every other command for a cluster that is named by a context.
+#include "coordinator/cli/client/context_commands.hpp"
+
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -47,34 +49,28 @@ int report_added(const std::string& name, const char* platform, Terminal& termin
     return 0;
 }
 
-// Of files of this machine, or of `ballast` itself.
-template <class... Local>
-bool is_one_of(const Command& command) {
-    return (std::holds_alternative<Local>(command) || ...);
-}
-
-}  // namespace
-
-int run_context_add(const ContextAddOptions& options, Terminal& terminal) {
-    if (options.archive.empty() == !options.kubernetes) {
+int run_context_add(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
+    const auto& name = read.argument();
+    const auto archive = read.text("archive").value_or("");
+    if (archive.empty() == !read.flag("kubernetes")) {
         return report_error(terminal,
                             {ErrorKind::invalid,
                              "specify where the cluster runs: either --kubernetes, or --archive "
                              "FILE with the operator bundle from `ballast nodes prepare`",
                              {}});
     }
-    if (!options.archive.empty()) {
-        const auto added = add_cluster_of(options.archive, options.name);
+    if (!archive.empty()) {
+        const auto added = add_cluster_of(archive, name);
         if (!added) {
             return report_error(terminal, added.error());
         }
-        return report_added(options.name, "hosts", terminal);
+        return report_added(name, "hosts", terminal);
     }
     const auto contexts = own_contexts();
-    const Context context{.name = options.name,
-                          .release = options.release.empty() ? options.name : options.release,
-                          .name_space = options.name_space,
-                          .kubectl = options.kubectl};
+    const Context context{.name = name,
+                          .release = read.text("release").value_or(name),
+                          .name_space = read.text("namespace").value_or(""),
+                          .kubectl = read.text("kubectl-context").value_or("")};
     const auto added = contexts ? contexts->add(context) : std::unexpected(contexts.error());
     if (!added) {
         return report_error(terminal, added.error());
@@ -82,26 +78,100 @@ int run_context_add(const ContextAddOptions& options, Terminal& terminal) {
     terminal.result()["release"] = context.release;
     terminal.result()["namespace"] = context.name_space;
     terminal.result()["kubectl_context"] = context.kubectl;
-    return report_added(options.name, "kubernetes", terminal);
+    return report_added(name, "kubernetes", terminal);
 }
 
-int run_context_list(const ContextListOptions& options, Terminal& terminal) {
+int run_context_list(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
     const auto contexts = own_contexts();
     const auto list = contexts ? contexts->list() : std::unexpected(contexts.error());
     if (!list) {
         return report_error(terminal, list.error());
     }
-    terminal.write(render(*list, options.output, terminal));
+    terminal.write(render(*list, read.output(), terminal));
     return 0;
 }
 
-int run_context_remove(const ContextRemoveOptions& options, Terminal& terminal) {
+int run_context_remove(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
     const auto contexts = own_contexts();
     const auto removed =
-        contexts ? contexts->remove(options.name) : std::unexpected(contexts.error());
-    terminal.result()["name"] = options.name;
+        contexts ? contexts->remove(read.argument()) : std::unexpected(contexts.error());
+    terminal.result()["name"] = read.argument();
     terminal.result()["removed"] = removed.has_value();
     return removed ? 0 : report_error(terminal, removed.error());
+}
+
+CommandSpec context_add_spec() {
+    return {
+        .path = "context add",
+        .run = run_context_add,
+        .summary = "Register a remote cluster under a local name",
+        .text =
+            "Afterward, `ballast COMMAND --name NAME` runs against that cluster.\nFor a cluster in "
+            "Kubernetes, each command runs in the coordinator's pod through `kubectl exec`, so "
+            "anyone who is allowed to exec into that pod can manage the cluster. For a cluster on "
+            "dedicated hosts, Ballast connects directly, using the keys in the operator bundle.",
+        .arguments = {{.value = value(ValueKind::text, "NAME"),
+                       .help = "The name to use with --name"}},
+        .options = {{.name = "kubernetes",
+                     .value = flag(),
+                     .help = "The cluster was installed with the Helm chart"},
+                    {.name = "archive",
+                     .value = value(ValueKind::file, "FILE"),
+                     .help = "For a cluster on dedicated hosts, the operator bundle "
+                             "NAME-operator.tar.gz from `ballast nodes prepare`"},
+                    {.letter = 'n',
+                     .name = "namespace",
+                     .value = value(ValueKind::text, "NAMESPACE"),
+                     .help = "Kubernetes namespace (default: kubectl's current namespace)"},
+                    {.name = "release",
+                     .value = value(ValueKind::text, "RELEASE"),
+                     .help = "Helm release name (default: NAME)"},
+                    {.name = "kubectl-context",
+                     .value = value(ValueKind::text, "CONTEXT"),
+                     .help =
+                         "The kubectl context to use (default: the current one at each command)"},
+                    result_output()},
+        .examples = {{"ballast context add demo --kubernetes -n default",
+                      "Register the Helm release demo"},
+                     {"ballast context add demo --archive demo-operator.tar.gz",
+                      "Register a cluster on dedicated hosts"},
+                     {"ballast health --name demo", "Check the health of the registered cluster"}},
+        .exit_codes = {{0, "the context was added"},
+                       {1, "a file could not be read or written"},
+                       {4, "refused: the name already refers to another cluster"}},
+        .ignores_context = true};
+}
+
+CommandSpec context_list_spec() {
+    return {.path = "context list",
+            .run = run_context_list,
+            .summary = "List the registered Kubernetes clusters",
+            .text =
+                "Lists the contexts that were added with --kubernetes. To list local clusters and "
+                "clusters on dedicated hosts, run `ballast names clusters`.",
+            .options = {output({"table", "json", "yaml"})},
+            .examples = {{"ballast context list", "List all Kubernetes contexts"}},
+            .exit_codes = {{0, "the contexts were listed"}},
+            .ignores_context = true};
+}
+
+CommandSpec context_remove_spec() {
+    return {.path = "context remove",
+            .run = run_context_remove,
+            .summary = "Remove a Kubernetes context",
+            .text = "Removes only the local name. The cluster itself is not changed.",
+            .arguments = {{.value = value(ValueKind::text, "NAME"),
+                           .help = "A name from `ballast context list`"}},
+            .options = {result_output()},
+            .examples = {{"ballast context remove demo", "Remove the context demo"}},
+            .exit_codes = {{0, "the context was removed"}, {1, "the context does not exist"}},
+            .ignores_context = true};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> context_rows() {
+    return {context_add_spec(), context_list_spec(), context_remove_spec()};
 }
 
 std::optional<int> run_in_context(const Invocation& invocation, std::span<const std::string> words,
@@ -110,10 +180,7 @@ std::optional<int> run_in_context(const Invocation& invocation, std::span<const 
     const std::string name = !invocation.name.empty() ? invocation.name
                              : preset == nullptr      ? ""
                                                       : preset;
-    if (name.empty() || !invocation.dir.empty() ||
-        is_one_of<ConfigValidateOptions, ConfigRenderOptions, ConfigImportOptions,
-                  CompletionOptions, VersionOptions, ContextAddOptions, ContextListOptions,
-                  ContextRemoveOptions>(invocation.command)) {
+    if (name.empty() || !invocation.dir.empty() || invocation.arguments.command->ignores_context) {
         return std::nullopt;
     }
     const auto contexts = own_contexts();

@@ -37,21 +37,6 @@ void start_operation_result(bool dry_run, Terminal& terminal) {
     terminal.result()["operation"] = Json::Value();
 }
 
-Json::Value plan_request(const PlanRollOptions& options) {
-    Json::Value request;
-    request["kind"] = "roll";
-    request["role"] = options.role;
-    request["nodes"] = Json::arrayValue;
-    for (const auto& node : options.nodes) {
-        request["nodes"].append(node);
-    }
-    request["max_parallel"] =
-        options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
-    request["spare"] = options.spare;
-    request["allow_unavailable"] = options.allow_unavailable;
-    return request;
-}
-
 Result<NumberedDocument> present_document(const Coordinator& coordinator) {
     TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/document"}));
     auto present = document::read_accepted(answer["text"].asString(), "the cluster configuration");

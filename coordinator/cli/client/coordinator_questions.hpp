@@ -8,8 +8,8 @@
 #include "common/base/result.hpp"
 #include "common/document/document.hpp"
 #include "common/http/client.hpp"
-#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
@@ -47,8 +47,5 @@ void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& 
 void add_to_result(const Json::Value& members, Terminal& terminal);
 // Gives that result the members that every command has which may start an operation.
 void start_operation_result(bool dry_run, Terminal& terminal);
-
-// The body of POST /v1/plan, which is also the greater part of that of POST /v1/operations.
-Json::Value plan_request(const PlanRollOptions& options);
 
 }  // namespace ballast::cli

@@ -85,6 +85,7 @@ struct CommandSpec {
     std::vector<ExampleSpec> examples;
     std::vector<ExitCodeSpec> exit_codes;  // beside 2, which all have
     bool hidden = false;                   // for completion scripts, not for people
+    bool ignores_context = false;          // it works on this host's files, never in a pod
     bool passes_on =
         false;  // what follows the first argument is somebody else's: no options of ours
 };

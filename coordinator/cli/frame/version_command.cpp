@@ -5,13 +5,31 @@
 #include "coordinator/cli/output/answer.hpp"
 
 namespace ballast::cli {
+namespace {
 
-int run_version(const VersionOptions& options, Terminal& terminal) {
+int run_version(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
     const Answer answer = Answer::Members{{"version", std::string(version())}};
-    terminal.write(options.output == OutputFormat::json   ? answer.json()
-                   : options.output == OutputFormat::yaml ? answer.yaml()
-                                                          : fmt::format("ballast {}\n", version()));
+    terminal.write(read.output() == OutputFormat::json   ? answer.json()
+                   : read.output() == OutputFormat::yaml ? answer.yaml()
+                                                         : fmt::format("ballast {}\n", version()));
     return 0;
+}
+
+CommandSpec version_spec() {
+    return {.path = "version",
+            .run = run_version,
+            .summary = "Print the version",
+            .text = "Prints the version of this program. The agents can run a different version.",
+            .options = {output({"text", "json", "yaml"})},
+            .examples = {{"ballast version", ""}},
+            .exit_codes = {{0, "the output was printed"}},
+            .ignores_context = true};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> version_rows() {
+    return {version_spec()};
 }
 
 }  // namespace ballast::cli

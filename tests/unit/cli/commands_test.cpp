@@ -1,5 +1,3 @@
-#include "coordinator/cli/frame/command.hpp"
-
 #include <fcntl.h>
 #include <fmt/ranges.h>
 #include <gmock/gmock.h>
@@ -21,6 +19,7 @@
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
+#include "tests/unit/cli/run_line.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -69,6 +68,11 @@ class Commands : public testing::Test {
 
     ClusterChoice choice() const { return {.name = {}, .dir = folder_ / "demo"}; }
 
+    int ballast(std::vector<std::string> words, const char* cluster = "demo") {
+        words.insert(words.end(), {"--dir", folder_ / cluster});
+        return run_line(words, terminal_);
+    }
+
     std::filesystem::path file(const std::string& text) const {
         std::ofstream(folder_ / "cluster.yaml") << text;
         return folder_ / "cluster.yaml";
@@ -76,26 +80,26 @@ class Commands : public testing::Test {
 };
 
 TEST_F(Commands, StatusOfAClusterThatIsDownIsUnknown) {
-    EXPECT_EQ(run_status({}, choice(), terminal_), 3);
+    EXPECT_EQ(ballast({"status"}), 3);
     EXPECT_THAT(fake_.out, HasSubstr("demo: 0 of 2 nodes ready, bootstrap 127.250.2.1:9092\n"));
     EXPECT_THAT(fake_.out,
                 HasSubstr("kafka-0  UNKNOWN  NODE_DOWN  its ballast-init is not running\n"));
     EXPECT_EQ(fake_.err, "");
     fake_.out.clear();
-    EXPECT_EQ(run_status({.output = OutputFormat::json}, choice(), terminal_), 3);
+    EXPECT_EQ(ballast({"status", "-o", "json"}), 3);
     EXPECT_TRUE(parse_json(fake_.out)) << fake_.out;
     EXPECT_THAT(fake_.out, HasSubstr("\"code\": \"NODE_DOWN\""));
 }
 
 TEST_F(Commands, StatusWithoutAClusterSaysWhatToDo) {
-    EXPECT_EQ(run_status({}, {.name = {}, .dir = folder_ / "none"}, terminal_), 1);
+    EXPECT_EQ(ballast({"status"}, "none"), 1);
     EXPECT_TRUE(fake_.err.starts_with("error: ")) << fake_.err;
     EXPECT_EQ(fake_.out, "");
 }
 
 TEST_F(Commands, StatusEndsWatchingWhenTheReaderIsGone) {
     fake_.reader_gone = true;
-    EXPECT_EQ(run_status({.watch = true}, choice(), terminal_), 0);
+    EXPECT_EQ(ballast({"status", "--watch"}), 0);
 }
 
 // Runs the program and presses Ctrl-C until it ends: before it listens it ignores that, as any
@@ -144,39 +148,39 @@ TEST_F(Commands, WatchingAndFollowingEndWellWithCtrlC) {
 }
 
 TEST_F(Commands, LogsNameAMissingNode) {
-    EXPECT_EQ(run_logs({.nodes = {"kafka-9"}}, choice(), terminal_), 1);
+    EXPECT_EQ(ballast({"logs", "kafka-9"}), 1);
     EXPECT_THAT(fake_.err, HasSubstr("there is no node kafka-9; known nodes: "));
 }
 
 TEST_F(Commands, ConfigValidateSumsUpAGoodDocument) {
     const auto good = file("apiVersion: ballast/v1\nname: demo\nkafka: {replicas: 3}\n");
-    EXPECT_EQ(run_config_validate({.file = good}, terminal_), 0) << fake_.err;
+    EXPECT_EQ(ballast({"config", "validate", good}), 0) << fake_.err;
     EXPECT_THAT(fake_.out, HasSubstr("cluster.yaml: valid: cluster demo, Kafka "));
     fake_.out.clear();
-    EXPECT_EQ(run_config_validate({.file = good, .output = OutputFormat::json}, terminal_), 0);
+    EXPECT_EQ(ballast({"config", "validate", good, "-o", "json"}), 0);
     EXPECT_THAT(fake_.out, HasSubstr("\"valid\": true"));
 }
 
 TEST_F(Commands, ConfigValidateListsEveryProblem) {
     const auto bad = file("apiVersion: ballast/v1\nname: demo\nkafka: {replica: 3}\nzoo: 1\n");
-    EXPECT_EQ(run_config_validate({.file = bad}, terminal_), 1);
+    EXPECT_EQ(ballast({"config", "validate", bad}), 1);
     EXPECT_EQ(fake_.out, "");
     EXPECT_THAT(fake_.err, HasSubstr("cluster.yaml:3:"));
     EXPECT_THAT(fake_.err, HasSubstr("cluster.yaml:4:"));
-    EXPECT_EQ(run_config_validate({.file = bad, .output = OutputFormat::yaml}, terminal_), 1);
+    EXPECT_EQ(ballast({"config", "validate", bad, "-o", "yaml"}), 1);
     EXPECT_THAT(fake_.out, HasSubstr("valid: false\n"));
-    EXPECT_EQ(run_config_validate({.file = folder_ / "none"}, terminal_), 1);
+    EXPECT_EQ(ballast({"config", "validate", folder_ / "none"}), 1);
     fake_.err.clear();
-    EXPECT_EQ(run_config_render({.file = bad}, terminal_), 1);
+    EXPECT_EQ(ballast({"config", "render", bad}), 1);
     EXPECT_THAT(fake_.err, HasSubstr("cluster.yaml:3:"));
 }
 
 TEST_F(Commands, ConfigValidateWarnsOfATypingError) {
     const auto typo = file("apiVersion: ballast/v1\nkafka: {config: {log.retension.ms: 1}}\n");
-    EXPECT_EQ(run_config_validate({.file = typo}, terminal_), 0);
+    EXPECT_EQ(ballast({"config", "validate", typo}), 0);
     EXPECT_THAT(fake_.err, HasSubstr("warning: "));
     EXPECT_THAT(fake_.err, HasSubstr("did you mean log.retention.ms?"));
-    EXPECT_EQ(run_config_validate({.file = typo, .output = OutputFormat::json}, terminal_), 0);
+    EXPECT_EQ(ballast({"config", "validate", typo, "-o", "json"}), 0);
     EXPECT_THAT(fake_.out, HasSubstr("\"warnings\": ["));
 }
 
@@ -186,7 +190,7 @@ TEST_F(Commands, ConfigImportMakesADocumentOfServerProperties) {
         "# The id of the broker.\nbroker.id=0\nnum.partitions=1\nlog.dirs=/tmp/kafka-logs\n"
         "offsets.topic.replication.factor=1\nlog.retention.hours=168\n"
         "listener.name.agent.ssl.key.password=hunter2\n");
-    EXPECT_EQ(run_config_import({.files = {properties}}, terminal_), 0) << fake_.err;
+    EXPECT_EQ(ballast({"config", "import", properties}), 0) << fake_.err;
     EXPECT_EQ(fake_.out,
               "apiVersion: ballast/v1\nkafka:\n  config:\n    log.retention.hours: 168\n"
               "    num.partitions: 1\n    offsets.topic.replication.factor: 1\n");
@@ -196,81 +200,67 @@ TEST_F(Commands, ConfigImportMakesADocumentOfServerProperties) {
                 HasSubstr("offsets.topic.replication.factor: 1 is meant for a single broker"));
     EXPECT_THAT(fake_.err, testing::Not(HasSubstr("hunter2")));
     const auto made = file(fake_.out);
-    EXPECT_EQ(run_config_validate({.file = made}, terminal_), 0) << fake_.err;
+    EXPECT_EQ(ballast({"config", "validate", made}), 0) << fake_.err;
 }
 
 TEST_F(Commands, ConfigImportKnowsZooKeepersFile) {
     const auto properties = file("dataDir=/tmp/zookeeper\nclientPort=2181\nmaxClientCnxns=0\n");
-    EXPECT_EQ(run_config_import({.files = {properties}}, terminal_), 0) << fake_.err;
+    EXPECT_EQ(ballast({"config", "import", properties}), 0) << fake_.err;
     EXPECT_THAT(fake_.out, HasSubstr("zookeeper:\n  config:\n    maxClientCnxns: 0\n"));
-    EXPECT_EQ(run_config_import({.files = {file("apiVersion: ballast/v1\n")}}, terminal_), 2);
+    EXPECT_EQ(ballast({"config", "import", file("apiVersion: ballast/v1\n")}), 2);
     EXPECT_THAT(fake_.err, HasSubstr("the file is YAML, not a properties file"));
 }
 
 TEST_F(Commands, NamesAreForScripts) {
-    EXPECT_EQ(run_names({.kind = "nodes"}, choice(), terminal_), 0);
+    EXPECT_EQ(ballast({"names", "nodes"}), 0);
     EXPECT_EQ(fake_.out, "zookeeper-1\nkafka-0\n");
     fake_.out.clear();
-    EXPECT_EQ(run_names({.kind = "nodes"}, {.name = {}, .dir = folder_ / "none"}, terminal_), 0);
+    EXPECT_EQ(ballast({"names", "nodes"}, "none"), 0);
     EXPECT_EQ(fake_.out, "");
     EXPECT_EQ(fake_.err, "");
 }
 
 TEST_F(Commands, TopicsOfAClusterThatIsDownAreUnreachable) {
-    EXPECT_EQ(run_topic_list({}, {.name = {}, .dir = folder_ / "none"}, terminal_), 1);
+    EXPECT_EQ(ballast({"topic", "list"}, "none"), 1);
 }
 
 TEST_F(Commands, VersionIsPrinted) {
-    EXPECT_EQ(run_version({}, terminal_), 0);
+    EXPECT_EQ(ballast({"version"}), 0);
     EXPECT_TRUE(fake_.out.starts_with("ballast ")) << fake_.out;
 }
 
 TEST_F(Commands, ForNodesNameAMissingOne) {
-    EXPECT_EQ(run_node_show({.node = "kafka-9"}, choice(), terminal_), 1);
-    EXPECT_EQ(run_node_order({.verb = "stop", .nodes = {"kafka-9"}}, choice(), terminal_), 1);
-    EXPECT_EQ(run_events({.nodes = {"kafka-9"}}, choice(), terminal_), 1);
-    EXPECT_EQ(
-        run_agent_upgrade({.nodes = {"kafka-9"}, .binary = BALLAST_PROGRAM}, choice(), terminal_),
-        1);
-    EXPECT_EQ(run_support({.node = "kafka-9"}, choice(), terminal_), 1);
+    EXPECT_EQ(ballast({"node", "show", "kafka-9"}), 1);
+    EXPECT_EQ(ballast({"node", "stop", "kafka-9"}), 1);
+    EXPECT_EQ(ballast({"events", "kafka-9"}), 1);
+    EXPECT_EQ(ballast({"agent", "upgrade", "kafka-9", "--binary", BALLAST_PROGRAM}), 1);
+    EXPECT_EQ(ballast({"support", "kafka-9"}), 1);
     EXPECT_EQ(fake_.out, "");
     EXPECT_THAT(fake_.err, HasSubstr("there is no node kafka-9; known nodes: "));
 }
 
 TEST_F(Commands, NodeShowOfANodeThatIsDownIsUnknown) {
-    EXPECT_EQ(run_node_show({.node = "kafka-0"}, choice(), terminal_), 3);
+    EXPECT_EQ(ballast({"node", "show", "kafka-0"}), 3);
     EXPECT_THAT(fake_.out,
                 HasSubstr("kafka-0  UNKNOWN  NODE_DOWN  its ballast-init is not running\n"
                           "next: run `ballast up` to start nodes that are down"));
     fake_.out.clear();
-    EXPECT_EQ(run_node_show({.node = "kafka-0", .output = OutputFormat::json}, choice(), terminal_),
-              3);
+    EXPECT_EQ(ballast({"node", "show", "kafka-0", "-o", "json"}), 3);
     EXPECT_TRUE(parse_json(fake_.out)) << fake_.out;
     EXPECT_THAT(fake_.out, HasSubstr("\"code\": \"NODE_DOWN\""));
 }
 
 TEST_F(Commands, OrdersToANodeThatIsDownAreUnreachable) {
     for (const char* verb : {"stop", "start", "restart", "hold", "release"}) {
-        EXPECT_EQ(run_node_order(
-                      {.verb = verb, .nodes = {"kafka-0"}, .timeout = std::chrono::seconds(10)},
-                      choice(), terminal_),
-                  3)
-            << verb;
+        EXPECT_EQ(ballast({"node", verb, "kafka-0", "--timeout", "10s"}), 3) << verb;
     }
     EXPECT_THAT(fake_.err, HasSubstr("error: kafka-0: its agent is not responding: "));
 }
 
 TEST_F(Commands, OrdersAreCheckedAsAWhole) {
-    EXPECT_EQ(
-        run_node_order(
-            {.verb = "stop", .nodes = {"kafka-0"}, .force_after = std::chrono::milliseconds(100)},
-            choice(), terminal_),
-        2);
+    EXPECT_EQ(ballast({"node", "stop", "kafka-0", "--force-after", "100ms"}), 2);
     EXPECT_THAT(fake_.err, HasSubstr("--force-after must be from 1s to 24h\n"));
-    EXPECT_EQ(
-        run_node_order({.verb = "restart", .nodes = {"kafka-0", "zookeeper-1"}, .wait = false},
-                       choice(), terminal_),
-        2);
+    EXPECT_EQ(ballast({"node", "restart", "kafka-0", "zookeeper-1", "--no-wait"}), 2);
     EXPECT_THAT(fake_.err, HasSubstr("omit --no-wait, or specify a single node\n"));
 }
 
@@ -279,48 +269,43 @@ TEST_F(Commands, EventsOfANodeThatIsDownAreReadFromItsFiles) {
         << R"({"ts":"2026-01-31T09:00:00.000Z","level":"WARN","logger":"ballast","message":"why",)"
            R"("fields":{"kind":"transition","state":"HELD","code":"WRONG_JAVA","by":"alice"}})"
         << '\n';
-    EXPECT_EQ(run_events({}, choice(), terminal_), 0);
+    EXPECT_EQ(ballast({"events"}), 0);
     EXPECT_EQ(fake_.out,
               "2026-01-31T09:00:00.000Z kafka-0      HELD        WRONG_JAVA  why (by alice)\n");
     EXPECT_THAT(fake_.err, HasSubstr("kafka-0: its agent is not responding"));
     fake_.out.clear();
-    EXPECT_EQ(run_events({.grep = "by bob"}, choice(), terminal_), 0);
+    EXPECT_EQ(ballast({"events", "--grep", "by bob"}), 0);
     EXPECT_EQ(fake_.out, "");
-    EXPECT_EQ(run_events({.grep = "by alice", .output = OutputFormat::json}, choice(), terminal_),
-              0);
+    EXPECT_EQ(ballast({"events", "--grep", "by alice", "-o", "json"}), 0);
     EXPECT_TRUE(parse_json(fake_.out)) << fake_.out;
-    EXPECT_EQ(run_events({.grep = "("}, choice(), terminal_), 2);
+    EXPECT_EQ(ballast({"events", "--grep", "("}), 2);
 }
 
 TEST_F(Commands, AgentUpgradeWantsAProgram) {
-    EXPECT_EQ(run_agent_upgrade({.nodes = {}, .binary = folder_ / "none"}, choice(), terminal_), 1);
+    EXPECT_EQ(ballast({"agent", "upgrade", "--binary", folder_ / "none"}), 1);
     EXPECT_THAT(fake_.err, HasSubstr("none: No such file or directory\n"));
     const auto text = file("text");
-    EXPECT_EQ(run_agent_upgrade({.nodes = {}, .binary = text}, choice(), terminal_), 1);
+    EXPECT_EQ(ballast({"agent", "upgrade", "--binary", text}), 1);
     EXPECT_THAT(
         fake_.err,
         HasSubstr("cluster.yaml is not an executable file, or you lack permission to run it\n"));
-    EXPECT_EQ(run_agent_upgrade(
-                  {.nodes = {}, .binary = BALLAST_PROGRAM, .timeout = std::chrono::seconds(10)},
-                  choice(), terminal_),
-              3);
+    EXPECT_EQ(ballast({"agent", "upgrade", "--binary", BALLAST_PROGRAM, "--timeout", "10s"}), 3);
     EXPECT_THAT(fake_.err, HasSubstr("zookeeper-1: its agent is not responding"));
     EXPECT_THAT(fake_.err, HasSubstr("not processed: kafka-0\n"));
 }
 
 TEST_F(Commands, SupportOfANodeThatIsDownIsAnArchiveAllTheSame) {
     const auto archive = folder_ / "a.tar.gz";
-    EXPECT_EQ(run_support({.node = "kafka-0", .output = archive}, choice(), terminal_), 0);
+    EXPECT_EQ(ballast({"support", "kafka-0", "--output", archive}), 0);
     EXPECT_EQ(fake_.out, archive.string() + '\n');
     EXPECT_GT(std::filesystem::file_size(archive), 100U);
-    EXPECT_EQ(run_support({.node = "kafka-0", .output = archive}, choice(), terminal_), 4);
+    EXPECT_EQ(ballast({"support", "kafka-0", "--output", archive}), 4);
     EXPECT_THAT(fake_.err, HasSubstr("already exists; choose another file with --output\n"));
-    EXPECT_EQ(
-        run_support({.node = "kafka-0", .output = folder_ / "none" / "a"}, choice(), terminal_), 1);
+    EXPECT_EQ(ballast({"support", "kafka-0", "--output", folder_ / "none" / "a"}), 1);
 }
 
 TEST_F(Commands, NodeUnitNamesAMissingNode) {
-    EXPECT_EQ(run_node_unit({.node = "kafka-5"}, choice(), terminal_), 1);
+    EXPECT_EQ(ballast({"node", "unit", "kafka-5"}), 1);
     EXPECT_THAT(fake_.err, HasSubstr("there is no node kafka-5"));
 }
 

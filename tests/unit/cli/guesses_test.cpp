@@ -188,9 +188,8 @@ TEST(KafkaTools, TakeAllThatFollowsTheirName) {
         parse_args(words_of("--name td kafka kafka-topics.sh --name x --help -n -- -5"));
     const auto& invocation = std::get<Invocation>(result);
     EXPECT_EQ(invocation.name, "td");
-    const auto& tool = std::get<KafkaToolOptions>(invocation.command);
-    EXPECT_EQ(tool.tool, "kafka-topics.sh");
-    EXPECT_EQ(tool.arguments, words_of("--name x --help -n -- -5"));
+    EXPECT_EQ(invocation.arguments.positionals,
+              words_of("kafka-topics.sh --name x --help -n -- -5"));
     const auto none = parse_args(words_of("kafka"));
     EXPECT_EQ(std::get<UsageError>(none).message, "TOOL is missing");
 }
