@@ -123,7 +123,9 @@ void Migration::tell_comparison() const {
 int Migration::prepare() const {
     const auto& phase = document.controllers.migration;
     if (options.goal == "kraft" && !is_migrating(document)) {
-        return add_nodes(nodes(Role::controller, kNewControllers), folder, terminal);
+        const auto idle = check_members_may_change(Role::controller, choice);
+        return idle ? add_nodes(nodes(Role::controller, kNewControllers), folder, terminal)
+                    : report_error(terminal, idle.error());
     }
     if (options.goal == "revert") {
         // Those that an earlier Ballast had moved have forgotten its servers.

@@ -69,6 +69,20 @@ Result<void> add_on_machines(const NodeCount& wanted, const ClusterFolder& folde
 
 }  // namespace
 
+Result<void> check_members_may_change(Role role, const ClusterChoice& choice) {
+    // Without a coordinator no operation proceeds, and one that resumes keeps the new members.
+    const auto active = active_operation(choice).value_or("");
+    if (active.empty() || (role == Role::kafka && active.starts_with("rebalance-"))) {
+        return {};
+    }
+    return fail(ErrorKind::refused,
+                fmt::format("cannot add or remove nodes, because {0} has not ended; wait for it "
+                            "with `ballast operations watch {0}` or cancel it with `ballast "
+                            "operations cancel {0}`, then run this command again",
+                            active),
+                "OPERATION_ACTIVE");
+}
+
 Result<void> write_archives(const NodeCount& wanted, const ClusterFolder& folder,
                             Terminal& terminal) {
     const ClusterChoice choice{.dir = folder.root};

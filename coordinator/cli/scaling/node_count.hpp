@@ -36,6 +36,10 @@ struct NodeCount {
     }
 };
 
+// Nodes must not join or leave while an operation restarts others or changes their configuration.
+// Brokers can be added beside a rebalance, which may need them. Errors: refused.
+Result<void> check_members_may_change(Role role, const ClusterChoice& choice);
+
 // Until all of them serve. Broken off, the same call goes on. The exit code.
 int add_nodes(const NodeCount& wanted, const ClusterFolder& folder, Terminal& terminal);
 // Those that nobody needs any more. Likewise. `once_stopped` is as in part_with().

@@ -258,6 +258,9 @@ Result<Scaled> what_is_scaled(const ScaleOptions& options, const ClusterChoice& 
     TRY_VOID(check_count(options, role, document));
     TRY_VOID(check_named(options, role, document));
     TRY_VOID(check_voters(NodeCount::of(role, options).applied_to(document), folder));
+    if (!options.dry_run) {
+        TRY_VOID(check_members_may_change(role, choice));
+    }
     return Scaled{folder, document, role};
 }
 
