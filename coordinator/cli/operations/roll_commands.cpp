@@ -21,22 +21,6 @@ namespace {
 
 constexpr std::int64_t kMaxSpare = 30;
 
-// The body of POST /v1/plan, which is also the greater part of that of POST /v1/operations.
-Json::Value plan_request(const PlanRollOptions& options) {
-    Json::Value request;
-    request["kind"] = "roll";
-    request["role"] = options.role;
-    request["nodes"] = Json::arrayValue;
-    for (const auto& node : options.nodes) {
-        request["nodes"].append(node);
-    }
-    request["max_parallel"] =
-        options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
-    request["spare"] = options.spare;
-    request["allow_unavailable"] = options.allow_unavailable;
-    return request;
-}
-
 Json::Value operation_request(const RollOptions& options) {
     auto request = plan_request(options.plan);
     request["reason"] = options.reason;
@@ -189,6 +173,21 @@ CommandSpec roll_spec() {
 }
 
 }  // namespace
+
+Json::Value plan_request(const PlanRollOptions& options) {
+    Json::Value request;
+    request["kind"] = "roll";
+    request["role"] = options.role;
+    request["nodes"] = Json::arrayValue;
+    for (const auto& node : options.nodes) {
+        request["nodes"].append(node);
+    }
+    request["max_parallel"] =
+        options.max_parallel ? Json::Value(*options.max_parallel) : Json::Value("auto");
+    request["spare"] = options.spare;
+    request["allow_unavailable"] = options.allow_unavailable;
+    return request;
+}
 
 int run_roll(const RollOptions& options, const ClusterChoice& choice, Terminal& terminal) {
     if (options.dry_run) {

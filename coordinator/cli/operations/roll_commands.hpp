@@ -1,6 +1,8 @@
 // `ballast roll`, for the commands that restart nodes as one of their steps.
 #pragma once
 
+#include <json/value.h>
+
 #include <chrono>
 #include <optional>
 #include <string>
@@ -31,6 +33,9 @@ struct RollOptions {
     bool wait = false;
     Deadline deadline = {};
 };
+
+// The body of POST /v1/plan, which is also the greater part of that of POST /v1/operations.
+Json::Value plan_request(const PlanRollOptions& options);
 
 int run_roll(const RollOptions& options, const ClusterChoice& choice, Terminal& terminal);
 
