@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -193,7 +194,10 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     TRY(question.diff, ask_coordinator(question.coordinator, {.method = "POST",
                                                               .target = "/v1/diff",
                                                               .body = to_json(question.document)}));
-    if (!question.diff["changes"].empty()) {
+    // The current configuration overwrites nothing, whatever revision its file names. It still has
+    // changes if some nodes run another one.
+    const bool is_current = document::differences(present.document, wanted.document).empty();
+    if (!question.diff["changes"].empty() && (!is_current || document.against != 0)) {
         question.stale = why_stale(document, question.coordinator, wanted, present);
     }
     add_principal_notes(question.diff, present.document, wanted.document, choice);
@@ -227,7 +231,7 @@ int scale_as_applied(ScaleOptions scale, const ApplyOptions& options, const Clus
         return report_error(terminal, present.error());
     }
     const auto role = parse_role(scale.role).value_or(Role::controller);
-    if (scale.count < replicas_of(*present, role) && !options.yes &&
+    if (scale.count < replicas_of(*present, role) && !options.confirm.yes &&
         !terminal.confirm("This change removes nodes from the cluster.", "yes")) {
         return report_error(
             terminal,
@@ -283,11 +287,10 @@ int run_apply_command(const Reader& read, const ClusterChoice& choice, Terminal&
     return run_apply({.document = document_choice(read),
                       .reason = read.text("reason").value_or(""),
                       .allow_unavailable = read.flag("allow-unavailable"),
-                      .allow_less_security = read.flag("allow-less-security"),
                       .supersede = read.flag("supersede"),
                       .dry_run = read.flag("dry-run"),
                       .wait = read_wait(read),
-                      .yes = read.flag("yes"),
+                      .confirm = read_confirm_flags(read),
                       .deadline = read_deadline(read)},
                      choice, terminal);
 }
@@ -345,7 +348,7 @@ OptionSpec against_option() {
 }
 
 CommandSpec apply_spec() {
-    return {
+    CommandSpec command{
         .path = "apply",
         .run = run_apply_command,
         .summary = "Apply a configuration to a running cluster",
@@ -355,9 +358,11 @@ CommandSpec apply_spec() {
             "nodes follow as in `ballast roll`. If a node fails to start with the new "
             "configuration, it returns to the previous one, the operation ends with Kafka's error "
             "message, and the other nodes are left as they are. `ballast operations rollback` "
-            "undoes a change.\nA file from `ballast revisions show` names its revision in its "
-            "first line. If applying it would overwrite changes that were made since that "
-            "revision, it is refused until you confirm the current revision with --against.",
+            "undoes a change. If some nodes run another configuration than the cluster, for "
+            "example after a cancelled apply, `ballast apply` without a file brings them to the "
+            "current one.\nA file from `ballast revisions show` names its revision in its first "
+            "line. If applying it would overwrite changes that were made since that revision, it "
+            "is refused until you confirm the current revision with --against.",
         .arguments = {one_document()},
         .options = {file_option(),
                     set_option(),
@@ -366,17 +371,13 @@ CommandSpec apply_spec() {
                     {.name = "allow-unavailable",
                      .value = flag(),
                      .help = "Also restart brokers with partitions that can never spare a replica"},
-                    {.name = "allow-less-security",
-                     .value = flag(),
-                     .help = "Allow changes that weaken security, such as removing authentication"},
                     {.name = "supersede",
                      .value = flag(),
                      .help = "Replace an operation that has no restart in progress"},
                     dry_run(),
                     wait_for_end(),
                     wait_timeout(),
-                    result_output(),
-                    yes_to_loss()},
+                    result_output()},
         .examples = {{"ballast apply cluster.yaml --wait", "Apply a file and follow the progress"},
                      {"ballast apply --set kafka.config.num.io.threads=16", "Change one key"}},
         .exit_codes = {
@@ -387,15 +388,11 @@ CommandSpec apply_spec() {
             {3, kNoCoordinator},
             {4, "the change was refused or not confirmed; the reasons are printed"},
             {5, kOperationTimedOut}}};
+    std::ranges::move(confirm_options(), std::back_inserter(command.options));
+    return command;
 }
 
 }  // namespace
-
-OptionSpec yes_to_loss() {
-    return {.name = "yes",
-            .value = flag(),
-            .help = "Do not ask for confirmation, even if records may be lost"};
-}
 
 int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal& terminal) {
     start_operation_result(options.dry_run, terminal);
@@ -431,25 +428,14 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
             return change[consequence].asBool();
         });
     };
-    if (any("less_secure") && !options.allow_less_security) {
-        return report_error(terminal,
-                            {ErrorKind::refused,
-                             "nothing was changed: this change weakens security, because it gives "
-                             "clients access that they do not have now",
-                             {}},
-                            "if that is intended, run ballast apply with --allow-less-security");
-    }
-    const bool may_lose = any("may_lose_records");
-    if (may_lose && !options.yes &&
-        !terminal.confirm("This change can cause records to be lost.", "yes")) {
-        return report_error(
-            terminal,
-            {ErrorKind::refused, "the change was not confirmed, so nothing was changed", {}},
-            "type yes at the prompt, or add --yes");
+    const auto confirmed =
+        confirm_change(any("may_lose_records"), any("less_secure"), options.confirm, terminal);
+    if (!confirmed) {
+        return report_error(terminal, confirmed.error());
     }
     auto request = question->document;
-    request["accept_loss"] = may_lose;
-    if (options.allow_less_security) {  // an older coordinator does not know it
+    request["accept_loss"] = confirmed->loss;
+    if (confirmed->less_security) {  // an older coordinator does not know it
         request["accept_less_security"] = true;
     }
     request["kind"] = "apply";

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/cli/frame/command_table.hpp"
+#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
@@ -22,16 +22,12 @@ struct ApplyOptions {
     DocumentChoice document;
     std::string reason;
     bool allow_unavailable = false;
-    bool allow_less_security = false;
     bool supersede = false;
     bool dry_run = false;
     bool wait = false;
-    bool yes = false;
+    ConfirmFlags confirm = {};
     Deadline deadline = {};
 };
-
-// The option that sets ApplyOptions::yes.
-OptionSpec yes_to_loss();
 
 int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal& terminal);
 

@@ -5,9 +5,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdlib>
+#include <iterator>
 
 #include "common/base/files.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
@@ -112,7 +114,7 @@ int run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal
         code = run_apply({.document = {.file = file, .set = {}},
                           .reason = read.text("reason").value_or(""),
                           .wait = read_wait(read),
-                          .yes = read.flag("yes"),
+                          .confirm = read_confirm_flags(read),
                           // The time in the editor does not count.
                           .deadline = {.timeout = read_deadline(read).timeout}},
                          choice, terminal);
@@ -128,24 +130,26 @@ int run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal
 }
 
 CommandSpec edit_spec() {
-    return {.path = "edit",
-            .run = run_edit,
-            .summary = "Edit the cluster configuration and apply it",
-            .text =
-                "Opens the current configuration in $VISUAL, $EDITOR or `editor`, and applies the "
-                "saved file like `ballast apply`. If that fails, your edits are kept in a file and "
-                "its path is printed.",
-            .options = {operation_reason(), wait_for_end(), wait_timeout(), result_output(),
-                        yes_to_loss()},
-            .examples = {{"ballast edit --wait", "Edit, apply, and follow the progress"}},
-            .exit_codes = {
-                {0, "the operation has started, or nothing was changed; with --wait, it is done"},
-                {1,
-                 "the configuration is invalid, or its Kafka version is not installed; with "
-                 "--wait, the operation was paused, halted or cancelled"},
-                {3, kNoCoordinator},
-                {4, "the change was refused or not confirmed; the reasons are printed"},
-                {5, kOperationTimedOut}}};
+    CommandSpec command{
+        .path = "edit",
+        .run = run_edit,
+        .summary = "Edit the cluster configuration and apply it",
+        .text =
+            "Opens the current configuration in $VISUAL, $EDITOR or `editor`, and applies the "
+            "saved file like `ballast apply`. If that fails, your edits are kept in a file and "
+            "its path is printed.",
+        .options = {operation_reason(), wait_for_end(), wait_timeout(), result_output()},
+        .examples = {{"ballast edit --wait", "Edit, apply, and follow the progress"}},
+        .exit_codes = {
+            {0, "the operation has started, or nothing was changed; with --wait, it is done"},
+            {1,
+             "the configuration is invalid, or its Kafka version is not installed; with "
+             "--wait, the operation was paused, halted or cancelled"},
+            {3, kNoCoordinator},
+            {4, "the change was refused or not confirmed; the reasons are printed"},
+            {5, kOperationTimedOut}}};
+    std::ranges::move(confirm_options(), std::back_inserter(command.options));
+    return command;
 }
 
 }  // namespace

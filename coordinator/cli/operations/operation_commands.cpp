@@ -2,11 +2,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/confirmed_rollback.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
@@ -62,11 +65,12 @@ int print_operation(Page page, const Reader& read, const ClusterChoice& choice,
     return kExitDone;
 }
 
-Result<Json::Value> post_verb(const ChosenOperation& chosen, std::string_view verb) {
+Result<Json::Value> post_verb(const ChosenOperation& chosen, std::string_view verb,
+                              const Json::Value& body = Json::objectValue) {
     return ask_coordinator(chosen.coordinator,
                            {.method = "POST",
                             .target = fmt::format("/v1/operations/{}/{}", chosen.id, verb),
-                            .body = "{}"});
+                            .body = to_json(body)});
 }
 
 int steer(std::string_view verb, std::string_view wanted_state, const Reader& read,
@@ -124,7 +128,16 @@ int run_operations_cancel(const Reader& read, const ClusterChoice& choice, Termi
 }
 
 int run_operations_rollback(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return steer("rollback", "DONE", read, choice, terminal);
+    const auto deadline = read_deadline(read);
+    const auto chosen = chosen_operation(read, choice);
+    const auto post = [&](const Json::Value& body) { return post_verb(*chosen, "rollback", body); };
+    const auto operation = chosen ? start_rollback(post, read_confirm_flags(read), terminal)
+                                  : std::unexpected(chosen.error());
+    if (!operation) {
+        return report_error(terminal, operation.error());
+    }
+    return follow_operation(chosen->coordinator, *operation, read_wait(read), read.output(),
+                            deadline, terminal);
 }
 
 ArgumentSpec one_operation() {
@@ -187,6 +200,25 @@ CommandSpec watch_spec() {
     return watch;
 }
 
+CommandSpec rollback_spec() {
+    auto command = steering(
+        about_one(
+            "operations rollback", run_operations_rollback, "Roll back a configuration change",
+            "Starts a new operation that applies the cluster configuration from before the given "
+            "one, with the same safety checks as `ballast apply`. It also undoes a cancelled or "
+            "failed apply on the nodes that it has already changed. The rollback is refused if "
+            "another configuration has been applied since.\nA rollback that can lose records, for "
+            "example by restoring a shorter retention, needs a confirmation or --yes. One that "
+            "weakens security needs --allow-less-security.",
+            {"ballast operations rollback apply-3 --wait", "Undo the change that apply-3 made"}),
+        "the rollback has started; with --wait, it is done",
+        "there is no such operation; with --wait, the rollback was paused, halted or cancelled",
+        "refused: the operation is still in progress or did not change the configuration, the "
+        "configuration has changed since, or the rollback is not safe now or was not confirmed");
+    std::ranges::move(confirm_options(), std::back_inserter(command.options));
+    return command;
+}
+
 }  // namespace
 
 std::vector<CommandSpec> operation_rows() {
@@ -231,18 +263,7 @@ std::vector<CommandSpec> operation_rows() {
                  "the cancellation was requested; with --wait, the operation has ended",
                  "there is no such operation, or you pressed Ctrl-C",
                  "refused: the operation has already ended"),
-        steering(
-            about_one("operations rollback", run_operations_rollback,
-                      "Roll back a configuration change",
-                      "Starts a new operation that applies the cluster configuration from before "
-                      "the given one, with the same safety checks as `ballast apply`. The rollback "
-                      "is refused if another configuration has been applied since.",
-                      {"ballast operations rollback apply-3 --wait",
-                       "Undo the change that apply-3 made"}),
-            "the rollback has started; with --wait, it is done",
-            "there is no such operation; with --wait, the rollback was paused, halted or cancelled",
-            "refused: the operation is still in progress or did not change the configuration, the "
-            "configuration has changed since, or the rollback is not safe now")};
+        rollback_spec()};
 }
 
 }  // namespace ballast::cli

@@ -1,0 +1,33 @@
+#include "coordinator/cli/operations/confirmed_rollback.hpp"
+
+#include "coordinator/cli/output/exit_codes.hpp"
+
+namespace ballast::cli {
+
+Result<Json::Value> start_rollback(const PostRollback& post, ConfirmFlags flags,
+                                   Terminal& terminal) {
+    Json::Value body(Json::objectValue);
+    // Each repetition adds one of the two confirmations, so there are at most three requests.
+    while (true) {
+        auto operation = post(body);
+        if (operation) {
+            return operation;
+        }
+        const auto& refusal = operation.error();
+        const bool may_lose = refusal.code == coordinator::kMayLoseRecords;
+        const bool less_secure = refusal.code == coordinator::kLessSecurity;
+        const char* const member = may_lose ? "accept_loss" : "accept_less_security";
+        if ((!may_lose && !less_secure) || body.isMember(member)) {
+            return operation;
+        }
+        // The end of the message is advice for clients of the HTTP API.
+        print_warning(terminal, refusal.message.substr(0, refusal.message.rfind("; set /accept_")));
+        if (const auto confirmed = confirm_change(may_lose, less_secure, flags, terminal);
+            !confirmed) {
+            return fail(confirmed.error().kind, confirmed.error().message, refusal.code);
+        }
+        body[member] = true;
+    }
+}
+
+}  // namespace ballast::cli
