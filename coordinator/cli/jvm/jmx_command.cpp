@@ -11,6 +11,7 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/jvm/bean_page.hpp"
 #include "coordinator/cli/jvm/bean_words.hpp"
+#include "coordinator/cli/jvm/optional_arguments.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -99,10 +100,8 @@ Error nothing_found(const BeanOrder& order, const std::vector<NodeBeans>& nodes)
             {}};
 }
 
-}  // namespace
-
-int run_jmx(const JmxOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto order = read_bean_words(options.words);
+int run_jmx(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto order = read_bean_words(read.all_arguments());
     const auto chosen = find_nodes(
         choice, order.node.empty() ? std::vector<std::string>() : std::vector{order.node});
     if (!chosen) {
@@ -118,9 +117,9 @@ int run_jmx(const JmxOptions& options, const ClusterChoice& choice, Terminal& te
     }
     Json::Value answer;
     answer["beans"] = ask_all(*agents, order, nodes);
-    if (options.output != OutputFormat::table) {
+    if (read.output() != OutputFormat::table) {
         const auto whole = to_answer(answer);
-        terminal.write(options.output == OutputFormat::yaml ? whole.yaml() : whole.json());
+        terminal.write(read.output() == OutputFormat::yaml ? whole.yaml() : whole.json());
     } else if (!answer["beans"].empty()) {
         terminal.write(order.attributes.empty() ? bean_page(answer["beans"], terminal)
                                                 : value_page(answer["beans"], terminal));
@@ -142,6 +141,42 @@ int run_jmx(const JmxOptions& options, const ClusterChoice& choice, Terminal& te
         return report_error(terminal, nothing_found(order, nodes));
     }
     return code;
+}
+
+CommandSpec jmx_spec() {
+    return {.path = "jmx",
+            .run = run_jmx,
+            .summary = "Read JMX MBeans from the nodes' JVMs",
+            .text =
+                "The command lists the MBeans that match PATTERN. If only one MBean on a node "
+                "matches, it shows that MBean's attributes with their types and values. With ATTR, "
+                "it shows those attributes for every matching MBean. Nothing is loaded into the "
+                "JVM, and no JMX port is opened.",
+            .arguments = {maybe_node("Node, such as kafka-0 or zookeeper-1 (default: all nodes)"),
+                          optional_text("PATTERN",
+                                        "Object name like domain:key=value, with * and ? as "
+                                        "wildcards (default: all MBeans)"),
+                          {.value = value(ValueKind::text, "ATTR"),
+                           .help = "Attributes to read",
+                           .required = false,
+                           .many = true}},
+            .options = {output({"table", "json", "yaml"})},
+            .examples = {{"ballast jmx kafka-0 'kafka.server:*'", "List the MBeans of a domain"},
+                         {"ballast jmx kafka-0 java.lang:type=Memory",
+                          "Show all attributes of one MBean"},
+                         {"ballast jmx 'kafka.server:type=ReplicaManager,name=*' Value",
+                          "Read an attribute on all brokers"}},
+            .exit_codes = {{0, "the result was printed"},
+                           {1, "the node, MBean or attribute does not exist"},
+                           {3, "an agent did not respond, or a JVM is not running"},
+                           {4, "an agent has too many concurrent JMX requests"},
+                           {5, "a JVM did not respond in time"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> jmx_rows() {
+    return {jmx_spec()};
 }
 
 }  // namespace ballast::cli

@@ -9,7 +9,7 @@
 namespace ballast::cli {
 namespace {
 
-Answer to_answer(const std::vector<LoggerRow>& rows) {
+Answer loggers_answer(const std::vector<LoggerRow>& rows) {
     Answer::List list;
     for (const auto& row : rows) {
         list.emplace_back(Answer::Members{{"node", row.node},
@@ -25,10 +25,10 @@ Answer to_answer(const std::vector<LoggerRow>& rows) {
 std::string render_loggers(const std::vector<LoggerRow>& rows, OutputFormat format,
                            const Terminal& terminal) {
     if (format == OutputFormat::json) {
-        return to_answer(rows).json();
+        return loggers_answer(rows).json();
     }
     if (format == OutputFormat::yaml) {
-        return to_answer(rows).yaml();
+        return loggers_answer(rows).yaml();
     }
     const bool changed =
         std::ranges::any_of(rows, [](const LoggerRow& row) { return !row.before.empty(); });

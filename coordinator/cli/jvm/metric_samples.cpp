@@ -48,7 +48,8 @@ Answer number_or_text(const std::string& value) {
     return *end == '\0' && !value.empty() && std::isfinite(number) ? Answer(number) : Answer(value);
 }
 
-Answer to_answer(const std::string& family, const MetricFamily& about, const MetricSample& sample) {
+Answer sample_answer(const std::string& family, const MetricFamily& about,
+                     const MetricSample& sample) {
     // What add_samples() took can be taken apart.
     const auto parts = take_apart(sample.line).value_or(SampleParts{.name = family});
     Answer::Members labels;
@@ -126,7 +127,7 @@ std::string render_samples(const MetricFamilies& families, bool several, OutputF
         Answer::List list;
         for (const auto& [name, family] : families) {
             for (const auto& sample : family.samples) {
-                list.push_back(to_answer(name, family, sample));
+                list.push_back(sample_answer(name, family, sample));
             }
         }
         const Answer answer = Answer::Members{{"samples", std::move(list)}};

@@ -23,9 +23,10 @@ constexpr std::chrono::seconds kScrapeLimit{15};  // the agent gives up before, 
 constexpr std::chrono::seconds kCheckLimit{35};
 constexpr JsonLimits kCheckAnswer{.bytes = std::size_t{16} << 20U};
 
-Result<Json::Value> check_rules(const MetricsCheckOptions& options, const ClusterChoice& choice) {
-    TRY(std::string text, read_file(options.file, yaml::kMaxBytes));
-    TRY(const auto chosen, find_nodes(choice, {options.node}));
+Result<Json::Value> check_rules(const std::filesystem::path& file, const std::string& node,
+                                const ClusterChoice& choice) {
+    TRY(std::string text, read_file(file, yaml::kMaxBytes));
+    TRY(const auto chosen, find_nodes(choice, {node}));
     TRY(const auto agents, agents_of(chosen.folder));
     TRY(const std::string answer, agent_api::ask_all(agents, chosen.nodes,
                                                      {.method = "POST",
@@ -55,14 +56,13 @@ std::string_view gap_of(std::string_view text) {
                : "";
 }
 
-}  // namespace
-
-int run_metrics(const MetricsOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto pattern = LinePattern::make(options.grep);
+int run_metrics(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto grep = read.text("grep").value_or("");
+    const auto pattern = LinePattern::make(grep);
     if (!pattern) {
         return report_error(terminal, pattern.error());
     }
-    const auto chosen = find_nodes(choice, options.nodes);
+    const auto chosen = find_nodes(choice, read.all_arguments());
     if (!chosen) {
         return report_error(terminal, chosen.error());
     }
@@ -86,33 +86,91 @@ int run_metrics(const MetricsOptions& options, const ClusterChoice& choice, Term
             has_gaps = true;
         }
     }
-    terminal.write(render_samples(families, answers.size() > 1, options.output, terminal));
+    terminal.write(render_samples(families, answers.size() > 1, read.output(), terminal));
     if (code == kExitDone && families.empty()) {
         return report_error(terminal, {has_gaps ? ErrorKind::unreachable : ErrorKind::not_found,
-                                       "no sample matches '" + options.grep + "'",
+                                       "no sample matches '" + grep + "'",
                                        {}});
     }
     return code;
 }
 
-int run_metrics_check(const MetricsCheckOptions& options, const ClusterChoice& choice,
-                      Terminal& terminal) {
-    const auto answer = check_rules(options, choice);
+int run_metrics_check(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& file = read.argument();
+    const auto node = read.text("node").value_or("");
+    const auto answer = check_rules(file, node, choice);
     if (!answer) {
         return report_error(terminal, answer.error());
     }
-    const auto file = options.file.string();
     const bool valid = (*answer)["valid"].asBool();
-    if (options.output != OutputFormat::text) {
+    if (read.output() != OutputFormat::text) {
         const auto whole = to_answer(*answer);
-        terminal.write(options.output == OutputFormat::yaml ? whole.yaml() : whole.json());
+        terminal.write(read.output() == OutputFormat::yaml ? whole.yaml() : whole.json());
     } else if (valid) {
         print_problems(terminal, (*answer)["warnings"], file, "warning: ");
-        terminal.write(rule_check_page(*answer, file, options.node, terminal));
+        terminal.write(rule_check_page(*answer, file, node, terminal));
     } else {
         print_problems(terminal, (*answer)["problems"], file, "");
     }
     return valid && (*answer)["findings"].empty() ? kExitDone : kExitNo;
+}
+
+CommandSpec metrics_spec() {
+    return {
+        .path = "metrics",
+        .run = run_metrics,
+        .summary = "Print the Prometheus metrics of nodes",
+        .text =
+            "The command prints the samples from each node's /metrics endpoint, sorted by name and "
+            "with their help text. They cover Kafka or ZooKeeper, the JVM and the agent. Without "
+            "NODE, it queries all nodes and prefixes each sample with its node.",
+        .arguments = {any_nodes()},
+        .options = {{.name = "grep",
+                     .value = value(ValueKind::text, "RE"),
+                     .help = "Show only samples whose line matches this Perl regular expression"},
+                    output({"text", "json", "yaml"})},
+        .examples = {{"ballast metrics kafka-0", "Print all metrics of one broker"},
+                     {"ballast metrics --grep 'underminisr|offline'",
+                      "Compare metrics across brokers"},
+                     {"ballast metrics kafka-0 --grep 'topic=\"orders\"'",
+                      "Print the metrics of one topic"}},
+        .exit_codes = {{0, "the result was printed"},
+                       {1, "the node does not exist, or no sample matches"},
+                       {3,
+                        "an agent did not respond, or no sample matches and some JVM metrics are "
+                        "unavailable"}}};
+}
+
+CommandSpec metrics_check_spec() {
+    return {.path = "metrics check",
+            .run = run_metrics_check,
+            .summary = "Test a jmx_exporter rule file against a node",
+            .text =
+                "The command reports which metrics the file would export on the node, which rules "
+                "never match, and how long each rule takes. Errors in the file are reported with "
+                "their line and key. Nothing is changed: the nodes keep using the rules that "
+                "`metrics:` in the cluster configuration names.",
+            .arguments = {{.value = value(ValueKind::file, "FILE"),
+                           .help = "Configuration file in the jmx_exporter format"}},
+            .options = {{.name = "node",
+                         .value = value(ValueKind::node, "NODE"),
+                         .help = "Node whose JVM the rules are tested against",
+                         .required = true},
+                        output({"text", "json", "yaml"})},
+            .examples = {{"ballast metrics check rules.yml --node kafka-0",
+                          "Test the rules against a broker"},
+                         {"ballast metrics check rules.yml --node zookeeper-1 -o json",
+                          "Print all statistics for each rule"}},
+            .exit_codes = {{0, "the rule file is valid"},
+                           {1, "the file is invalid, or its rules produce invalid metrics"},
+                           {3, "the agent did not respond, or the JVM is not running"},
+                           {5, "the JVM did not respond in time"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> metrics_rows() {
+    return {metrics_spec(), metrics_check_spec()};
 }
 
 }  // namespace ballast::cli

@@ -31,20 +31,18 @@ class EventSource final : public LogSource {
     LogSource& files_;
 };
 
-}  // namespace
-
-int run_events(const EventsOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto pattern = LinePattern::make(options.grep);
+int run_events(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto pattern = LinePattern::make(read.text("grep").value_or(""));
     if (!pattern) {
         return report_error(terminal, pattern.error(), "ballast events --help");
     }
-    const auto chosen = find_nodes(choice, options.nodes);
+    const auto chosen = find_nodes(choice, read.all_arguments());
     if (!chosen) {
         return report_error(terminal, chosen.error());
     }
     const auto& folder = chosen->folder;
     auto nodes = chosen->nodes;
-    if (options.nodes.empty() && std::filesystem::exists(folder.coordinator().log())) {
+    if (read.all_arguments().empty() && std::filesystem::exists(folder.coordinator().log())) {
         nodes.push_back({.name = kCoordinatorEvents});
     }
     const auto agent = make_agent_log_source(folder, "/v1/events");
@@ -58,25 +56,56 @@ int run_events(const EventsOptions& options, const ClusterChoice& choice, Termin
     for (const NodeIdentity& node : nodes) {
         width = std::max(width, display_width(node.name));
     }
-    const LogQuery query{.since = options.since,
+    const LogQuery query{.since = read.text("since").value_or(""),
                          .grep = {},
-                         .level = options.level,
+                         .level = read.text("level").value_or(""),
                          .tail = {},
-                         .follow = options.follow};
+                         .follow = read.flag("follow")};
     const Terminal plain({}, {});
-    const auto results =
-        stream_logs(nodes, query, {.agent = source, .offline = &files}, terminal,
-                    [&](std::size_t node, const LogLine& line) {
-                        const std::string& name = nodes[node].name;
-                        // Searched as a person sees it without colours: state, code and who asked
-                        // are found.
-                        if (pattern->found_in(event_text(line, name, 0, plain))) {
-                            terminal.write(options.output == OutputFormat::json
-                                               ? event_json(line, name)
-                                               : event_text(line, name, width, terminal) + '\n');
-                        }
-                    });
+    const bool is_json = read.output() == OutputFormat::json;
+    const auto results = stream_logs(
+        nodes, query, {.agent = source, .offline = &files}, terminal,
+        [&](std::size_t node, const LogLine& line) {
+            const std::string& name = nodes[node].name;
+            // Searched as a person sees it without colours: state, code and who asked
+            // are found.
+            if (pattern->found_in(event_text(line, name, 0, plain))) {
+                terminal.write(is_json ? event_json(line, name)
+                                       : event_text(line, name, width, terminal) + '\n');
+            }
+        });
     return report_streams(nodes, results, "events", terminal);
+}
+
+CommandSpec events_spec() {
+    return {.path = "events",
+            .run = run_events,
+            .summary = "Show node events in chronological order",
+            .text =
+                "Prints one line for each state change, action and refused request, with its code "
+                "and who requested it. Without node names, it shows all nodes. If an agent is not "
+                "responding, the events are read from the node's files instead.",
+            .arguments = {any_nodes()},
+            .options = {since(),
+                        follow(),
+                        level(),
+                        {.name = "grep",
+                         .value = value(ValueKind::text, "REGEX"),
+                         .help = "Show only lines that match this Perl regular expression"},
+                        output({"text", "json"})},
+            .examples = {{"ballast events --since 1h", "Show the last hour for the whole cluster"},
+                         {"ballast events -f kafka-1", "Follow the events of one node"},
+                         {"ballast events --grep 'by alice' -o json",
+                          "Print matching events as one JSON object per line"}},
+            .exit_codes = {{0, "the events were printed (with -f: until Ctrl-C)"},
+                           {1, "the cluster or node does not exist"},
+                           {3, "the events of a node could not be read"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> events_rows() {
+    return {events_spec()};
 }
 
 }  // namespace ballast::cli

@@ -18,6 +18,8 @@
 namespace ballast::cli {
 namespace {
 
+constexpr std::int64_t kMaxTail = 100'000;  // as the agent's
+
 constexpr std::array kNodeColours{Colour::cyan, Colour::green, Colour::magenta, Colour::blue,
                                   Colour::yellow};
 
@@ -50,10 +52,8 @@ void tell_hidden_logs(const ChosenNodes& chosen, Terminal& terminal) {
     }
 }
 
-}  // namespace
-
-int run_logs(const LogsOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto chosen = find_nodes(choice, options.nodes);
+int run_logs(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto chosen = find_nodes(choice, read.all_arguments());
     if (!chosen) {
         return report_error(terminal, chosen.error());
     }
@@ -67,21 +67,58 @@ int run_logs(const LogsOptions& options, const ClusterChoice& choice, Terminal& 
     if (const auto program = sibling_program("ballast-agent"); program && has_files) {
         offline = std::make_unique<OfflineLogSource>(folder, *program);
     }
-    const LogQuery query{.since = options.since,
-                         .grep = options.grep,
-                         .level = options.level,
-                         .tail = options.tail,
-                         .follow = options.follow};
+    const LogQuery query{.since = read.text("since").value_or(""),
+                         .grep = read.text("grep").value_or(""),
+                         .level = read.text("level").value_or(""),
+                         .tail = read.integer("tail"),
+                         .follow = read.flag("follow")};
     tell_hidden_logs(*chosen, terminal);
     const auto prefixes = prefixes_of(nodes);
+    const bool is_json = read.output() == OutputFormat::json;
     const auto results = stream_logs(nodes, query, {.agent = **agent, .offline = offline.get()},
                                      terminal, [&](std::size_t node, const LogLine& line) {
                                          const LogPrefix& prefix = prefixes[node];
-                                         terminal.write(options.output == OutputFormat::json
-                                                            ? log_json(line, prefix.node)
-                                                            : log_text(line, prefix, terminal));
+                                         terminal.write(is_json ? log_json(line, prefix.node)
+                                                                : log_text(line, prefix, terminal));
                                      });
     return report_streams(nodes, results, "logs", terminal);
+}
+
+CommandSpec logs_spec() {
+    return {.path = "logs",
+            .run = run_logs,
+            .summary = "Print the logs of nodes, merged by time",
+            .text =
+                "Prints the logs of the named nodes, or of all nodes. A stack trace counts as part "
+                "of its log entry. If an agent does not respond, the command reads the node's log "
+                "files instead; with -f it reconnects when the agent is back.",
+            .arguments = {any_nodes()},
+            .options = {follow(),
+                        since(),
+                        {.name = "grep",
+                         .value = value(ValueKind::text, "REGEX"),
+                         .help = "Show only entries whose logger, message or stack trace matches "
+                                 "this Perl regular expression"},
+                        level(),
+                        {.letter = 'n',
+                         .name = "tail",
+                         .value = integer("N", 0, kMaxTail),
+                         .help = "Show only the last N entries of each node"},
+                        output({"text", "json"})},
+            .examples = {{"ballast logs --since 5m --level WARN",
+                          "Show the warnings and errors of the last five minutes"},
+                         {"ballast logs -f kafka-0 kafka-1", "Follow the logs of two brokers"},
+                         {"ballast logs --grep 'Shrinking ISR' -o json",
+                          "Print one JSON object per line"}},
+            .exit_codes = {{0, "the logs were printed, or -f was stopped with Ctrl-C"},
+                           {1, "the cluster or node does not exist"},
+                           {3, "a node's log could not be read"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> logs_rows() {
+    return {logs_spec()};
 }
 
 }  // namespace ballast::cli

@@ -13,6 +13,7 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/node/agent_upgrade.hpp"
+#include "coordinator/cli/node/node_order_command.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/several_nodes.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -22,12 +23,12 @@ namespace {
 
 constexpr std::size_t kLargestBinary = std::size_t{1} << 30U;
 
-Result<UpgradeRequest> request_of(const AgentUpgradeOptions& options) {
+Result<UpgradeRequest> request_of(const Reader& read) {
+    const std::filesystem::path given = read.text("binary").value_or("");
     std::error_code error;
-    const auto binary = std::filesystem::canonical(options.binary, error);
+    const auto binary = std::filesystem::canonical(given, error);
     if (error) {
-        return fail(ErrorKind::not_found,
-                    fmt::format("{}: {}", options.binary.string(), error.message()));
+        return fail(ErrorKind::not_found, fmt::format("{}: {}", given.string(), error.message()));
     }
     if (!std::filesystem::is_regular_file(binary, error) || ::access(binary.c_str(), X_OK) != 0) {
         return fail(
@@ -35,13 +36,14 @@ Result<UpgradeRequest> request_of(const AgentUpgradeOptions& options) {
             binary.string() + " is not an executable file, or you lack permission to run it");
     }
     TRY(const std::string content, read_file(binary, kLargestBinary));
-    return UpgradeRequest{
-        .binary = binary.string(), .sha256 = sha256_hex(content), .timeout = options.timeout};
+    return UpgradeRequest{.binary = binary.string(),
+                          .sha256 = sha256_hex(content),
+                          .timeout = read.duration("timeout")};
 }
 
 // What each node says of itself; one that says nothing is all empty.
-std::map<std::string, agent_api::NodeReport> look(const agent_api::Agents& agents,
-                                                  const std::vector<NodeIdentity>& nodes) {
+std::map<std::string, agent_api::NodeReport> reports_by_name(
+    const agent_api::Agents& agents, const std::vector<NodeIdentity>& nodes) {
     const auto reports = agent_api::ask_nodes(agents, nodes);
     std::map<std::string, agent_api::NodeReport> found;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -63,11 +65,12 @@ std::optional<int> upgrade_by_coordinator(const UpgradeRequest& request, const C
     for (const auto& node : chosen.nodes) {
         body["nodes"].append(node.name);
     }
-    const auto before = look(agents, chosen.nodes);
+    const auto before = reports_by_name(agents, chosen.nodes);
     const auto line = [&](const std::string& name, SteadyTime::duration took) {
         const auto node = std::ranges::find(chosen.nodes, name, &NodeIdentity::name);
-        const UpgradeOutcome outcome{
-            .before = before.at(name), .after = look(agents, {*node}).at(name), .took = took};
+        const UpgradeOutcome outcome{.before = before.at(name),
+                                     .after = reports_by_name(agents, {*node}).at(name),
+                                     .took = took};
         record_node(terminal,
                     {.name = name, .state = outcome.after.state, .message = describe(outcome)});
         return upgraded_line(terminal, name, outcome);
@@ -77,15 +80,12 @@ std::optional<int> upgrade_by_coordinator(const UpgradeRequest& request, const C
     return have_done(choice, {.request = body, .most = most, .line = line}, terminal);
 }
 
-}  // namespace
-
-int run_agent_upgrade(const AgentUpgradeOptions& options, const ClusterChoice& choice,
-                      Terminal& terminal) {
-    const auto chosen = find_nodes(choice, options.nodes);
+int run_agent_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto chosen = find_nodes(choice, read.all_arguments());
     if (!chosen) {
         return report_error(terminal, chosen.error());
     }
-    const auto request = request_of(options);
+    const auto request = request_of(read);
     if (!request) {
         return report_error(terminal, request.error());
     }
@@ -106,6 +106,44 @@ int run_agent_upgrade(const AgentUpgradeOptions& options, const ClusterChoice& c
                                  return interrupts.wait(time);
                              }};
     return upgrade_agents(ports, *request, chosen->nodes, terminal);
+}
+
+CommandSpec agent_upgrade_spec() {
+    return {
+        .path = "agent upgrade",
+        .run = run_agent_upgrade,
+        .summary = "Upgrade the agents without restarting Kafka",
+        .text =
+            "Replaces the ballast-agent binary on one node at a time while the JVMs keep running. "
+            "Without node names, it upgrades all nodes. Each node's ballast-init verifies the "
+            "file's SHA-256, starts the new agent, and rolls back to the previous agent if the new "
+            "one fails to start. The command stops at the first failure and leaves the remaining "
+            "nodes unchanged.\nSeveral nodes are upgraded by a coordinator operation (see `ballast "
+            "operations`). Ctrl-C stops the wait, not the operation.",
+        .arguments = {any_nodes()},
+        .options = {{.name = "binary",
+                     .value = value(ValueKind::file, "PATH"),
+                     .help = "Path of the new ballast-agent binary on the nodes' host",
+                     .required = true},
+                    wait_by_default(),
+                    timeout("60s", "How long to wait for each new agent"),
+                    result_output()},
+        .examples = {{"ballast agent upgrade --binary ./ballast-agent",
+                      "Upgrade the agents of all nodes"},
+                     {"ballast agent upgrade kafka-0 --binary ./ballast-agent",
+                      "Try the new agent on one node first"}},
+        .exit_codes = {
+            {0, "all selected agents were upgraded"},
+            {1, "a node rolled back to the previous agent, or the node or file does not exist"},
+            {3, "an agent is not responding"},
+            {4, "the request was refused; the error includes a code, such as ON_HOLD"},
+            {5, "a new agent was not ready before the timeout"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> agent_upgrade_rows() {
+    return {agent_upgrade_spec()};
 }
 
 }  // namespace ballast::cli

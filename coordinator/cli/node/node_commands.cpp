@@ -23,8 +23,9 @@ std::string current_user() {
     return entry == nullptr ? std::to_string(::geteuid()) : entry->pw_name;
 }
 
-Result<UnitInput> unit_input(const NodeUnitOptions& options, const ClusterChoice& choice) {
-    TRY(const ChosenNodes chosen, find_nodes(choice, {options.node}));
+Result<UnitInput> unit_input(const std::string& node, const std::string& user,
+                             const ClusterChoice& choice) {
+    TRY(const ChosenNodes chosen, find_nodes(choice, {node}));
     TRY(const auto init, sibling_program("ballast-init"));
     TRY(const auto agent, sibling_program("ballast-agent"));
     std::vector<std::string> log_dirs;
@@ -33,10 +34,10 @@ Result<UnitInput> unit_input(const NodeUnitOptions& options, const ClusterChoice
         log_dirs = document.kafka.storage_dirs;
     }
     return UnitInput{.node = chosen.nodes.front(),
-                     .node_dir = std::filesystem::absolute(chosen.folder.node(options.node).root),
+                     .node_dir = std::filesystem::absolute(chosen.folder.node(node).root),
                      .init = init,
                      .agent = agent,
-                     .user = options.user.empty() ? current_user() : options.user,
+                     .user = user.empty() ? current_user() : user,
                      .log_dirs = std::move(log_dirs)};
 }
 
@@ -79,10 +80,8 @@ bool is_harmless(const std::string& name) {
     });
 }
 
-}  // namespace
-
-int run_node_unit(const NodeUnitOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto input = unit_input(options, choice);
+int run_node_unit(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto input = unit_input(read.argument(), read.text("user").value_or(""), choice);
     const auto unit = input ? render_unit(*input) : std::unexpected(input.error());
     if (!unit) {
         return report_error(terminal, unit.error());
@@ -102,11 +101,12 @@ int run_node_unit(const NodeUnitOptions& options, const ClusterChoice& choice, T
     return 0;
 }
 
-int run_names(const NamesOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto names = options.kind == "clusters" ? cluster_names()
-                       : options.kind == "nodes"  ? node_names(choice)
-                       : options.kind == "groups" ? group_names(choice)
-                                                  : topic_names(choice);
+int run_names(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& kind = read.argument();
+    const auto names = kind == "clusters" ? cluster_names()
+                       : kind == "nodes"  ? node_names(choice)
+                       : kind == "groups" ? group_names(choice)
+                                          : topic_names(choice);
     // A completion says nothing about errors: the command itself will.
     if (names) {
         for (const std::string& name : *names) {
@@ -114,6 +114,44 @@ int run_names(const NamesOptions& options, const ClusterChoice& choice, Terminal
         }
     }
     return 0;
+}
+
+CommandSpec node_unit_spec() {
+    return {.path = "node unit",
+            .run = run_node_unit,
+            .summary = "Print a systemd unit for a node",
+            .text =
+                "With this unit, systemd starts the node at boot, so you no longer need `ballast "
+                "up` for it. Stop the node with `ballast down` before you enable the unit.",
+            .arguments = {{.value = value(ValueKind::node, "NODE"),
+                           .help = "A node name, such as kafka-0"}},
+            .options = {{.name = "user",
+                         .value = value(ValueKind::text, "USER"),
+                         .help = "User that the node runs as (default: the current user)"},
+                        result_output()},
+            .examples = {{"ballast node unit kafka-0 > ballast-demo-kafka-0.service",
+                          "Write a unit file to copy to /etc/systemd/system"}},
+            .exit_codes = {{0, "the unit was printed"}, {1, "the cluster or node does not exist"}}};
+}
+
+CommandSpec names_spec() {
+    return {.path = "names",
+            .run = run_names,
+            .summary = "Print names for completion scripts",
+            .text =
+                "Prints one name per line, or nothing if the cluster does not respond within 2 "
+                "seconds.",
+            .arguments = {{.value = choice("KIND", {"clusters", "nodes", "topics", "groups"}),
+                           .help = "clusters, nodes, topics or groups"}},
+            .examples = {{"ballast names nodes --name demo", ""}},
+            .exit_codes = {{0, "the output was printed"}},
+            .hidden = true};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> node_rows() {
+    return {node_unit_spec(), names_spec()};
 }
 
 }  // namespace ballast::cli

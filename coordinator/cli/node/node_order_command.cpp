@@ -1,3 +1,5 @@
+#include "coordinator/cli/node/node_order_command.hpp"
+
 #include <fmt/format.h>
 #include <json/value.h>
 
@@ -131,6 +133,160 @@ int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
                         .terminal = terminal,
                         .pause = [&](auto time) { return interrupts.wait(time); }},
                        request, chosen->nodes);
+}
+
+OptionSpec wait_by_default() {
+    return {.name = "wait", .value = flag(), .help = "Wait for the result (this is the default)"};
+}
+
+namespace {
+
+int run_node_order_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto force_after = read.duration("force-after");
+    const NodeOrderOptions options{
+        .verb = std::string(split(read.path(), ' ').back()),
+        .nodes = read.all_arguments(),
+        .reason = read.text("reason").value_or(""),
+        .force_after = read.flag("force-after") ? std::optional(force_after) : std::nullopt,
+        .wait = !read.flag("no-wait"),
+        .timeout = read.duration("timeout")};
+    return run_node_order(options, choice, terminal);
+}
+
+OptionSpec reason_option() {
+    return {.name = "reason",
+            .value = value(ValueKind::text, "TEXT"),
+            .help = "Reason to record in the node's status and events"};
+}
+
+OptionSpec force_after_option() {
+    return {.name = "force-after",
+            .value = value(ValueKind::duration, "DURATION"),
+            .help =
+                "Send SIGKILL if the JVM is still running this long after it was asked to stop, 1s "
+                "to 24h (default: never). A killed broker runs log recovery at its next start"};
+}
+
+std::vector<OptionSpec> order_options(bool ends_jvm) {
+    std::vector<OptionSpec> options{reason_option()};
+    if (ends_jvm) {
+        options.push_back(force_after_option());
+    }
+    options.push_back(wait_by_default());
+    options.push_back({.name = "no-wait",
+                       .value = flag(),
+                       .help = "Return as soon as the agent has accepted the request"});
+    options.push_back(
+        timeout("10m", "How long to wait for all nodes to reach the requested state"));
+    options.push_back(result_output());
+    return options;
+}
+
+std::vector<ArgumentSpec> one_or_more_nodes() {
+    return {{.value = value(ValueKind::node, "NODE"),
+             .help = "A node name, such as kafka-0 or controller-1",
+             .required = true,
+             .many = true}};
+}
+
+std::vector<ExitCodeSpec> order_exit_codes(std::string_view done) {
+    return {{0, done},
+            {1,
+             "the start is blocked (HELD), another command superseded this one, the wait was "
+             "interrupted, or the node does not exist"},
+            {3, "an agent is not responding"},
+            {4, "the request was refused; the error includes a code, such as ON_HOLD"},
+            {5, "the timeout expired; a request that was already accepted remains in effect"}};
+}
+
+CommandSpec node_stop_spec() {
+    return {
+        .path = "node stop",
+        .run = run_node_order_command,
+        .summary = "Stop nodes and keep them stopped",
+        .text =
+            "Shuts down each node's JVM gracefully. A broker that is still starting gets 60 "
+            "seconds to finish first. If it is still recovering its logs after that, it repeats "
+            "the whole recovery at its next start.\nIf `ballast may-stop` reports that stopping is "
+            "not safe, Ballast prints a warning and stops the node anyway. The node stays stopped "
+            "across agent restarts and `ballast up` until you run `ballast node start`.",
+        .arguments = one_or_more_nodes(),
+        .options = order_options(true),
+        .examples = {{"ballast node stop kafka-1 --reason 'disk replaced'",
+                      "Stop a broker and record why"},
+                     {"ballast node stop kafka-1 --force-after 5m",
+                      "Kill the JVM if it has not stopped after 5 minutes"}},
+        .exit_codes = order_exit_codes("the nodes are stopped")};
+}
+
+CommandSpec node_start_spec() {
+    return {
+        .path = "node start",
+        .run = run_node_order_command,
+        .summary = "Start nodes that are stopped or blocked (HELD)",
+        .text =
+            "Starts each node and resets its restart limit. All pre-start safety checks still run, "
+            "so a node stays HELD if the cause has not been fixed.",
+        .arguments = one_or_more_nodes(),
+        .options = order_options(false),
+        .examples = {{"ballast node start kafka-1", "Start a broker and wait until it is ready"}},
+        .exit_codes = order_exit_codes("the nodes are ready")};
+}
+
+CommandSpec node_restart_spec() {
+    return {.path = "node restart",
+            .run = run_node_order_command,
+            .summary = "Restart nodes one at a time",
+            .text =
+                "Restarts each node's JVM and waits until it is ready before moving on to the next "
+                "node. The command stops at the first failure.\nA single node is restarted without "
+                "checking whether the cluster can tolerate it. Several healthy nodes are restarted "
+                "by a coordinator operation (see `ballast operations`), which waits until each "
+                "node is safe to stop, but does not wait for partitions that can never tolerate a "
+                "restart. Ctrl-C and --timeout stop the wait, not the operation.\nWith "
+                "--force-after, or if one of the nodes is not healthy or the coordinator is "
+                "unavailable, this command restarts the nodes itself, without that safety check.",
+            .arguments = one_or_more_nodes(),
+            .options = order_options(true),
+            .examples = {{"ballast node restart kafka-0 kafka-1 kafka-2",
+                          "Restart three brokers in turn"}},
+            .exit_codes = order_exit_codes("the nodes were restarted and are ready")};
+}
+
+CommandSpec node_hold_spec() {
+    return {.path = "node hold",
+            .run = run_node_order_command,
+            .summary = "Put nodes under a maintenance hold",
+            .text =
+                "Leaves each node's JVM as it is. Until you run `ballast node release`, nothing "
+                "except `ballast down` starts, stops or restarts the JVM, and such requests are "
+                "refused with ON_HOLD.",
+            .arguments = one_or_more_nodes(),
+            .options = order_options(false),
+            .examples = {{"ballast node hold kafka-1 --reason 'analyzing a heap dump'",
+                          "Keep Ballast from restarting a broker"}},
+            .exit_codes = order_exit_codes("the nodes are under a maintenance hold")};
+}
+
+CommandSpec node_release_spec() {
+    return {
+        .path = "node release",
+        .run = run_node_order_command,
+        .summary = "Release the maintenance hold on nodes",
+        .text =
+            "Resumes normal supervision. If a node should be running but is not, it is started.",
+        .arguments = one_or_more_nodes(),
+        .options = order_options(false),
+        .examples = {{"ballast node release kafka-1", "Return a broker to normal supervision"}},
+        .exit_codes = order_exit_codes(
+            "the holds are released, and the nodes that should be running are ready")};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> node_order_rows() {
+    return {node_stop_spec(), node_start_spec(), node_restart_spec(), node_hold_spec(),
+            node_release_spec()};
 }
 
 }  // namespace ballast::cli

@@ -16,6 +16,7 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/node/lost_replicas.hpp"
+#include "coordinator/cli/node/node_order_command.hpp"
 #include "coordinator/cli/node/unclean_election.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -33,6 +34,14 @@ constexpr std::chrono::seconds kElection{30};
 constexpr std::chrono::seconds kElectionInKafka{8};
 constexpr std::chrono::seconds kElectionPause{2};
 constexpr std::chrono::seconds kListLogs{10};
+
+struct NodeReplaceOptions {
+    std::string node;
+    bool accept_loss = false;
+    std::vector<std::string> also_lost;  // other brokers whose replicas will not come back either
+    bool yes = false;                    // do not ask for the cluster's name
+    std::chrono::milliseconds timeout{0};
+};
 
 struct ReplicaStates {
     kafka::Metadata metadata;
@@ -185,10 +194,12 @@ Result<void> give_up(const ClusterChoice& choice, const ChosenNodes& chosen,
     return write_file_durably(chosen.folder.node(node.name).accepted_loss(), "");
 }
 
-}  // namespace
-
-int run_node_replace(const NodeReplaceOptions& options, const ClusterChoice& choice,
-                     Terminal& terminal) {
+int run_node_replace(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const NodeReplaceOptions options{.node = read.argument(),
+                                     .accept_loss = read.flag("accept-loss"),
+                                     .also_lost = read.texts("also-lost"),
+                                     .yes = read.flag("yes"),
+                                     .timeout = read.duration("timeout")};
     const auto chosen = find_nodes(choice, {options.node});
     if (chosen && lacks_only_its_vote(*chosen)) {
         return change_votes("add-votes", {chosen->nodes.front().name}, choice, terminal);
@@ -241,6 +252,52 @@ int run_node_replace(const NodeReplaceOptions& options, const ClusterChoice& cho
         return code;
     }
     return change_votes("add-votes", {node->name}, choice, terminal);
+}
+
+CommandSpec node_replace_spec() {
+    return {
+        .path = "node replace",
+        .run = run_node_replace,
+        .summary = "Start a broker that lost its disks",
+        .text =
+            "Starts the broker with empty log directories and its existing broker ID. It then "
+            "replicates its partitions from the other brokers.\nIf the broker was the last in-sync "
+            "replica of a partition, records are permanently lost. In that case the command lists "
+            "the affected partitions and changes nothing. With --accept-loss, an out-of-sync "
+            "replica becomes the leader (unclean leader election), and partitions without another "
+            "replica start empty. This is refused while another replica is offline, because that "
+            "replica may have newer records.",
+        .arguments = {{.value = value(ValueKind::node, "NODE"),
+                       .help = "A node name, such as kafka-0",
+                       .required = true}},
+        .options = {{.name = "accept-loss",
+                     .value = flag(),
+                     .help = "Accept the loss of records that only this broker had"},
+                    {.name = "also-lost",
+                     .value = value(ValueKind::node, "NODE"),
+                     .help = "Another broker whose offline replicas are permanently lost",
+                     .repeatable = true},
+                    {.name = "yes",
+                     .value = flag(),
+                     .help = "With --accept-loss, skip the confirmation prompt"},
+                    wait_by_default(),
+                    timeout("10m", "How long to wait for the broker to become ready"),
+                    result_output()},
+        .examples = {{"ballast node replace kafka-2",
+                      "Rebuild a broker if no records would be lost"},
+                     {"ballast node replace kafka-2 --accept-loss",
+                      "Rebuild it even if records are lost"}},
+        .exit_codes = {{0, "the broker is serving and is replicating its partitions"},
+                       {1, "the broker failed to start or does not exist"},
+                       {3, "no broker is responding"},
+                       {4, "refused: records would be lost, or the broker has not lost its data"},
+                       {5, "the broker was not ready before the timeout"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> node_replace_rows() {
+    return {node_replace_spec()};
 }
 
 }  // namespace ballast::cli

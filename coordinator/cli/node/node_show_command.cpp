@@ -46,10 +46,8 @@ void print(const Answer& answer, OutputFormat format, Terminal& terminal) {
     terminal.write(format == OutputFormat::yaml ? answer.yaml() : answer.json());
 }
 
-}  // namespace
-
-int run_node_show(const NodeShowOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto chosen = find_nodes(choice, {options.node});
+int run_node_show(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto chosen = find_nodes(choice, {read.argument()});
     if (!chosen) {
         return report_error(terminal, chosen.error());
     }
@@ -66,17 +64,43 @@ int run_node_show(const NodeShowOptions& options, const ClusterChoice& choice, T
     const auto init = report ? InitSighting{} : SystemInits(chosen->folder).look(node);
     const auto status =
         report ? node_status(node, report, init) : silent_node(node, chosen->folder, report, init);
-    if (options.output == OutputFormat::text) {
+    if (read.output() == OutputFormat::text) {
         const auto told = report.value_or(
             agent_api::NodeReport{.next_step = next_step(node, chosen->folder, init)});
         terminal.write(
             terminal.suggested(node_page(node, status, told, terminal, SystemClock().wall())));
     } else {
         // As the agent said it, whatever that has.
-        print(report ? to_answer(parse_json(*answer).value()) : to_answer(status), options.output,
+        print(report ? to_answer(parse_json(*answer).value()) : to_answer(status), read.output(),
               terminal);
     }
     return !report ? kExitUnreachable : report->ready ? kExitDone : kExitNo;
+}
+
+CommandSpec node_show_spec() {
+    return {.path = "node show",
+            .run = run_node_show,
+            .summary = "Show a node's state, problems and history",
+            .text =
+                "Shows the node's state and how long it has been in it, any problem with the "
+                "recommended next step, and who set a maintenance hold. It also shows state "
+                "changes, JVM exits and their causes, probes, disks, log recovery progress, "
+                "versions and the certificate's expiry date.",
+            .arguments = {{.value = value(ValueKind::node, "NODE"),
+                           .help = "A node name, such as kafka-0"}},
+            .options = {output({"text", "json", "yaml"})},
+            .examples = {{"ballast node show kafka-1", "Show the details of one broker"},
+                         {"ballast node show kafka-1 -o json | jq .last_exits",
+                          "List the most recent JVM exits"}},
+            .exit_codes = {{0, "the node is ready"},
+                           {1, "the node is not ready or does not exist"},
+                           {3, "the state is unknown because the agent is not responding"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> node_show_rows() {
+    return {node_show_spec()};
 }
 
 }  // namespace ballast::cli

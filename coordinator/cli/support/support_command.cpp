@@ -31,19 +31,19 @@ Result<Json::Value> get_from_coordinator(const ClusterFolder& folder, const std:
     return ask_coordinator(coordinator, {.target = path});
 }
 
-Result<WrittenBundle> collect(const ChosenNodes& chosen, const SupportOptions& options) {
+// If `file` is empty, the bundle is named after the cluster, the node and the time.
+Result<WrittenBundle> collect(const ChosenNodes& chosen, bool whole_cluster,
+                              const std::filesystem::path& file) {
     if (chosen.nodes.empty()) {
         return fail(ErrorKind::not_found,
                     "the cluster has no nodes yet; run `ballast up` to create them");
     }
     const SystemClock clock;
-    const bool whole_cluster = options.node.empty();
     const NodeIdentity& first = chosen.nodes.front();
     const std::string stem =
         stem_of(whole_cluster ? first.cluster : first.cluster + "-" + first.name, clock.wall());
-    WrittenBundle written{
-        .file = options.output.empty() ? std::filesystem::path(stem + ".tar.gz") : options.output,
-        .unreachable = {}};
+    WrittenBundle written{.file = file.empty() ? std::filesystem::path(stem + ".tar.gz") : file,
+                          .unreachable = {}};
     TRY(const auto agents, agents_of(chosen.folder));
     TRY(const auto log, make_agent_log_source(chosen.folder, "/v1/logs"));
     TRY(const auto events, make_agent_log_source(chosen.folder, "/v1/events"));
@@ -86,12 +86,11 @@ Result<WrittenBundle> collect(const ChosenNodes& chosen, const SupportOptions& o
     return written;
 }
 
-}  // namespace
-
-int run_support(const SupportOptions& options, const ClusterChoice& choice, Terminal& terminal) {
-    const auto chosen = find_nodes(
-        choice, options.node.empty() ? std::vector<std::string>() : std::vector{options.node});
-    const auto written = chosen ? collect(*chosen, options) : std::unexpected(chosen.error());
+int run_support(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& named = read.all_arguments();
+    const auto chosen = find_nodes(choice, named);
+    const auto written = chosen ? collect(*chosen, named.empty(), read.text("output").value_or(""))
+                                : std::unexpected(chosen.error());
     if (!written) {
         return report_error(terminal, written.error());
     }
@@ -112,6 +111,41 @@ int run_support(const SupportOptions& options, const ClusterChoice& choice, Term
         "note: secrets are masked, but the logs contain host, topic and user names; review "
         "MANIFEST.txt before you share the bundle\n");
     return kExitDone;
+}
+
+CommandSpec support_spec() {
+    return {
+        .path = "support",
+        .run = run_support,
+        .summary = "Create a support bundle with secrets masked",
+        .text =
+            "Collects state, events, logs, GC logs, a thread dump, crash reports, configuration, "
+            "versions and process details into one .tar.gz file. Without NODE, the bundle covers "
+            "every node and the coordinator.\nThe command also works when an agent or a node is "
+            "down: MANIFEST.txt lists what is missing and why. Passwords, tokens and private keys "
+            "are excluded.",
+        .arguments = {{.value = value(ValueKind::node, "NODE"),
+                       .help = "A node name, such as kafka-0 (default: the whole cluster)",
+                       .required = false}},
+        .options = {{.name = "output",
+                     .value = value(ValueKind::file, "FILE"),
+                     .help = "File to write, which must not exist yet (default: a .tar.gz file in "
+                             "the current directory, named after the cluster, node and time)"},
+                    result_output("output-format")},
+        .examples = {{"ballast support", "Collect a bundle for the whole cluster"},
+                     {"ballast support kafka-1", "Collect a bundle for one node"},
+                     {"ballast support kafka-1 --output /tmp/kafka-1.tar.gz",
+                      "Write the bundle to a specific file"}},
+        .exit_codes = {
+            {0, "the support bundle was written"},
+            {1, "the bundle could not be written, or the cluster or node does not exist"},
+            {4, "refused: the file already exists"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> support_rows() {
+    return {support_spec()};
 }
 
 }  // namespace ballast::cli
