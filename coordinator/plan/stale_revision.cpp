@@ -1,6 +1,10 @@
 #include "coordinator/plan/stale_revision.hpp"
 
+#include <fmt/format.h>
+
 #include <set>
+
+#include "common/base/text.hpp"
 
 namespace ballast::coordinator {
 
@@ -19,6 +23,26 @@ std::vector<std::string> overwritten_changes(const std::vector<document::Documen
         }
     }
     return changes;
+}
+
+std::string why_stale(const BaseRevision& base,
+                      const Result<std::vector<document::Document>>& history,
+                      const document::Document& wanted) {
+    const auto overwritten =
+        history ? overwritten_changes(*history, wanted) : std::vector<std::string>();
+    if (history && overwritten.empty() && !base.file.empty()) {
+        return {};
+    }
+    auto words = base.file.empty() ? fmt::format("--against names revision {}", base.number)
+                                   : fmt::format("{} is based on revision {} (see its first line)",
+                                                 base.file, base.number);
+    words += ", but the current revision is " + base.current;
+    if (!history) {
+        words += ". The changes since then were not compared: " + history.error().message;
+    } else if (!overwritten.empty()) {
+        words += ". Applying it would overwrite these newer changes: " + join(overwritten, "; ");
+    }
+    return words;
 }
 
 }  // namespace ballast::coordinator

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/result.hpp"
 #include "common/document/document.hpp"
 
 namespace ballast::coordinator {
@@ -13,5 +14,17 @@ namespace ballast::coordinator {
 // A key that was changed and then rolled back counts. If there are none, nobody's work is lost.
 std::vector<std::string> overwritten_changes(const std::vector<document::Document>& history,
                                              const document::Document& wanted);
+
+struct BaseRevision {
+    int number = 0;
+    std::string file;     // whose first line names it; empty if `--against` does
+    std::string current;  // the current revision, in words
+};
+
+// Why `wanted` must not replace the current configuration. Empty if it already has every change
+// since its base. `--against` makes no such allowance.
+std::string why_stale(const BaseRevision& base,
+                      const Result<std::vector<document::Document>>& history,
+                      const document::Document& wanted);
 
 }  // namespace ballast::coordinator

@@ -141,35 +141,21 @@ Result<std::vector<document::Document>> history_since(int base, const NumberedDo
     return history;
 }
 
-// Why a configuration that is based on an older revision must not be applied as it is. Empty if it
-// is based on the current one, or already has every change since its own. `--against` makes no such
-// allowance.
-std::string why_stale(const DocumentChoice& choice, const Coordinator& coordinator,
-                      const NumberedDocument& wanted, const NumberedDocument& present) {
+// Empty if the configuration is based on the current revision, or overwrites no newer change.
+std::string check_base(const DocumentChoice& choice, const Coordinator& coordinator,
+                       const NumberedDocument& wanted, const NumberedDocument& present) {
     if (wanted.of == present.of || present.of == 0) {
         return {};
     }
-    const auto history = history_since(wanted.of, present, coordinator);
-    const auto overwritten = history ? coordinator::overwritten_changes(*history, wanted.document)
-                                     : std::vector<std::string>();
-    if (history && overwritten.empty() && choice.against == 0) {
-        return {};
+    auto current = std::to_string(present.of);
+    if (const auto revision = get_revision(coordinator, present.of)) {
+        current += fmt::format(" (applied at {} by {}: {})", (*revision)["at"].asString(),
+                               (*revision)["by"].asString(), (*revision)["reason"].asString());
     }
-    auto words = choice.against != 0
-                     ? fmt::format("--against names revision {}", wanted.of)
-                     : fmt::format("{} is based on revision {} (see its first line)",
-                                   shown_name(choice.file), wanted.of);
-    words += fmt::format(", but the current revision is {}", present.of);
-    if (const auto current = get_revision(coordinator, present.of)) {
-        words += fmt::format(" (applied at {} by {}: {})", (*current)["at"].asString(),
-                             (*current)["by"].asString(), (*current)["reason"].asString());
-    }
-    if (!history) {
-        words += ". The changes since then were not compared: " + history.error().message;
-    } else if (!overwritten.empty()) {
-        words += ". Applying it would overwrite these newer changes: " + join(overwritten, "; ");
-    }
-    return words;
+    return coordinator::why_stale({.number = wanted.of,
+                                   .file = choice.against != 0 ? "" : shown_name(choice.file),
+                                   .current = current},
+                                  history_since(wanted.of, present, coordinator), wanted.document);
 }
 
 struct Question {
@@ -177,7 +163,7 @@ struct Question {
     Json::Value document;  // the members that name it: `document`, `against`
     Json::Value diff;
     std::optional<ScaleOptions> scale;
-    std::string stale;  // see why_stale()
+    std::string stale;  // see check_base()
 };
 
 Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterChoice& choice,
@@ -198,7 +184,7 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     // changes if some nodes run another one.
     const bool is_current = document::differences(present.document, wanted.document).empty();
     if (!question.diff["changes"].empty() && (!is_current || document.against != 0)) {
-        question.stale = why_stale(document, question.coordinator, wanted, present);
+        question.stale = check_base(document, question.coordinator, wanted, present);
     }
     add_principal_notes(question.diff, present.document, wanted.document, choice);
     question.scale = scale_meant(question.diff, wanted.document);

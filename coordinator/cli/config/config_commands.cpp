@@ -162,7 +162,8 @@ CommandSpec config_validate_spec() {
             .options = {document_file(), output({"text", "json", "yaml"})},
             .examples = {{"ballast config validate cluster.yaml", ""}},
             .exit_codes = {{0, "the configuration is valid"},
-                           {1, "the configuration is invalid or cannot be read"}}};
+                           {1, "the configuration is invalid or cannot be read"}},
+            .ignores_context = true};
 }
 
 CommandSpec config_render_spec() {
@@ -182,7 +183,8 @@ CommandSpec config_render_spec() {
                         output({"text", "json", "yaml"})},
             .examples = {{"ballast config render cluster.yaml --node kafka-0", ""}},
             .exit_codes = {{0, "the output was printed"},
-                           {1, "the configuration is invalid or cannot be read"}}};
+                           {1, "the configuration is invalid or cannot be read"}},
+            .ignores_context = true};
 }
 
 }  // namespace

@@ -111,7 +111,8 @@ CommandSpec config_import_spec() {
             .options = {result_output()},
             .examples = {{"ballast config import server.properties > cluster.yaml", ""}},
             .exit_codes = {{0, "the output was printed"},
-                           {1, "it was printed with invalid values, or a file cannot be read"}}};
+                           {1, "it was printed with invalid values, or a file cannot be read"}},
+            .ignores_context = true};
 }
 
 }  // namespace

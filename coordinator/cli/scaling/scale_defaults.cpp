@@ -15,6 +15,7 @@
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/roll_commands.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/topics/topic_access.hpp"

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "common/base/text.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/plan/stale_revision.hpp"
 
@@ -40,21 +39,13 @@ Result<void> check_base_revision(const std::vector<coordinator::Revision>& revis
     if (base == 0 || base == current) {
         return {};
     }
-    const auto history = stored_history(revisions, base);
-    const auto overwritten =
-        history ? coordinator::overwritten_changes(*history, wanted) : std::vector<std::string>();
-    if (history && overwritten.empty() && options.against == 0) {
+    const auto words =
+        coordinator::why_stale({.number = base,
+                                .file = options.against != 0 ? "" : shown_name(options.file),
+                                .current = std::to_string(current)},
+                               stored_history(revisions, base), wanted);
+    if (words.empty()) {
         return {};
-    }
-    auto words = options.against != 0
-                     ? fmt::format("--against names revision {}", base)
-                     : fmt::format("{} is based on revision {} (see its first line)",
-                                   shown_name(options.file), base);
-    words += fmt::format(", but the current revision is {}", current);
-    if (!history) {
-        words += ". The changes since then were not compared: " + history.error().message;
-    } else if (!overwritten.empty()) {
-        words += ". Applying it would overwrite these newer changes: " + join(overwritten, "; ");
     }
     return fail(ErrorKind::refused,
                 fmt::format("{}. Nothing was changed. Without --file, `ballast up` starts the "
