@@ -4,11 +4,14 @@
 
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/install/machine_install.hpp"
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/scaling/balance_requests.hpp"
+#include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -20,6 +23,13 @@ std::string in_words(const InstalledMachine& made) {
     if (!made.ended.empty()) {
         out += fmt::format("stopped because they are no longer part of the cluster: {}\n",
                            join(made.ended, ", "));
+    }
+    if (!made.outdated.empty()) {
+        out += fmt::format(
+            "still running with the earlier jvm.home, logging.format or metrics: {}\nTo change "
+            "that, stop one node at a time when `ballast may-stop NODE` allows it, and run this "
+            "command again.\n",
+            join(made.outdated, ", "));
     }
     if (!made.has_part) {
         return out + fmt::format(
@@ -38,21 +48,58 @@ Json::Value installed_result(const InstalledMachine& made) {
     out["removed"] = json_names(made.ended);
     out["in_cluster"] = made.has_part;
     out["systemd"] = made.kept_by_systemd;
+    out["generation"] = Json::Int64{made.generation};
+    out["needs_restart"] = json_names(made.outdated);
     return out;
 }
 
+Result<document::Document> ask_in_force(const ClusterFolder& folder) {
+    return document_in_force({.dir = folder.root});
+}
+
+void report_bundles(const PreparedMachines& made, Terminal& terminal) {
+    terminal.result() = bundles_result(made);
+    if (!made.warning.empty()) {
+        terminal.write_error("warning: " + made.warning + "\n");
+    }
+    terminal.write(archive_table(made, terminal));
+    if (!made.delivered.empty()) {
+        terminal.write(fmt::format("\nThe bundles contain these changes:\n  {}\n",
+                                   join(made.delivered, "\n  ")));
+    }
+    if (!made.pending.empty()) {
+        terminal.write(fmt::format(
+            "\nThe file also differs from the cluster configuration in these keys, which bundles "
+            "do not change:\n  {}\n"
+            "If you want these changes, run `ballast apply FILE` after you install the bundles.\n",
+            join(made.pending, "\n  ")));
+    }
+}
+
 int run_nodes_prepare(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto confirm = [&](const coordinator::DocumentChange& change) -> Result<void> {
+        const auto confirmed = confirm_change(change.may_lose(), change.is_less_secure(),
+                                              read_confirm_flags(read), terminal);
+        if (confirmed) {
+            return {};
+        }
+        const auto risk = coordinator::check_confirmed(change, {});
+        return std::unexpected(risk ? confirmed.error()
+                                    : in_context(confirmed.error(), risk.error().message));
+    };
     const auto made = prepare_machines({.document = read.all_arguments().at(0),
                                         .hosts = read.all_arguments().at(1),
                                         .output = read.text("output").value_or(""),
                                         .name = choice.name,
                                         .dir = choice.dir,
-                                        .check_empty = release_brokers});
+                                        .check_empty = release_brokers,
+                                        .in_force = ask_in_force,
+                                        .confirm = confirm,
+                                        .generation = read.integer("generation").value_or(0)});
     if (!made) {
         return report_error(terminal, made.error());
     }
-    terminal.result() = bundles_result(*made);
-    terminal.write(archive_table(*made, terminal));
+    report_bundles(*made, terminal);
     terminal.write(fmt::format(
         "\nOn each host, install its bundle:  ballast node install ARCHIVE\nThen check from here:  "
         "ballast status --name {0}\nTo manage the cluster from elsewhere:  ballast context add {0} "
@@ -75,21 +122,18 @@ int run_coordinator_move(const Reader& read, const ClusterChoice& choice, Termin
                                  " is a single-host cluster, so its coordinator cannot be moved",
                              {}});
     }
-    const auto in_force = document_in_force(choice);  // its machine may be lost
-    const auto made =
-        prepare_machines({.document = folder->document(),
-                          .hosts = read.all_arguments().at(1),
-                          .output = read.text("output").value_or(""),
-                          .name = {},
-                          .dir = folder->root,
-                          .coordinator = read.argument(),
-                          .without_journal = read.flag("without-journal"),
-                          .decided = in_force ? std::optional(*in_force) : std::nullopt});
+    const auto made = prepare_machines({.document = {},
+                                        .hosts = read.all_arguments().at(1),
+                                        .output = read.text("output").value_or(""),
+                                        .name = {},
+                                        .dir = folder->root,
+                                        .coordinator = read.argument(),
+                                        .without_journal = read.flag("without-journal"),
+                                        .in_force = ask_in_force});
     if (!made) {
         return report_error(terminal, made.error());
     }
-    terminal.result() = bundles_result(*made);
-    terminal.write(archive_table(*made, terminal));
+    report_bundles(*made, terminal);
     terminal.write(fmt::format(
         "\nTo move the coordinator, run `ballast node install ARCHIVE` first on its current host, "
         "then on {}, then on the other hosts.\nOn other operator workstations, run: ballast "
@@ -103,7 +147,8 @@ int run_node_install(const Reader& read, const ClusterChoice& choice, Terminal& 
                                        .user = read.text("user").value_or(""),
                                        .kafka_home = read.text("kafka-home").value_or(""),
                                        .java_home = read.text("java-home").value_or(""),
-                                       .dir = choice.dir});
+                                       .dir = choice.dir,
+                                       .replace_ca = read.flag("replace-ca")});
     if (!made) {
         return report_error(terminal, made.error());
     }
@@ -118,7 +163,7 @@ int run_node_install(const Reader& read, const ClusterChoice& choice, Terminal& 
 }
 
 CommandSpec nodes_prepare_spec() {
-    return {
+    CommandSpec spec{
         .path = "nodes prepare",
         .run = run_nodes_prepare,
         .summary = "Create the host bundles for a multi-host cluster",
@@ -127,7 +172,10 @@ CommandSpec nodes_prepare_spec() {
             "their keys and certificates. It writes one bundle for each host, and an operator "
             "bundle for managing the cluster from other workstations. The private key of the "
             "cluster's CA stays on this host.\nAfter you change HOSTS, run the command again. It "
-            "keeps all existing keys and creates only what is new.",
+            "keeps all existing keys and creates only what is new. The bundles of a running "
+            "cluster contain the configuration in force; from FILE they take only kafka.replicas, "
+            "jvm.home, logging.format and metrics. The command lists the other differences, which "
+            "need `ballast apply`.",
         .arguments =
             {{.value = value(ValueKind::file, "FILE"),
               .help = "The cluster configuration, such as cluster.yaml"},
@@ -137,6 +185,10 @@ CommandSpec nodes_prepare_spec() {
         .options = {{.name = "output",
                      .value = value(ValueKind::folder, "DIR"),
                      .help = "Directory for the bundles (default: the current directory)"},
+                    {.name = "generation",
+                     .value = integer("N", 1, kMaxGeneration),
+                     .help = "Generation of the bundles, if this cluster directory is behind the "
+                             "hosts (default: its last one plus 1)"},
                     result_output("output-format")},
         .examples = {{"ballast nodes prepare cluster.yaml hosts.yaml",
                       "Write the bundles to the current directory"}},
@@ -144,7 +196,13 @@ CommandSpec nodes_prepare_spec() {
             {0, "the bundles were written"},
             {1, "the cluster configuration is invalid, or a file could not be read or written"},
             {2, "HOSTS is invalid or does not match the cluster configuration"},
-            {4, "refused: the change is not allowed for a cluster that already has data"}}};
+            {4,
+             "refused: the change is not allowed for a cluster that already has data, or was not "
+             "confirmed"}}};
+    for (auto& option : confirm_options()) {
+        spec.options.push_back(std::move(option));
+    }
+    return spec;
 }
 
 CommandSpec node_install_spec() {
@@ -157,28 +215,36 @@ CommandSpec node_install_spec() {
             "units that supervise the nodes and start them at boot. On a host without systemd, it "
             "starts the nodes directly, and you must run it again after each reboot.\nInstalling a "
             "newer bundle updates the files without restarting nodes, and stops nodes that were "
-            "removed from the cluster.",
+            "removed from the cluster. A bundle that is older than the installed one is refused. "
+            "Later installations keep the user and the Kafka and Java directories.",
         .arguments = {{.value = value(ValueKind::file, "ARCHIVE"),
                        .help = "The host bundle CLUSTER-HOST.tar.gz from `ballast nodes prepare`"}},
-        .options = {{.name = "user",
-                     .value = value(ValueKind::text, "USER"),
-                     .help = "User that the nodes run as (default: the current user)"},
-                    {.name = "kafka-home",
-                     .value = value(ValueKind::folder, "DIR"),
-                     .help = "Kafka installation directory (default: that of the package "
-                             "ballast-kafka-VERSION)"},
-                    {.name = "java-home",
-                     .value = value(ValueKind::folder, "DIR"),
-                     .help = "Java installation directory (default: found in the same way as by "
-                             "`ballast up`)"},
-                    result_output()},
+        .options =
+            {{.name = "user",
+              .value = value(ValueKind::text, "USER"),
+              .help =
+                  "User that the nodes run as (default: as installed before, or the current user)"},
+             {.name = "kafka-home",
+              .value = value(ValueKind::folder, "DIR"),
+              .help = "Kafka installation directory (default: as installed before, or that of the "
+                      "package ballast-kafka-VERSION)"},
+             {.name = "java-home",
+              .value = value(ValueKind::folder, "DIR"),
+              .help = "Java installation directory (default: as installed before, or found in the "
+                      "same way as by `ballast up`)"},
+             {.name = "replace-ca",
+              .value = flag(),
+              .help = "Install a bundle that has another CA than this host. Its nodes cannot reach "
+                      "hosts that still have the old CA"},
+             result_output()},
         .examples = {{"sudo ballast node install demo-a.tar.gz --user kafka",
                       "Install the bundle of host a and run its nodes as user kafka"}},
         .exit_codes = {{0, "the bundle is installed, and its nodes were started"},
                        {1, "Java, Kafka or a required file is missing"},
                        {4,
-                        "refused: the directory belongs to another host, root or systemd is "
-                        "required, a node cannot join, or a removed broker still has partitions"}}};
+                        "refused: the bundle is older than the installed one, the directory "
+                        "belongs to another host, cluster or user, root or systemd is required, a "
+                        "node cannot join, or a removed broker still has partitions"}}};
 }
 
 CommandSpec coordinator_move_spec() {

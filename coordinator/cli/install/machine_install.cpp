@@ -1,15 +1,20 @@
 #include "coordinator/cli/install/machine_install.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
+#include "coordinator/cli/install/install_checks.hpp"
 #include "coordinator/cli/install/machine_departures.hpp"
+#include "coordinator/platform/hosts/bundle_generation.hpp"
+#include "coordinator/platform/hosts/bundle_keys.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/hosts/node_unit.hpp"
 #include "coordinator/platform/local/java_home.hpp"
@@ -24,23 +29,30 @@ namespace {
 constexpr std::chrono::seconds kJoin{30};
 constexpr std::chrono::minutes kArchive{3};
 constexpr const char* kHome = "/var/lib/ballast";
+constexpr auto kSameGroup = static_cast<gid_t>(-1);
 
-Result<void> check_same(const MachineRecord& record, const std::filesystem::path& home) {
-    const auto text = read_file(home / "machine.json");
-    if (!text) {
-        return text.error().kind == ErrorKind::not_found ? Result<void>()
-                                                         : std::unexpected(text.error());
+// Files belong to their user from the start, because running services read them at once.
+class OwnedFiles final : public FileCalls {
+  public:
+    explicit OwnedFiles(uid_t owner) : owner_(owner) {}
+
+    int open(const std::filesystem::path& file, int flags, mode_t mode) override {
+        if ((flags & O_CREAT) == 0 || owner_ == ::geteuid()) {
+            return FileCalls::open(file, flags, mode);
+        }
+        const int fd = FileCalls::open(file, flags, mode);
+        if (fd >= 0 && ::fchown(fd, owner_, kSameGroup) != 0) {
+            const int reason = errno;
+            FileCalls::close(fd);
+            errno = reason;
+            return -1;
+        }
+        return fd;
     }
-    TRY(const auto present, record_in({{"machine.json", *text}}));
-    return present.cluster == record.cluster && present.machine == record.machine
-               ? Result<void>()
-               : fail(ErrorKind::refused,
-                      fmt::format("{} belongs to host {} of cluster {}, but the bundle is for host "
-                                  "{} of cluster {}: use the matching bundle, or choose another "
-                                  "directory with --dir",
-                                  home.string(), present.machine, present.cluster, record.machine,
-                                  record.cluster));
-}
+
+  private:
+    uid_t owner_;
+};
 
 struct Installation {
     MachineRecord record;
@@ -49,25 +61,26 @@ struct Installation {
     std::filesystem::path home;
     std::vector<MachineService> services;
     std::filesystem::path programs;
+    HostUser user;
+    std::int64_t generation = 0;
 };
 
 }  // namespace
 
 Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
-                    const std::filesystem::path& home) {
-    TRY_VOID(check_same(record, home));
-    // The coordinator keeps the document in force there: the same archive again takes nothing back.
-    const auto installed = home / "installed.yaml";
-    for (const auto& [name, content] : files) {
-        const auto file = home / name;
-        if (name == "cluster.yaml" && read_file(installed) == content && read_file(file)) {
-            continue;
-        }
-        TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-        TRY([[maybe_unused]] const bool written, update_file_durably(file, content, kPrivateFile));
+                    const std::filesystem::path& home, FileCalls& calls) {
+    // The configuration precedes the files from which the next installation concludes that it is
+    // current. The generation precedes the rest, so that no older bundle follows after a crash.
+    std::vector<std::string> names{"cluster.yaml", kBundleFile, kInstalledHomes};
+    for (const auto& entry : files) {
+        names.push_back(entry.first);
     }
-    if (files.contains("cluster.yaml")) {
-        TRY_VOID(update_file_durably(installed, files.at("cluster.yaml"), kPrivateFile));
+    for (const auto& name : names) {
+        if (files.contains(name)) {
+            const auto file = home / name;
+            TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
+            TRY_VOID(update_file_durably(file, files.at(name), kPrivateFile, calls));
+        }
     }
     // Agents that run look there for the coordinator's address; the rest counts from a node's next
     // start on.
@@ -76,7 +89,7 @@ Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
         std::error_code error;
         if (files.contains("nodes.json") && std::filesystem::exists(nodes, error)) {
             TRY([[maybe_unused]] const bool written,
-                update_file_durably(nodes, files.at("nodes.json"), kPrivateFile));
+                update_file_durably(nodes, files.at("nodes.json"), kPrivateFile, calls));
         }
     }
     return {};
@@ -155,7 +168,61 @@ Result<std::vector<std::string>> start_services(const std::vector<MachineService
     return started;
 }
 
+Result<std::vector<std::string>> deliver_startup_keys(const MachineRecord& record,
+                                                      const std::filesystem::path& home,
+                                                      const document::Document& bundle,
+                                                      const std::filesystem::path& programs,
+                                                      Processes& processes) {
+    std::vector<std::string> running;
+    for (const auto& name : record.nodes) {
+        const auto node = ClusterFolder{home}.node(name);
+        const auto accepted = stored_document(node.accepted());
+        if (!accepted || to_yaml(with_startup_keys(*accepted, bundle)) == to_yaml(*accepted)) {
+            continue;
+        }
+        if (processes.find_init(node).state != InitFact::State::none) {
+            running.push_back(name);
+            continue;
+        }
+        // The node counts go along, because the agent discards an offer that has them.
+        const auto next =
+            with_bundle_keys(*accepted, bundle).value_or(with_startup_keys(*accepted, bundle));
+        const auto file = node.root / "from-bundle.yaml";
+        TRY_VOID(write_file_durably(file, to_yaml(next), kPrivateFile));
+        const auto outcomes = processes.run({{.argv = {programs / "ballast-agent", "accept",
+                                                       "--node-dir", node.root, "--document", file},
+                                              .limit = kJoin}},
+                                            [] { return false; });
+        std::error_code ignored;
+        std::filesystem::remove(file, ignored);
+        TRY(const auto outcome, outcomes.front());
+        if (outcome.status != 0) {
+            return fail(ErrorKind::refused,
+                        fmt::format("{} did not accept the bundle's settings: {}", name,
+                                    trim(outcome.output)));
+        }
+    }
+    return running;
+}
+
 namespace {
+
+// `ballast apply` can have added log directories since the bundle was created.
+void add_accepted_log_dirs(Installation& made) {
+    auto& dirs = made.document.kafka.storage_dirs;
+    for (const auto& node :
+         read_nodes(ClusterFolder{made.home}).value_or(std::vector<NodeIdentity>())) {
+        const auto accepted = stored_document(ClusterFolder{made.home}.node(node.name).accepted());
+        if (!accepted) {
+            continue;
+        }
+        for (const auto& dir : accepted->kafka.storage_dirs) {
+            if (std::ranges::count(dirs, dir) == 0) {
+                dirs.push_back(dir);
+            }
+        }
+    }
+}
 
 // The nodes' user has to get to the cluster's folder, which is that user's alone.
 Result<void> open_way_to(const std::filesystem::path& folder) {
@@ -169,7 +236,7 @@ Result<void> open_way_to(const std::filesystem::path& folder) {
 }
 
 Result<Installation> put_in_place(const InstallInputs& inputs) {
-    TRY(const auto files, read_machine_archive(inputs.archive));
+    TRY(auto files, read_machine_archive(inputs.archive));
     Installation made;
     TRY(made.record, record_in(files));
     if (!inputs.user.empty() && !has_systemd()) {
@@ -187,23 +254,42 @@ Result<Installation> put_in_place(const InstallInputs& inputs) {
     TRY(made.document, document_in(files));
     const auto& document = made.document;
     TRY(made.cluster, cluster_in(files));
+    TRY(files, files_to_install(std::move(files), made.home, inputs.replace_ca));
+    TRY(const auto set, parse_bundle_set(files.at(kBundleFile)));
+    made.generation = set.generation;
+    TRY(made.user, choose_host_user(made.home, inputs.user, has_systemd()));
     TRY(const auto folders, user_folders());
+    const auto previous = previous_homes(made.home, document);
     MachinePrograms programs{
-        .programs = program_folder(), .kafka_home = {}, .java_home = {}, .archives = {}};
+        .programs = program_folder(),
+        .kafka_home =
+            inputs.kafka_home.empty() ? previous.kafka : canonical_folder(inputs.kafka_home),
+        .java_home =
+            inputs.java_home.empty() ? previous.java : std::filesystem::absolute(inputs.java_home),
+        .archives = {}};
     if (!made.record.nodes.empty()) {
         TRY(programs.kafka_home,
-            find_kafka_home(document.kafka.version,
-                            {.flag = inputs.kafka_home, .recorded = {}, .cache = folders.cache}));
+            find_kafka_home(
+                document.kafka.version,
+                {.flag = inputs.kafka_home, .recorded = previous.kafka, .cache = folders.cache}));
         TRY(const auto java,
             find_java(
-                {.flag = inputs.java_home, .document = document.kafka.jvm.home, .recorded = {}}));
+                {.flag = programs.java_home, .document = document.kafka.jvm.home, .recorded = {}}));
         programs.java_home = java.home;
     }
-    TRY_VOID(check_same(made.record, made.home));
+    files[kInstalledHomes] = homes_text({.kafka = programs.kafka_home, .java = programs.java_home});
+    add_accepted_log_dirs(made);
     // Before the list of nodes is replaced: a broker that is not in it cannot start again.
     TRY_VOID(check_former_brokers(made.home, made.cluster, document));
     TRY_VOID(open_way_to(made.home.parent_path()));
-    TRY_VOID(unpack(files, made.record, made.home));
+    TRY_VOID(make_folders(made.home, kPrivateFolder));
+    // Its owner is the user of every later installation, even if this one fails.
+    if (has_systemd() && ::chown(made.home.c_str(), made.user.id, kSameGroup) != 0) {
+        return std::unexpected(
+            system_error("cannot change the owner of " + made.home.string(), errno));
+    }
+    OwnedFiles calls(made.user.id);
+    TRY_VOID(unpack(files, made.record, made.home, calls));
     programs.archives = made.home / "archives";
     SystemProcesses processes;
     make_machine_archives(made.record, programs, processes);
@@ -216,17 +302,13 @@ Result<Installation> put_in_place(const InstallInputs& inputs) {
     return made;
 }
 
-Result<std::vector<std::string>> give_to_systemd(const Installation& made,
-                                                 const std::string& user) {
-    TRY(const auto units, units_of(made.record, made.services, made.programs, user,
+Result<std::vector<std::string>> give_to_systemd(const Installation& made) {
+    TRY(const auto units, units_of(made.record, made.services, made.programs, made.user.name,
                                    made.document.kafka.storage_dirs));
     std::vector<std::string> names;
     for (const auto& unit : units) {
         TRY_VOID(write_file_durably(std::filesystem::path(kUnits) / unit.name, unit.text));
         names.push_back(unit.name);
-    }
-    if (user != "root") {
-        TRY_VOID(run_tool({"/usr/bin/chown", "-R", user, made.home.string()}));
     }
     if (names.empty()) {
         return names;
@@ -238,21 +320,36 @@ Result<std::vector<std::string>> give_to_systemd(const Installation& made,
     return names;
 }
 
+Result<InstalledMachine> update_nodes(const Installation& made, Processes& processes) {
+    InstalledMachine done{.home = made.home,
+                          .has_part = !made.services.empty(),
+                          .kept_by_systemd = has_systemd(),
+                          .generation = made.generation};
+    TRY(done.ended, end_former_nodes(made.home, made.cluster, made.document, processes));
+    TRY_VOID(end_former_coordinator(made.home, made.record, processes));
+    if (made.generation > 0) {  // nobody confirmed the settings of an earlier release's bundle
+        TRY(done.outdated,
+            deliver_startup_keys(made.record, made.home, made.document, made.programs, processes));
+    }
+    return done;
+}
+
 }  // namespace
 
 Result<InstalledMachine> install_machine(const InstallInputs& inputs) {
     TRY(const auto made, put_in_place(inputs));
     SystemProcesses processes;
-    TRY(auto ended, end_former_nodes(made.home, made.cluster, made.document, processes));
-    TRY_VOID(end_former_coordinator(made.home, made.record, processes));
-    const bool kept = has_systemd();
-    TRY(auto started, kept ? give_to_systemd(made, inputs.user.empty() ? "root" : inputs.user)
-                           : start_services(made.services, made.programs, processes));
-    return InstalledMachine{.home = made.home,
-                            .started = std::move(started),
-                            .ended = std::move(ended),
-                            .has_part = !made.services.empty(),
-                            .kept_by_systemd = kept};
+    auto updated = update_nodes(made, processes);
+    // Also after a failure: new directories and the files of other programs still belong to root.
+    const auto owned = made.user.id == ::geteuid()
+                           ? Result<void>()
+                           : run_tool({"/usr/bin/chown", "-R", made.user.name, made.home.string()});
+    TRY(auto done, std::move(updated));
+    TRY_VOID(owned);
+    TRY(done.started, done.kept_by_systemd
+                          ? give_to_systemd(made)
+                          : start_services(made.services, made.programs, processes));
+    return done;
 }
 
 }  // namespace ballast::cli

@@ -1,19 +1,21 @@
 // Puts an archive of `ballast nodes prepare` onto its machine, and starts what is in it.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <string>
 #include <vector>
 
+#include "common/base/files.hpp"
 #include "coordinator/platform/hosts/machine_services.hpp"
 #include "coordinator/platform/local/processes.hpp"
 
 namespace ballast::cli {
 
 // Writes the files below `home`, the cluster's folder there, 0600; each durable when it returns.
-// Errors: refused (the folder is another machine's or another cluster's), io, invalid.
+// `files` come from files_to_install(). Errors: io.
 Result<void> unpack(const MachineFiles& files, const MachineRecord& record,
-                    const std::filesystem::path& home);
+                    const std::filesystem::path& home, FileCalls& calls = system_files());
 
 // Class-data archives, with which JVMs start a second sooner; where one cannot be made they do
 // without.
@@ -38,20 +40,31 @@ Result<std::vector<std::string>> start_services(const std::vector<MachineService
                                                 const std::filesystem::path& programs,
                                                 Processes& processes);
 
+// Gives the bundle's startup keys (bundle_keys.hpp) to the stopped nodes that lack them, and
+// returns the running nodes that lack them. Errors: refused, io.
+Result<std::vector<std::string>> deliver_startup_keys(const MachineRecord& record,
+                                                      const std::filesystem::path& home,
+                                                      const document::Document& bundle,
+                                                      const std::filesystem::path& programs,
+                                                      Processes& processes);
+
 struct InstallInputs {
     std::filesystem::path archive;
-    std::string user;                  // whom systemd runs the nodes as; empty: root
-    std::filesystem::path kafka_home;  // empty: see find_kafka_home()
-    std::filesystem::path java_home;   // empty: see find_java()
+    std::string user;                  // whom systemd runs the nodes as; empty: as before, or root
+    std::filesystem::path kafka_home;  // empty: as before, or see find_kafka_home()
+    std::filesystem::path java_home;   // empty: as before, or see find_java()
     std::filesystem::path dir;         // of the cluster; empty: below /var/lib/ballast
+    bool replace_ca = false;
 };
 
 struct InstalledMachine {
-    std::filesystem::path home;        // the cluster's folder there
-    std::vector<std::string> started;  // units, or nodes
-    std::vector<std::string> ended;    // nodes that the cluster has no more
-    bool has_part = true;              // in the cluster, from now on
-    bool kept_by_systemd = false;      // else they have to be started again after a boot
+    std::filesystem::path home;             // the cluster's folder there
+    std::vector<std::string> started = {};  // units, or nodes
+    std::vector<std::string> ended = {};    // nodes that the cluster has no more
+    bool has_part = true;                   // in the cluster, from now on
+    bool kept_by_systemd = false;           // else they have to be started again after a boot
+    std::int64_t generation = 0;
+    std::vector<std::string> outdated = {};  // see deliver_startup_keys()
 };
 
 // All of the above. Errors: those; not_found (Java or Kafka).

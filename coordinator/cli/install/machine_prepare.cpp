@@ -2,11 +2,19 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
 #include "common/document/members.hpp"
+#include "common/document/protocol_version.hpp"
 #include "common/kafka/uuid.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/install/journal_copy.hpp"
+#include "coordinator/pki/certificates.hpp"
+#include "coordinator/plan/document_steps.hpp"
+#include "coordinator/platform/hosts/bundle_generation.hpp"
+#include "coordinator/platform/hosts/bundle_keys.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -51,22 +59,151 @@ ClusterFolder folder_of(const PrepareInputs& inputs, const ClusterIndex& index,
     return {canonical_folder(inputs.dir.empty() ? index.default_folder(name) : inputs.dir)};
 }
 
-Result<document::Document> wanted_on_machines(const PrepareInputs& inputs,
-                                              const ClusterIndex& index) {
-    if (inputs.decided) {
-        return *inputs.decided;
+// The configurations from which a set of bundles is made.
+struct BundleSource {
+    ClusterFolder folder;
+    BundleSet last;
+    std::optional<document::Document> current;  // none for a new cluster or a decided change
+    document::Document wanted;                  // what the operator asks for
+    document::Document bundled;                 // the part of it that bundles deliver
+    bool has_run = false;
+    std::string warning;
+};
+
+Result<void> find_current(const PrepareInputs& inputs, BundleSource& source) {
+    auto answer = inputs.in_force ? inputs.in_force(source.folder)
+                                  : fail(ErrorKind::unreachable, "it was not asked");
+    if (answer) {
+        source.current = *std::move(answer);
+        source.has_run = true;
+        return {};
     }
-    TRY(const auto file, open_document(inputs.document));
-    const std::string name = !inputs.name.empty()    ? inputs.name
-                             : !file.cluster.empty() ? file.cluster
-                                                     : "demo";
+    TRY(source.current, read_cluster_document(source.folder));
+    source.warning = fmt::format(
+        "the coordinator did not report the configuration in force ({}). New nodes, and a "
+        "coordinator on a new host, will start with {}, which lacks any change that was applied "
+        "since it was written",
+        answer.error().message,
+        source.has_run || inputs.document.empty() ? source.folder.document().string()
+                                                  : shown_name(inputs.document));
+    return {};
+}
+
+// What a cluster that is there by now may not lose; brokers only where `check_empty` says so.
+Result<void> check_change(const document::Document& present, const document::Document& wanted,
+                          const decltype(PrepareInputs::check_empty)& check_empty) {
+    auto forbidden = document::forbidden_changes(present, wanted);
+    std::erase_if(forbidden, [&](const document::Problem& problem) {
+        return check_empty && problem.key == "kafka.replicas";
+    });
+    return forbidden.empty() ? Result<void>()
+                             : fail(ErrorKind::refused, document::to_lines(forbidden));
+}
+
+Result<void> read_wanted_file(const PrepareInputs& inputs, const DocumentFile& file,
+                              const std::string& name, BundleSource& source) {
+    const auto& present = source.current;
     // What an existing cluster has accepted keeps its meaning. No file continues a migration.
-    const auto present = read_cluster_document(folder_of(inputs, index, name));
     TRY(auto reading,
         read_document(file, present && !is_migrating(*present) ? &*present : nullptr));
-    reading.document.name = name;
-    reading.document.kafka.removed.clear();
-    return std::move(reading.document);
+    auto& wanted = source.wanted = std::move(reading.document);
+    wanted.name = name;
+    wanted.kafka.removed.clear();
+    if (present) {
+        wanted = with_replicas(wanted, Role::kafka, wanted.kafka.replicas, present->kafka.removed);
+        TRY_VOID(check_change(*present, wanted, inputs.check_empty));
+    }
+    // Until a cluster is known to have run, the file may still correct its first configuration.
+    if (!present || !source.has_run) {
+        source.bundled = wanted;
+        return {};
+    }
+    // This is how `ballast apply` reads the file.
+    wanted = coordinator::at_rest(*present, with_protocol_kept(*present, wanted));
+    TRY(source.bundled, with_bundle_keys(*present, wanted));
+    source.bundled.kafka.racks = present->kafka.racks;  // only the hosts file changes them here
+    return {};
+}
+
+Result<BundleSource> find_bundle_source(const PrepareInputs& inputs, const ClusterIndex& index) {
+    std::optional<DocumentFile> file;
+    if (!inputs.decided && !inputs.document.empty()) {
+        TRY(file, open_document(inputs.document));
+    }
+    const std::string name = inputs.decided                   ? inputs.decided->name
+                             : !inputs.name.empty()           ? inputs.name
+                             : file && !file->cluster.empty() ? file->cluster
+                                                              : "demo";
+    BundleSource source;
+    source.folder = folder_of(inputs, index, name);
+    TRY(const bool is_there, has_machines(source.folder));
+    TRY(source.last, read_bundle_set(source.folder.root));
+    source.has_run = source.last.has_run || inputs.decided.has_value();
+    if (inputs.decided) {
+        source.wanted = source.bundled = *inputs.decided;
+        return source;
+    }
+    if (is_there || !file) {
+        TRY_VOID(find_current(inputs, source));
+    }
+    if (file) {
+        TRY_VOID(read_wanted_file(inputs, *file, name, source));
+    } else {
+        source.wanted = source.bundled = *source.current;
+    }
+    return source;
+}
+
+Result<BundleSet> next_bundle_set(const BundleSource& source, std::int64_t named,
+                                  bool moves_coordinator) {
+    constexpr std::size_t kIdBytes = 8;
+    const auto& last = source.last;
+    if (named != 0 && named <= last.generation) {
+        return fail(ErrorKind::refused,
+                    fmt::format("{} has already created generation {}: give --generation a higher "
+                                "number, or omit it",
+                                source.folder.root.string(), last.generation));
+    }
+    const auto generation = named != 0 ? named : last.generation + 1;
+    return BundleSet{.generation = generation,
+                     .id = random_hex(kIdBytes),
+                     .coordinator_since = moves_coordinator ? generation : last.coordinator_since,
+                     .has_run = source.has_run};
+}
+
+// Brokers need the names of a new TLS listener in their certificates before it is applied.
+Result<void> certify_wanted_listeners(const BundleSource& source, const ClusterNodes& cluster) {
+    auto both = source.bundled;
+    const auto& wanted = source.wanted.kafka.listeners;
+    both.kafka.listeners.insert(both.kafka.listeners.end(), wanted.begin(), wanted.end());
+    const auto nodes = node_identities(cluster);
+    auto names = names_for_clients(both, nodes);
+    for (auto& [node, hosts] : names) {
+        std::ranges::sort(hosts);
+        hosts.erase(std::ranges::unique(hosts).begin(), hosts.end());
+    }
+    TRY_VOID(ensure_certificates(source.folder, cluster.cluster, nodes, SystemClock().wall(),
+                                 system_files(), cluster.coordinator, names));
+    return {};
+}
+
+// Asks what has to be asked about an existing cluster, and lists the differences.
+Result<void> review_bundles(const PrepareInputs& inputs, const BundleSource& source,
+                            PreparedMachines& made) {
+    const auto& current = *source.current;
+    const auto& bundled = made.layout.document;
+    if (inputs.confirm) {
+        TRY_VOID(inputs.confirm(coordinator::compare_documents(current, bundled, {})));
+    }
+    made.delivered = document::differences(current, bundled);
+    auto wanted = source.wanted;
+    if (wanted.kafka.racks.empty() || inputs.document.empty()) {
+        wanted.kafka.racks = bundled.kafka.racks;
+    }
+    made.pending = document::differences(bundled, wanted);
+    return inputs.check_empty && bundled.kafka.replicas < current.kafka.replicas
+               ? inputs.check_empty(source.folder, bundled)
+               : Result<void>();
 }
 
 // None of a new cluster. The coordinator's folder is written last: without it no archive has left.
@@ -98,6 +235,11 @@ Result<void> add_quorum(const ClusterNodes& before, const std::string& running_i
     }
 
     cluster.cluster_id = before.cluster_id.empty() ? running_id : before.cluster_id;
+    if (cluster.cluster_id.empty()) {
+        return fail(ErrorKind::refused,
+                    "this cluster directory predates the cluster's KRaft migration: import the "
+                    "newest operator bundle with `ballast context add`, then try again");
+    }
     cluster.voting_brokers = before.voting_brokers;
     if (cluster.voting_brokers > document.kafka.replicas) {
         return fail(ErrorKind::refused,
@@ -106,22 +248,6 @@ Result<void> add_quorum(const ClusterNodes& before, const std::string& running_i
                                 cluster.voting_brokers));
     }
     return {};
-}
-
-// What a cluster that is there by now may not lose; brokers only where `check_empty` says so.
-Result<void> check_change(const ClusterFolder& folder, const document::Document& wanted,
-                          const decltype(PrepareInputs::check_empty)& check_empty) {
-    TRY(const auto present, read_cluster_document(folder));
-    auto forbidden = document::forbidden_changes(present, wanted);
-    std::erase_if(forbidden, [&](const document::Problem& problem) {
-        return check_empty && problem.key == "kafka.replicas";
-    });
-    if (!forbidden.empty()) {
-        return fail(ErrorKind::refused, document::to_lines(forbidden));
-    }
-    return check_empty && wanted.kafka.replicas < present.kafka.replicas
-               ? check_empty(folder, wanted)
-               : Result<void>();
 }
 
 // Machines that the cluster had until now get an archive, too: it ends there what runs.
@@ -141,22 +267,22 @@ void add_former_machines(const ClusterFolder& folder, MachineLayout& layout) {
 Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     TRY(const auto folders, user_folders());
     ClusterIndex index(folders.data);
-    TRY(auto document, wanted_on_machines(inputs, index));
+    TRY(const auto source, find_bundle_source(inputs, index));
     TRY(const auto hosts, read_hosts(inputs));
-    const auto name = document.name;
-    const auto folder = folder_of(inputs, index, name);
-    TRY(const bool is_there, has_machines(folder));
-    const bool is_new_wish = is_there && !inputs.decided;
-    if (is_new_wish) {
-        TRY(const auto present, read_cluster_document(folder));
-        document =
-            with_replicas(document, Role::kafka, document.kafka.replicas, present.kafka.removed);
-    }
+    const auto& name = source.bundled.name;
+    const auto& folder = source.folder;
+    PreparedMachines made{
+        .folder = folder, .layout = {}, .archives = {}, .warning = source.warning};
+    auto& layout = made.layout;
     TRY(const auto before, placed_nodes(folder));
-    TRY(auto layout, lay_out(document, hosts.machines, before));
+    TRY(layout, lay_out(source.bundled, hosts.machines, before));
     TRY_VOID(add_quorum(before, inputs.cluster_id, layout));
-    if (is_new_wish) {
-        TRY_VOID(check_change(folder, layout.document, inputs.check_empty));
+    TRY(const auto set,
+        next_bundle_set(source, inputs.generation,
+                        !before.nodes.empty() && before.coordinator != layout.cluster.coordinator));
+    made.generation = set.generation;
+    if (source.current) {
+        TRY_VOID(review_bundles(inputs, source, made));
     }
     TRY_VOID(make_folders(folder.root, kPrivateFolder));
     add_former_machines(folder, layout);
@@ -166,11 +292,12 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     // First: from here on `up` and `down` keep away.
     TRY([[maybe_unused]] const bool kept,
         update_file_durably(folder.hosts(), hosts.text, kPrivateFile));
+    TRY_VOID(write_file_durably(folder.root / kBundleFile, to_json(set), kPrivateFile));
     TRY_VOID(write_placed_cluster(folder, layout.document, layout.cluster));
     TRY_VOID(make_credentials(folder, layout.cluster));
+    TRY_VOID(certify_wanted_listeners(source, layout.cluster));
     TRY_VOID(index.add({name, folder.root}));
 
-    PreparedMachines made{.folder = folder, .layout = std::move(layout), .archives = {}};
     const auto output = inputs.output.empty() ? std::filesystem::path(".") : inputs.output;
     TRY_VOID(make_folders(output, kPrivateFolder));
     const auto write = [&](const std::string& whose,

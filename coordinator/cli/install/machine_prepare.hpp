@@ -1,18 +1,20 @@
 // Makes what the machines of a cluster need, where its authority is and its operator sits.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <string>
 #include <vector>
 
 #include <optional>
+#include "coordinator/plan/document_change.hpp"
 #include "coordinator/platform/hosts/machine_files.hpp"
 
 namespace ballast::cli {
 
 struct PrepareInputs {
-    std::filesystem::path document;
+    std::filesystem::path document;  // empty: the cluster configuration stays as it is
     std::filesystem::path hosts;
     std::filesystem::path output;  // for the archives; empty: here
     std::string name;              // of the cluster; empty: the document's, else demo
@@ -25,12 +27,21 @@ struct PrepareInputs {
     std::string cluster_id = {};  // of a cluster that runs
     // Whether the brokers that it has not hold no partition, so that they may go. Errors: refused.
     std::function<Result<void>(const ClusterFolder&, const document::Document&)> check_empty = {};
+    // Asks the coordinator of an existing cluster for the configuration in force.
+    std::function<Result<document::Document>(const ClusterFolder&)> in_force = {};
+    // Confirms what the bundles change in that configuration. Errors: refused.
+    std::function<Result<void>(const ballast::coordinator::DocumentChange&)> confirm = {};
+    std::int64_t generation = 0;  // 0: the next one
 };
 
 struct PreparedMachines {
     ClusterFolder folder;
     MachineLayout layout;                         // also with machines that have no part any more
     std::vector<std::filesystem::path> archives;  // the operator's last
+    std::int64_t generation = 0;
+    std::vector<std::string> delivered = {};  // the differences that the bundles carry
+    std::vector<std::string> pending = {};    // the differences that need `ballast apply`
+    std::string warning = {};                 // set if the coordinator did not answer
 };
 
 // Keeps all keys that are there. Errors: invalid (a file, with its lines), refused (a cluster of

@@ -8,6 +8,7 @@
 #include "common/document/members.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/cli/topics/topic_access.hpp"
 
 namespace ballast::cli {
@@ -45,7 +46,7 @@ std::string archive_table(const PreparedMachines& made, const Terminal& terminal
         }
         table.add({{machine}, {names.empty() ? "(none)" : names}, {bundle_name(made, machine)}});
     }
-    return table.render(terminal);
+    return table.render(terminal) + fmt::format("bundle generation: {}\n", made.generation);
 }
 
 Json::Value bundles_result(const PreparedMachines& made) {
@@ -53,6 +54,9 @@ Json::Value bundles_result(const PreparedMachines& made) {
     Json::Value out;
     out["name"] = made.layout.cluster.cluster;
     out["coordinator_host"] = made.layout.coordinator;
+    out["generation"] = Json::Int64{made.generation};
+    out["changes"] = json_names(made.delivered);
+    out["needs_apply"] = json_names(made.pending);
     out["operator_bundle"] = operator_bundle.string();
     for (const auto& [host, nodes] : made.layout.nodes) {
         auto& entry = out["hosts"].append(Json::objectValue);
@@ -64,7 +68,7 @@ Json::Value bundles_result(const PreparedMachines& made) {
 }
 
 Result<void> release_brokers(const ClusterFolder& folder, const document::Document& after) {
-    constexpr std::size_t kNamed = 5;
+    constexpr std::size_t kListed = 5;
     auto client = open_topic_client({.name = {}, .dir = folder.root});
     if (!client) {
         return std::unexpected(client.error());
@@ -73,11 +77,11 @@ Result<void> release_brokers(const ClusterFolder& folder, const document::Docume
     auto names = partitions_outside(ids_of(after, Role::kafka), topics);
     if (!names.empty()) {
         const auto count = names.size();
-        names.resize(std::min(count, kNamed));
+        names.resize(std::min(count, kListed));
         return fail(ErrorKind::refused,
                     fmt::format("the brokers to be removed still hold {} partition(s): {}{}; run "
                                 "`ballast scale kafka {}`, which reassigns them first",
-                                count, join(names, ", "), count > kNamed ? " ..." : "",
+                                count, join(names, ", "), count > kListed ? " ..." : "",
                                 after.kafka.replicas));
     }
     return std::ranges::find(topics, kafka::kCanaryTopic, &kafka::Topic::name) != topics.end()

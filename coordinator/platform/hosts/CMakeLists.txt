@@ -1,4 +1,4 @@
 ballast_library(platform_hosts IO
-  SOURCES hosts_file.cpp machine_files.cpp machine_layout.cpp machine_services.cpp machine_units.cpp
-    node_unit.cpp
+  SOURCES bundle_generation.cpp bundle_keys.cpp hosts_file.cpp machine_files.cpp machine_layout.cpp
+    machine_services.cpp machine_units.cpp node_unit.cpp
   DEPS ballast_coordinator_platform)

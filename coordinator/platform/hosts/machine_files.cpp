@@ -13,6 +13,7 @@
 #include "common/base/json.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/state/archive_writer.hpp"
 
 namespace ballast {
@@ -53,9 +54,11 @@ std::string to_json_text(const MachineRecord& record) {
     return to_json(root, true) + "\n";
 }
 
-MachineFiles common_files(const MachineLayout& layout) {
-    return {{"cluster.yaml", document::to_yaml(layout.document)},
-            {"nodes.json", to_json(layout.cluster)}};
+Result<MachineFiles> common_files(const ClusterFolder& folder, const MachineLayout& layout) {
+    TRY(const auto set, read_bundle_set(folder.root));
+    return MachineFiles{{"cluster.yaml", document::to_yaml(layout.document)},
+                        {"nodes.json", to_json(layout.cluster)},
+                        {kBundleFile, to_json(set)}};
 }
 
 // "demo/keys/kafka-0/node.key" -> "keys/kafka-0/node.key"; empty where it would lead elsewhere.
@@ -77,8 +80,10 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
                                .machine = machine,
                                .nodes = layout.nodes.at(machine),
                                .coordinator = machine == layout.coordinator};
-    auto files = common_files(layout);
+    TRY(auto files, common_files(folder, layout));
     files[kRecord] = to_json_text(record);
+    // It identifies the cluster even in the bundle of a host that has no node any more.
+    TRY_VOID(add_file(files, "ca.crt", folder.ca_certificate()));
     for (const auto& name : record.nodes) {
         const auto prefix = fmt::format("keys/{}/", name);
         TRY_VOID(
@@ -101,7 +106,7 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
 }
 
 Result<MachineFiles> files_of_operator(const ClusterFolder& folder, const MachineLayout& layout) {
-    auto files = common_files(layout);
+    TRY(auto files, common_files(folder, layout));
     TRY_VOID(add_file(files, folder.hosts().filename(), folder.hosts()));
     TRY_VOID(add_all(files, "pki/", folder.pki(), {"ca.crt", "operator.crt", "operator.key"}));
     TRY_VOID(

@@ -1,3 +1,4 @@
 ballast_test(cli_machines_test
-  SOURCES hosts_file_test.cpp machine_departures_test.cpp machine_files_test.cpp machine_layout_test.cpp machine_install_test.cpp
+  SOURCES bundle_keys_test.cpp host_bundles_test.cpp
+    hosts_file_test.cpp machine_departures_test.cpp machine_files_test.cpp machine_layout_test.cpp machine_install_test.cpp
   DEPS ballast_cli)

@@ -25,6 +25,28 @@ std::vector<MachineService> services() {
                         .archives = {}});
 }
 
+// Keeps the configuration that `ballast-agent accept` would get.
+struct RecordingAgent final : Processes {
+    InitFact::State state = InitFact::State::none;
+    std::string accepted;
+
+    std::vector<Result<ToolOutcome>> run(const std::vector<ToolCommand>& commands,
+                                         const std::function<bool()>& /*broken_off*/) override {
+        accepted = read_file(commands.front().argv.back()).value();
+        return {ToolOutcome{}};
+    }
+    Result<ProcessIdentity> start_detached(const std::vector<std::string>& /*argv*/,
+                                           const std::filesystem::path& /*log*/) override {
+        return {};
+    }
+    std::optional<int> ended(const ProcessIdentity& /*process*/) override { return {}; }
+    Result<void> terminate(const ProcessIdentity& /*process*/) override { return {}; }
+    InitFact find_init(const NodeFolder& /*folder*/) override {
+        return {.state = state, .process = {}};
+    }
+    std::optional<Orphan> find_jvm(const NodeFolder& /*folder*/) override { return {}; }
+};
+
 TEST(MachineInstall, GivesEachNodeAUnitThatJoinsBeforeItStarts) {
     const auto units =
         units_of(kRecord, services(), "/usr/lib/ballast/bin", "kafka", {"data", "/mnt/disk 2"});
@@ -55,33 +77,28 @@ TEST(MachineInstall, TellsAgentsThatRunWhereTheCoordinatorIs) {
         << "a node that never ran joins at its first start";
 }
 
-TEST(MachineInstall, PutsNoMachineOverAnother) {
+TEST(MachineInstall, GivesStartupKeysOnlyToStoppedNodes) {
     const TemporaryFolder home;
-    const auto files = [](const char* machine) {
-        return MachineFiles{{"machine.json", std::string(R"({"cluster":"demo","machine":")") +
-                                                 machine + R"(","nodes":[]})"},
-                            {"keys/kafka-0/node.key", machine}};
+    const auto node = ClusterFolder{home.path()}.node("kafka-0");
+    document::Document bundle;
+    ASSERT_TRUE(make_folders(node.state()));
+    ASSERT_TRUE(write_file_durably(node.accepted(), to_yaml(bundle)));
+    RecordingAgent agent;
+    const auto deliver = [&] {
+        return deliver_startup_keys(kRecord, home.path(), bundle, "/bin", agent).value();
     };
-    const auto install = [&](const char* machine) {
-        return unpack(files(machine), record_in(files(machine)).value(), home.path());
-    };
-    ASSERT_TRUE(install("a"));
-    EXPECT_TRUE(install("a")) << "a newer archive of the same machine";
-    const auto refused = install("b");
-    ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().kind, ErrorKind::refused);
-    EXPECT_EQ(read_file(home.path() / "keys/kafka-0/node.key").value(), "a");
-}
+    bundle.kafka.config["num.io.threads"] = "16";
+    EXPECT_TRUE(deliver().empty());
+    EXPECT_EQ(agent.accepted, "");
 
-TEST(MachineInstall, OfTheSameArchiveAgainKeepsTheDocumentInForce) {
-    const test::TemporaryFolder home;
-    const auto document = home.path() / "cluster.yaml";
-    ASSERT_TRUE(unpack({{"cluster.yaml", "first"}}, kRecord, home.path()));
-    ASSERT_TRUE(write_file_durably(document, "applied since"));
-    ASSERT_TRUE(unpack({{"cluster.yaml", "first"}}, kRecord, home.path()));
-    EXPECT_EQ(read_file(document), "applied since");
-    ASSERT_TRUE(unpack({{"cluster.yaml", "second"}}, kRecord, home.path()));
-    EXPECT_EQ(read_file(document), "second");
+    bundle.logging.format = "json";
+    agent.state = InitFact::State::alive;
+    EXPECT_EQ(deliver(), std::vector<std::string>{"kafka-0"});
+    EXPECT_EQ(agent.accepted, "");
+
+    agent.state = InitFact::State::none;
+    EXPECT_TRUE(deliver().empty());
+    EXPECT_THAT(agent.accepted, AllOf(HasSubstr("json"), Not(HasSubstr("num.io.threads"))));
 }
 
 }  // namespace

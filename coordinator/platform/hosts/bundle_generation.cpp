@@ -1,0 +1,78 @@
+#include "coordinator/platform/hosts/bundle_generation.hpp"
+
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+
+namespace ballast {
+
+std::string to_json(const BundleSet& set) {
+    Json::Value root;
+    root["generation"] = Json::Int64{set.generation};
+    root["id"] = set.id;
+    root["coordinator_since"] = Json::Int64{set.coordinator_since};
+    root["has_run"] = set.has_run;
+    return to_json(root, true) + "\n";
+}
+
+Result<BundleSet> parse_bundle_set(std::string_view text) {
+    TRY(const auto root, parse_json(text));
+    const JsonView view(root);
+    BundleSet set;
+    TRY(set.generation, view.integer("generation"));
+    TRY(set.id, view.string("id"));
+    TRY(set.coordinator_since, view.integer_or("coordinator_since", 0));
+    TRY(set.has_run, view.boolean_or("has_run", false));
+    if (set.generation < 0 || set.generation > 2 * kMaxGeneration) {
+        return fail(ErrorKind::invalid, "the generation is out of range");
+    }
+    return set;
+}
+
+Result<BundleSet> read_bundle_set(const std::filesystem::path& directory) {
+    const auto file = directory / kBundleFile;
+    const auto text = read_file(file);
+    if (!text) {
+        return text.error().kind == ErrorKind::not_found ? Result<BundleSet>()
+                                                         : std::unexpected(text.error());
+    }
+    const auto set = parse_bundle_set(*text);
+    return set ? set : std::unexpected(in_context(set.error(), file.string()));
+}
+
+Result<void> check_not_older(const BundleSet& offered, const BundleSet& installed) {
+    if (offered.generation > installed.generation ||
+        (offered.generation == installed.generation && offered.id == installed.id)) {
+        return {};
+    }
+    const auto why = offered.generation == 0
+                         ? std::string("comes from an earlier release and has no generation")
+                     : offered.generation < installed.generation
+                         ? fmt::format("has the older generation {}", offered.generation)
+                         : std::string(
+                               "has that generation too, but another copy of the cluster directory "
+                               "created it");
+    return fail(
+        ErrorKind::refused,
+        fmt::format("nothing was changed: this host has bundle generation {}, and this bundle {}. "
+                    "Install the newest bundle, or create one with `ballast nodes prepare`. If "
+                    "this is the newest one, the cluster directory that created it is out of "
+                    "date: import the newest operator bundle there with `ballast context add`, or "
+                    "check its hosts file and run `ballast nodes prepare` with `--generation {}`",
+                    installed.generation, why, installed.generation + 1));
+}
+
+bool share_certificate(std::string_view one, std::string_view other) {
+    constexpr std::string_view kBegin = "-----BEGIN CERTIFICATE-----";
+    for (auto begin = one.find(kBegin); begin != std::string_view::npos;
+         begin = one.find(kBegin, begin + 1)) {
+        if (other.contains(one.substr(begin, one.find("-----END", begin) - begin))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+}  // namespace ballast
