@@ -103,7 +103,7 @@ Coordinator::Coordinator(Inputs inputs)
               }),
       metrics_(in_.version),
       api_{.view = [this] { return view(); },
-           .catch_up = [this] { return keeper_.catch_up(kCatchUp); },
+           .catch_up = [this] { return catch_up(); },
            .clock = clock_,
            .access = access_,
            .events = events_,
@@ -345,6 +345,11 @@ net::awaitable<Result<std::vector<SettingVerdict>>> Coordinator::judge_settings_
     co_return co_await judge_settings(
         {.agent = *keeper_.agent(broker->name), .broker = id, .limit = kSettings},
         std::move(wanted), settings_.replaceable());
+}
+
+net::awaitable<void> Coordinator::catch_up() {
+    co_await keeper_.catch_up(kCatchUp);
+    co_await settings_.catch_up_on_strays();
 }
 
 // No copy: handlers await nothing while they use it.

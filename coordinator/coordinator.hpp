@@ -72,6 +72,7 @@ class Coordinator {
     RunnerParts runner_parts();
     UpkeepParts upkeep_parts(NoticesOf task);
     void set_notices(NoticesOf task, std::vector<Notice> notices);
+    boost::asio::awaitable<void> catch_up();
     std::shared_ptr<const ClusterView> view();
     const NodeView* serving_broker();
     boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>

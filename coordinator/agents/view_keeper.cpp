@@ -235,6 +235,10 @@ void ViewKeeper::set_notices(std::vector<Notice> notices) {
     state_->view.notices = std::move(notices);
 }
 
+void ViewKeeper::set_strays(Strays strays) {
+    state_->view.strays = std::move(strays);
+}
+
 agent_api::Agent* ViewKeeper::agent(std::string_view node) {
     const auto found = std::ranges::find(state_->nodes, node, &WatchedNode::name);
     return found == state_->nodes.end() ? nullptr : found->agent.get();

@@ -55,6 +55,7 @@ class ViewKeeper {
     const ClusterView& view();
     // In place of those before.
     void set_notices(std::vector<Notice> notices);
+    void set_strays(Strays strays);
     // Null: there is no such node. Lives as long as this.
     agent_api::Agent* agent(std::string_view node);
 

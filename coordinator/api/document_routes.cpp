@@ -9,14 +9,17 @@
 #include "common/document/protocol_version.hpp"
 #include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
+#include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/version_change.hpp"
 #include "coordinator/operations/next_document.hpp"
+#include "coordinator/plan/change_gate.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/plan/document_steps.hpp"
+#include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/plan/upgrade_notes.hpp"
 
 namespace ballast::coordinator {
@@ -86,12 +89,28 @@ Json::Value change_answer(const DocumentChange& change, const Document& from, co
     return out;
 }
 
+// Adds the dynamic settings that an unfinished change has left, unless `wanted` replaces them
+// anyway.
+Document with_stray_settings(Document present, const Document& wanted, const ClusterView& view) {
+    auto left = view.strays.settings;
+    for (const auto& setting : changed_settings(present, wanted)) {
+        left.erase(as_kafka_takes_it(setting).name);
+    }
+    for (const auto& [name, value] : left) {
+        present.kafka.config[name] = value;
+    }
+    return present;
+}
+
 // Kafka is asked which settings brokers take while they run; where it does not answer, all restart.
 net::awaitable<DocumentChange> change_to(ApiParts& parts, Document from, Document to) {
     const bool finalized =
         from.kafka.version == to.kafka.version || co_await is_upgrade_finalized(parts, to);
-    const auto view = parts.view();
-    auto change = compare_documents(from, to, view ? *view : ClusterView{}, finalized);
+    co_await parts.catch_up();
+    const auto view = parts.view() ? parts.view() : std::make_shared<const ClusterView>();
+    from = with_stray_settings(std::move(from), to, *view);
+    auto change = compare_documents(from, to, *view, finalized);
+    add_strays(change, to, *view);
     const auto settings = changed_settings(from, to);
     if (!settings.empty() && parts.judge_settings) {
         if (const auto verdicts = co_await parts.judge_settings(settings)) {
@@ -232,18 +251,15 @@ net::awaitable<std::expected<OperationRequest, Response>> settle_document(ApiPar
         co_return std::unexpected(http::error_response(
             {ErrorKind::refused, "the cluster already uses this configuration", "NOTHING_TO_DO"}));
     }
-    if (change.may_lose() && !work.document.accepts_loss) {
-        co_return std::unexpected(http::error_response(
-            {ErrorKind::refused,
-             "this change can cause records to be lost; set /accept_loss to true to confirm it",
-             "MAY_LOSE_RECORDS"}));
-    }
-    if (change.is_less_secure() && !work.document.accepts_less_security) {
-        co_return std::unexpected(
-            http::error_response({ErrorKind::refused,
-                                  "this change weakens security by allowing access that is denied "
-                                  "now; set /accept_less_security to true to confirm it",
-                                  "LESS_SECURITY"}));
+    if (auto confirmed =
+            check_confirmed(change, {.loss = work.document.accepts_loss,
+                                     .less_security = work.document.accepts_less_security});
+        !confirmed) {
+        auto error = std::move(confirmed).error();
+        error.message += error.code == kMayLoseRecords
+                             ? "; set /accept_loss to true to confirm it"
+                             : "; set /accept_less_security to true to confirm it";
+        co_return std::unexpected(http::error_response(error));
     }
     if (!change.settings.empty()) {
         constexpr std::chrono::seconds kTaken{30};

@@ -159,6 +159,15 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     return request;
 }
 
+Result<Confirmations> read_rollback_request(const Json::Value& root) {
+    const JsonView view(root);
+    TRY_VOID(view.only({"accept_loss", "accept_less_security"}));
+    Confirmations given;
+    TRY(given.loss, view.boolean_or("accept_loss", false));
+    TRY(given.less_security, view.boolean_or("accept_less_security", false));
+    return given;
+}
+
 template <class Read>
 auto parse(std::string_view body, Read read)
     -> std::expected<typename std::invoke_result_t<Read, const Json::Value&>::value_type,
@@ -191,6 +200,10 @@ std::expected<RollOptions, http::Response> parse_plan_request(std::string_view b
 
 std::expected<OperationRequest, http::Response> parse_operation_request(std::string_view body) {
     return parse(body, read_operation_request);
+}
+
+std::expected<Confirmations, http::Response> parse_rollback_request(std::string_view body) {
+    return parse(trim(body).empty() ? std::string_view("{}") : body, read_rollback_request);
 }
 
 }  // namespace ballast::coordinator

@@ -1,4 +1,4 @@
-// The bodies of POST /v1/plan and POST /v1/operations.
+// The bodies of POST /v1/plan, POST /v1/operations and POST /v1/operations/ID/rollback.
 #pragma once
 
 #include <json/forwards.h>
@@ -10,6 +10,7 @@
 
 #include "common/http/message.hpp"
 #include "coordinator/operations/operation_book.hpp"
+#include "coordinator/plan/change_gate.hpp"
 
 namespace ballast::coordinator {
 
@@ -17,6 +18,8 @@ namespace ballast::coordinator {
 std::expected<RollOptions, http::Response> parse_plan_request(std::string_view body);
 // Who asks and with which key is not in the body.
 std::expected<OperationRequest, http::Response> parse_operation_request(std::string_view body);
+// The body of a rollback, which may be empty.
+std::expected<Confirmations, http::Response> parse_rollback_request(std::string_view body);
 
 // Its member `against`: the revision that a document was made against; 0 where it names none.
 Result<int> read_against(const Json::Value& root);

@@ -134,6 +134,10 @@ net::awaitable<Response> show_inventory(ApiParts& parts, Request request) {
 
 // Only while nothing was applied since: a person decides what else shall go.
 net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
+    const auto confirmed = parse_rollback_request(request.body);
+    if (!confirmed) {
+        co_return confirmed.error();
+    }
     const auto& id = request.parameters["id"];
     const auto* const operation = parts.operations.book().find(id);
     if (operation == nullptr) {
@@ -151,19 +155,21 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
                                         id + " did not change the cluster configuration",
                                         "NOTHING_TO_DO"});
     }
+    const auto state = operation->state;
     const auto present = co_await parts.document();
     if (!present) {
         co_return http::error_response(present.error());
     }
-    if (!is_over(operation->state)) {
+    if (!is_over(state)) {
         co_return http::error_response(
             {ErrorKind::refused,
              fmt::format("{0} is still in progress; run `ballast operations cancel {0}` first", id),
              "OPERATION_ACTIVE"});
     }
-    // One that was cancelled on its way may have come to a document in between.
-    if (document::revision(*present) != change.revision &&
-        document::to_yaml(*present) != change.reached) {
+    // One that was cancelled on its way may have come to a document in between, or to none.
+    const auto text = document::to_yaml(*present);
+    if (document::revision(*present) != change.revision && text != change.reached &&
+        (state != OperationState::cancelled || text != change.before)) {
         co_return http::error_response(
             {ErrorKind::refused,
              fmt::format("the current cluster configuration is not the one that {} applied; run "
@@ -174,8 +180,8 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
     OperationRequest wanted;
     wanted.work.kind = OperationKind::apply;
     wanted.work.document.text = change.before;
-    wanted.work.document.accepts_loss = true;  // it was so before
-    wanted.work.document.accepts_less_security = true;
+    wanted.work.document.accepts_loss = confirmed->loss;
+    wanted.work.document.accepts_less_security = confirmed->less_security;
     wanted.reason = "rollback of " + id;
     wanted.by = request.peer.name;
     co_return co_await begin_and_answer(parts, std::move(wanted), Asker::cluster);
@@ -285,6 +291,7 @@ ApiOperation rollback_row(ApiParts& parts) {
         parts, "POST", "/v1/operations/{id}/rollback", roll_back, "rollBackOperation",
         "Starts an operation that restores the cluster configuration from before this operation",
         "Operation");
+    operation.body = "RollbackRequest";
     operation.status = 201;
     return operation;
 }

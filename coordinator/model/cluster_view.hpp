@@ -12,6 +12,7 @@
 #include "common/cluster/metadata_from.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/model/partition_table.hpp"
+#include "coordinator/model/strays.hpp"
 
 namespace ballast::coordinator {
 
@@ -144,6 +145,7 @@ struct ClusterView {
     std::chrono::milliseconds fresh{5000};
     // The same for Kafka's metadata: those of a large cluster are taken less often.
     std::chrono::milliseconds metadata_fresh{5000};
+    Strays strays = {};  // Read its nodes with running_strays().
 };
 
 }  // namespace ballast::coordinator

@@ -8,6 +8,7 @@
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/plan/document_steps.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/stray_rules.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -85,10 +86,19 @@ std::vector<DocumentStep> plan_documents(const document::Document& present,
         from = &next.document;
     }
     auto strays = find_strays(view, book, document::revision(present));
+    const bool is_stepwise = change_in_steps(present, way.front().document);
+    for (const auto& stray : running_strays(view)) {
+        const bool goes_back = is_stepwise && stray.runs && change_in_steps(*stray.runs, present);
+        auto& names = goes_back ? strays : steps.front().nodes;
+        if (stray.revision != steps.front().revision &&
+            std::ranges::count(names, stray.name) == 0) {
+            names.push_back(stray.name);
+        }
+    }
     std::erase_if(strays, [&](const std::string& name) {
         return find_node(view, name)->config_revision == steps.front().revision;
     });
-    if (!strays.empty() && change_in_steps(present, way.front().document)) {
+    if (!strays.empty() && is_stepwise) {
         steps.insert(steps.begin(), make_step(present, "roll back the unfinished earlier change",
                                               std::move(strays)));
     }

@@ -10,6 +10,7 @@
 #include "coordinator/plan/disk_plan.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/move_checks.hpp"
+#include "coordinator/plan/stray_rules.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -51,6 +52,8 @@ class Maker {
         }
         look_at_leavers();
         std::ranges::move(check_leaders(view_.kafka, plan_.moves, options_.exclude),
+                          std::back_inserter(plan_.refused));
+        std::ranges::move(check_stray_targets(view_, plan_.moves),
                           std::back_inserter(plan_.refused));
         keep_the_largest();
         plan_.warnings = warn_of_fewer_replicas(view_.kafka, plan_.moves);

@@ -15,6 +15,7 @@
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/node_rule.hpp"
 #include "coordinator/plan/roll_plan.hpp"
+#include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/plan/trouble.hpp"
 
 namespace ballast::coordinator {
@@ -348,6 +349,7 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
     add_partitions(view, found);
     std::ranges::move(find_unevenness(view), std::back_inserter(found));
     std::ranges::move(find_disk_troubles(view), std::back_inserter(found));
+    std::ranges::move(stray_findings(view), std::back_inserter(found));
     for (const auto& node : view.nodes) {
         add_node(view, node, planned.contains(node), found);
     }

@@ -6,6 +6,8 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <iterator>
+#include <ranges>
+#include <set>
 
 #include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
@@ -57,10 +59,28 @@ std::string SettingsKeeper::operation_state() const {
     return all.empty() ? "" : fmt::format("{} {}", all.back().id, is_over(all.back().state));
 }
 
+bool SettingsKeeper::is_changing_document() const {
+    const auto* const active = book_.active();
+    return active != nullptr && !active->work.document.revision.empty() && acts(active->state);
+}
+
+// The published strays are out of date once this has changed.
+std::string SettingsKeeper::stray_basis() const {
+    auto text = operation_state();
+    if (!is_changing_document()) {
+        const auto& view = parts_.views.view();
+        text += view.kafka.taken ? " with metadata" : " without metadata";
+        for (const auto& node : view.nodes) {
+            text += " " + node.config_revision;
+        }
+    }
+    return text;
+}
+
 // Changes whenever a look may find something new, so that it need not wait for its period.
 std::string SettingsKeeper::trigger() const {
     const auto& view = parts_.views.view();
-    auto text = fmt::format("{} {}\n", operation_state(), has_fresh_metadata(view));
+    auto text = fmt::format("{} {}\n", stray_basis(), has_fresh_metadata(view));
     for (const auto& node : view.nodes) {
         if (serves_now(view, node)) {
             text += fmt::format("{} {}\n", node.name, node.incarnation);
@@ -82,6 +102,7 @@ net::awaitable<void> SettingsKeeper::run() {
             continue;
         }
         seen = now;
+        auto basis = stray_basis();
         const auto settled = co_await look();
         if (settled && !*settled && ++unsettled < kQuickLooks) {
             due = {};
@@ -93,6 +114,7 @@ net::awaitable<void> SettingsKeeper::run() {
         }
         unsettled = 0;
         answered_ = asked;
+        compared_ = std::move(basis);
         due = parts_.clock.steady() + kPeriod;
     }
 }
@@ -104,6 +126,45 @@ net::awaitable<void> SettingsKeeper::catch_up() {
     while (answered_ < ticket && parts_.clock.steady() < ends) {
         co_await pause_one_tick();
     }
+}
+
+net::awaitable<void> SettingsKeeper::catch_up_on_strays() {
+    if (compared_ != stray_basis() && !is_changing_document()) {
+        co_await catch_up();
+    }
+}
+
+// The journal has the configurations of recent operations, including canceled ones. The revision
+// history, where the platform keeps one, has those that came without an operation.
+net::awaitable<void> SettingsKeeper::learn_configurations(document::Document present) {
+    const auto revision = document::revision(present);
+    std::set<std::string> in_use{revision};
+    for (const auto& node : parts_.views.view().nodes) {
+        in_use.insert(node.config_revision);
+    }
+    std::erase_if(known_, [&](const auto& entry) { return !in_use.contains(entry.first); });
+    known_.try_emplace(revision, present);
+    std::erase_if(in_use,
+                  [&](const std::string& each) { return each.empty() || known_.contains(each); });
+    const auto search = stray_basis() + revision;
+    if (std::exchange(searched_, search) == search || in_use.empty()) {
+        co_return;
+    }
+    std::vector<std::string> texts{document::to_yaml(present)};
+    for (const auto& operation : book_.all() | std::views::reverse) {
+        const auto& change = operation.work.document;
+        texts.insert(texts.end(), {change.text, change.reached, change.before});
+    }
+    auto found = co_await run_blocking(
+        parts_.disk, [&platform = parts_.platform, in_use, all = std::move(texts)]() mutable {
+            if (const auto history = platform.revisions()) {
+                for (const auto& older : *history | std::views::reverse) {
+                    all.push_back(older.text);
+                }
+            }
+            return find_configurations(in_use, all);
+        });
+    known_.merge(found);
 }
 
 // Without a readable record, the journal and the document tell most of it.
@@ -152,7 +213,9 @@ net::awaitable<Result<bool>> SettingsKeeper::look() {
     }
     const auto* const active = book_.active();
     const bool has_operation = active != nullptr;
-    if (has_operation && !active->work.document.revision.empty()) {
+    const bool has_change = has_operation && !active->work.document.revision.empty();
+    if (is_changing_document()) {
+        parts_.views.set_strays({.has_operation = true});
         co_return true;  // until it ends, brokers are meant to differ from the document
     }
     const auto operation = operation_state();
@@ -160,6 +223,7 @@ net::awaitable<Result<bool>> SettingsKeeper::look() {
                return platform.document();
            }));
     const auto reading = co_await read_brokers(settings_to_read(document, own()));
+    co_await learn_configurations(document);
     const auto& view = parts_.views.view();
     if (reading.brokers.empty()) {
         co_return true;
@@ -172,15 +236,20 @@ net::awaitable<Result<bool>> SettingsKeeper::look() {
         record = {};
         record.cluster_id = view.kafka.cluster_id;
     }
-    auto plan = plan_settings({.document = document,
-                               .revision = document::revision(document),
-                               .view = view,
-                               .brokers = reading.brokers,
-                               .are_all_brokers = reading.are_all,
-                               .eligible_leaders = reading.eligible_leaders,
-                               .has_operation = has_operation,
-                               .record = record,
-                               .recent = settings_given(book_, record.operation)});
+    const SettingsFacts facts{.document = document,
+                              .revision = document::revision(document),
+                              .view = view,
+                              .brokers = reading.brokers,
+                              .are_all_brokers = reading.are_all,
+                              .eligible_leaders = reading.eligible_leaders,
+                              .has_operation = has_operation,
+                              .record = record,
+                              .recent = settings_given(book_, record.operation)};
+    auto plan = plan_settings(facts);
+    parts_.views.set_strays(find_stray_nodes(facts, plan, known_));
+    if (has_change) {
+        co_return true;  // It is paused or halted, and a request may supersede it.
+    }
     for (const auto& each : book_.all()) {
         if (!each.work.document.settings.empty()) {
             plan.record.operation = each.id;

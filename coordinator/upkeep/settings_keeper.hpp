@@ -1,5 +1,6 @@
 // Keeps Ballast's own cluster-wide dynamic broker settings in line with the document.
-// settings_plan.hpp decides; this reads the facts, stores the record and sends the changes.
+// settings_plan.hpp decides; this reads the facts, stores the record and sends the changes. From
+// the same facts it publishes the nodes that run another configuration (stray_nodes.hpp).
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
@@ -11,6 +12,7 @@
 
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/upkeep/settings_plan.hpp"
+#include "coordinator/upkeep/stray_nodes.hpp"
 #include "coordinator/upkeep/upkeep_parts.hpp"
 
 namespace ballast::coordinator {
@@ -26,6 +28,8 @@ class SettingsKeeper {
     boost::asio::awaitable<void> run();
     // Waits for a complete look that begins after this call, a few seconds at most.
     boost::asio::awaitable<void> catch_up();
+    // Likewise, but only if an operation or a node's revision has changed since the last look.
+    boost::asio::awaitable<void> catch_up_on_strays();
 
     // The dynamic settings that Ballast has set. They are not drift.
     BrokerSettings own() const;
@@ -40,7 +44,10 @@ class SettingsKeeper {
     std::uint64_t asked_ = 0;  // calls of catch_up()
     std::uint64_t answered_ = 0;
     std::vector<Notice> notices_;
-    std::string failure_;  // the last one that was reported
+    std::string failure_;        // the last one that was reported
+    KnownConfigurations known_;  // those that nodes run
+    std::string searched_;       // what `known_` was last completed for
+    std::string compared_;       // stray_basis() at the last complete look
 
     struct Reading {
         std::vector<BrokerConfigs> brokers;
@@ -50,7 +57,10 @@ class SettingsKeeper {
     };
 
     std::string operation_state() const;
+    bool is_changing_document() const;
+    std::string stray_basis() const;
     std::string trigger() const;
+    boost::asio::awaitable<void> learn_configurations(document::Document present);
     boost::asio::awaitable<Result<void>> load_record();
     boost::asio::awaitable<Reading> read_brokers(std::vector<std::string> names);
     // True if nothing had to change and all brokers agree.

@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 #include <signal.h>
 
+#include <algorithm>
+#include <array>
 #include <future>
 #include <string>
 
@@ -34,6 +36,31 @@ TEST_F(Apply, RestartsTheBrokersThatItConcernsAndGoesBackAgain) {
     EXPECT_EQ(cluster().ballast("operations", {"watch"}).exit_code, 0);
     EXPECT_THAT(properties("kafka-0"), ::testing::Not(HasSubstr("queued.max.requests=600")));
     EXPECT_TRUE(faults().lost().empty());
+}
+
+TEST_F(Apply, ThatIsCanceledIsReportedAndCanBeRolledBack) {
+    ASSERT_TRUE(faults().all_in_sync());
+    const auto having = [] {
+        const std::array brokers{"kafka-0", "kafka-1", "kafka-2"};
+        return std::ranges::count_if(brokers, [](const char* broker) {
+            return properties(broker).contains("queued.max.requests=601\n");
+        });
+    };
+    const auto is_reported = [] {
+        return cluster().ballast("health", {"-o", "json"}).out.contains("NODE_CONFIG_DIFFERS");
+    };
+    const auto begun =
+        cluster().ballast("apply", {"--set", "kafka.config.queued.max.requests=601"});
+    ASSERT_EQ(begun.exit_code, 0) << begun.out << begun.err;
+    ASSERT_TRUE(eventually([&] { return having() > 0; }, Seconds{120}));
+    ASSERT_EQ(cluster().ballast("operations", {"cancel"}).exit_code, 0);
+    ASSERT_TRUE(eventually(is_reported, Seconds{180}));
+    ASSERT_TRUE(faults().all_in_sync());
+    const auto back = cluster().ballast("operations", {"rollback", "--wait"}, Seconds{300});
+    ASSERT_EQ(back.exit_code, 0) << back.out << back.err;
+    EXPECT_EQ(having(), 0);
+    EXPECT_THAT(cluster().ballast("diff", {}).out, HasSubstr("no changes"));
+    EXPECT_FALSE(is_reported());
 }
 
 TEST_F(Apply, OfWhatKafkaRefusesEndsAtOneBrokerThatServesAgain) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "common/base/clock.hpp"
 #include "common/document/document.hpp"
@@ -30,7 +31,14 @@ class ChartWish {
     std::string asked_;  // the revisions that were compared last
     SteadyTime asked_at_{};
     std::optional<Notice> notice_;  // what came of it
+
+    boost::asio::awaitable<std::optional<Notice>> update_returned_brokers(
+        document::Document present, std::string version, const Platform::Coordinator& coordinator);
 };
+
+// The brokers that run another configuration and have no replicas, as after a scale-out onto old
+// volumes. It is empty if anything else differs, too: then a person decides. Pure.
+std::vector<std::string> returned_brokers(const ClusterView& view);
 
 // What is to be said while changes may not begin. Pure.
 std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,

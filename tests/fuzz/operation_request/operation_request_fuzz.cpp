@@ -16,6 +16,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     using namespace ballast::coordinator;
     static const auto kView =
         test::cluster_of(4, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}, {{1, 2, 3}, {1, 2, 3}}}}});
+    (void)parse_rollback_request({reinterpret_cast<const char*>(data), size});
     const auto request = parse_operation_request({reinterpret_cast<const char*>(data), size});
     if (!request) {
         if (request.error().status != 400 && request.error().status != 422) {

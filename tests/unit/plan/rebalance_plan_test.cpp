@@ -37,6 +37,17 @@ TEST(RebalancePlan, NamesWhatMovesAndWhatThatTakes) {
     EXPECT_THAT(plan.moves, Contains(Field(&PartitionMove::topic, "other")));
 }
 
+TEST(RebalancePlan, PutsNoReplicasOnABrokerWithAnotherConfiguration) {
+    auto view = cluster_of(3, 1, kTopics);
+    node(view, "kafka-0").incarnation = node(view, "kafka-2").incarnation = "1:2:boot";
+    view.strays.nodes = {{.name = "kafka-2", .revision = "", .keys = {"kafka.listeners"}}};
+    EXPECT_THAT(refusals({.leave = {"kafka-0"}}, view), ElementsAre("NODE_CONFIG_DIFFERS"));
+    view.strays.nodes[0].keys.clear();
+    EXPECT_THAT(refusals({.leave = {"kafka-0"}}, view), ElementsAre("NODE_CONFIG_UNKNOWN"));
+    view.strays.nodes[0].name = "kafka-0";
+    EXPECT_THAT(refusals({.leave = {"kafka-0"}}, view), IsEmpty()) << "it may give them up";
+}
+
 TEST(RebalancePlan, SaysWhyNot) {
     const auto view = cluster_of(3, 1, kTopics);
     EXPECT_THAT(refusals({.leave = {"kafka-7"}}, view), ElementsAre("NO_SUCH_NODE"));

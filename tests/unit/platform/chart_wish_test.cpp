@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/unit/plan/clusters.hpp"
+
 namespace ballast::coordinator {
 namespace {
 
@@ -38,6 +40,16 @@ TEST(ChartWish, ThatFailedOrWasTakenBackWaitsForAnother) {
                 AllOf(HasSubstr("because apply-3 ended (kafka-0 did not serve): kafka.memory"),
                       HasSubstr("helm upgrade")));
     EXPECT_THAT(said(operation(OperationState::done)), HasSubstr("apply-3 was rolled back"));
+}
+
+TEST(ChartWish, UpdatesBrokersFromOldVolumesOnlyIfNothingElseDiffers) {
+    auto view = test::quorum_of(4, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
+    view.strays.nodes = {{.name = "kafka-3", .revision = ""}};
+    EXPECT_THAT(returned_brokers(view), ::testing::ElementsAre("kafka-3"));
+    EXPECT_EQ(said(fail(ErrorKind::refused, "no; NODE_CONFIG_UNKNOWN: kafka-3", "NOT_SAFE")), "")
+        << "a notice about the rebalance would keep the update from starting";
+    view.strays.nodes.push_back({.name = "kafka-0", .revision = ""});
+    EXPECT_TRUE(returned_brokers(view).empty());
 }
 
 TEST(ChartWish, ThatIsRefusedSaysWhatWouldDoIt) {
