@@ -53,4 +53,6 @@ class JsonView {
     std::unexpected<Error> bad(const char* key, std::string_view wanted) const;
 };
 
+Json::Value text_array(const std::vector<std::string>& values);
+
 }  // namespace ballast

@@ -16,4 +16,12 @@ std::string to_json(const Json::Value& value, bool pretty) {
     return text;
 }
 
+Json::Value text_array(const std::vector<std::string>& values) {
+    Json::Value out(Json::arrayValue);
+    for (const auto& value : values) {
+        out.append(value);
+    }
+    return out;
+}
+
 }  // namespace ballast

@@ -36,8 +36,9 @@ struct ApiOperation {
     std::vector<Parameter> query;
     std::vector<Parameter> headers = {};  // that it looks at; their names in lower case
     std::string body;                     // the schema of a request's body; empty: it has none
-    std::string answer;                   // the schema of the answer; empty: it is text
-    int status = 200;                     // of that answer
+    bool is_body_optional = false;
+    std::string answer;  // the schema of the answer; empty: it is text
+    int status = 200;    // of that answer
     std::string content_type = "application/json";
     bool needs_view = false;    // 503 while there is none
     std::vector<int> refusals;  // statuses of its own, besides those that every route has

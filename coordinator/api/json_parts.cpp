@@ -7,14 +7,6 @@
 
 namespace ballast::coordinator {
 
-Json::Value text_array(const std::vector<std::string>& values) {
-    Json::Value out(Json::arrayValue);
-    for (const auto& value : values) {
-        out.append(value);
-    }
-    return out;
-}
-
 Json::Value text_or_null(const std::string& text) {
     return text.empty() ? Json::Value() : Json::Value(text);
 }

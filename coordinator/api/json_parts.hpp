@@ -9,10 +9,9 @@
 #include <vector>
 
 #include "common/base/clock.hpp"
+#include "common/base/json.hpp"
 
 namespace ballast::coordinator {
-
-Json::Value text_array(const std::vector<std::string>& values);
 
 // Null where it is empty.
 Json::Value text_or_null(const std::string& text);

@@ -191,7 +191,7 @@ Json::Value operation_value(const ApiOperation& operation) {
     out["parameters"] = parameters_of(operation);
     out["responses"] = responses_of(operation, open);
     if (!operation.body.empty()) {
-        out["requestBody"]["required"] = true;
+        out["requestBody"]["required"] = !operation.is_body_optional;
         out["requestBody"]["content"]["application/json"]["schema"] =
             reference("schemas", operation.body);
     }

@@ -292,6 +292,7 @@ ApiOperation rollback_row(ApiParts& parts) {
         "Starts an operation that restores the cluster configuration from before this operation",
         "Operation");
     operation.body = "RollbackRequest";
+    operation.is_body_optional = true;
     operation.status = 201;
     return operation;
 }

@@ -143,12 +143,6 @@ bool is_named_twice(const std::vector<SettingVerdict>& verdicts) {
     });
 }
 
-// Controllers on nodes of their own run the same Kafka by the same settings.
-bool is_for_controllers(std::string_view what) {
-    return what.starts_with("kafka.version:") || what.starts_with("kafka.config.") ||
-           what.starts_with("kafka.plugins:") || what.starts_with("authorization.");
-}
-
 // A value that is not a number, such as ${dir:...}, may be lower.
 bool may_shorten(const KeepTime& setting, const document::Document& from,
                  const document::Document& to) {
@@ -186,6 +180,11 @@ bool keeps_min_isr(const document::Document& from, const document::Document& to)
 }
 
 }  // namespace
+
+bool is_for_controllers(std::string_view what) {
+    return what.starts_with("kafka.version:") || what.starts_with("kafka.config.") ||
+           what.starts_with("kafka.plugins:") || what.starts_with("authorization.");
+}
 
 bool DocumentChange::may_lose() const {
     return std::ranges::any_of(differences, &Difference::may_lose);

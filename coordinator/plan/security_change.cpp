@@ -89,6 +89,7 @@ std::vector<std::string> cut_off_listeners(const Document& from, const Document&
 bool is_less_secure(std::string_view difference, const Document& from, const Document& to) {
     return (difference.starts_with("kafka.listeners:") && opens_a_listener(from, to)) ||
            (difference.starts_with("tls.replication:") && !to.security.replication_tls) ||
+           (difference.starts_with("metrics.web:") && to.metrics.web.empty()) ||
            (difference.starts_with("tls.zookeeper:") && !to.security.zookeeper_tls) ||
            (difference.starts_with("kafka.config.authorizer.class.name:") && has_authorizer(from) &&
             !has_authorizer(to)) ||

@@ -48,8 +48,7 @@ bool is_overridden(const std::string& key, const SettingsFacts& facts) {
 // Whether `apply` restarts this node for that difference.
 bool affects(const DocumentChange::Difference& difference, Role role) {
     const auto& key = difference.parts.key;
-    if (key == "kafka.version" || key == "kafka.plugins" || key.starts_with(kConfigPrefix) ||
-        key.starts_with("authorization.")) {
+    if (is_for_controllers(difference.what)) {
         return role != Role::zookeeper;
     }
     if (key == "kafka.storage.dirs") {  // `restarts` is empty if a directory goes

@@ -53,6 +53,8 @@ TEST_F(Apply, ThatIsCanceledIsReportedAndCanBeRolledBack) {
         cluster().ballast("apply", {"--set", "kafka.config.queued.max.requests=601"});
     ASSERT_EQ(begun.exit_code, 0) << begun.out << begun.err;
     ASSERT_TRUE(eventually([&] { return having() > 0; }, Seconds{120}));
+    const auto scaled = cluster().ballast("scale", {"kafka", "4", "--no-rebalance"});
+    EXPECT_EQ(scaled.exit_code, 4) << "no node joins beside an apply: " << scaled.out << scaled.err;
     ASSERT_EQ(cluster().ballast("operations", {"cancel"}).exit_code, 0);
     ASSERT_TRUE(eventually(is_reported, Seconds{180}));
     ASSERT_TRUE(faults().all_in_sync());

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "common/base/json.hpp"
 #include "common/base/marked_text.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/utf8.hpp"
@@ -13,7 +14,6 @@
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/scaling/balance_requests.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -86,9 +86,9 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
     }
     terminal.result()["configuration"] = text;
     terminal.result()["valid"] = reading.has_value();
-    terminal.result()["omitted"] = json_names(imported.left_out);
-    terminal.result()["review"] = json_names(to_look_at);
-    terminal.result()["warnings"] = json_names(imported.warnings);
+    terminal.result()["omitted"] = text_array(imported.left_out);
+    terminal.result()["review"] = text_array(to_look_at);
+    terminal.result()["warnings"] = text_array(imported.warnings);
     return reading ? kExitDone
                    : report_error(terminal, {ErrorKind::invalid,
                                              "the imported cluster configuration is not valid yet; "

@@ -2,6 +2,7 @@
 // machines of their own.
 #include <fmt/format.h>
 
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/confirm_change.hpp"
@@ -10,7 +11,6 @@
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"
 #include "coordinator/cli/output/errors.hpp"
-#include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -44,12 +44,12 @@ std::string in_words(const InstalledMachine& made) {
 Json::Value installed_result(const InstalledMachine& made) {
     Json::Value out;
     out["dir"] = made.home.string();
-    out["started"] = json_names(made.started);
-    out["removed"] = json_names(made.ended);
+    out["started"] = text_array(made.started);
+    out["removed"] = text_array(made.ended);
     out["in_cluster"] = made.has_part;
     out["systemd"] = made.kept_by_systemd;
     out["generation"] = Json::Int64{made.generation};
-    out["needs_restart"] = json_names(made.outdated);
+    out["needs_restart"] = text_array(made.outdated);
     return out;
 }
 

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/cli/topics/topic_access.hpp"
 
 namespace ballast::cli {
@@ -55,13 +55,13 @@ Json::Value bundles_result(const PreparedMachines& made) {
     out["name"] = made.layout.cluster.cluster;
     out["coordinator_host"] = made.layout.coordinator;
     out["generation"] = Json::Int64{made.generation};
-    out["changes"] = json_names(made.delivered);
-    out["needs_apply"] = json_names(made.pending);
+    out["changes"] = text_array(made.delivered);
+    out["needs_apply"] = text_array(made.pending);
     out["operator_bundle"] = operator_bundle.string();
     for (const auto& [host, nodes] : made.layout.nodes) {
         auto& entry = out["hosts"].append(Json::objectValue);
         entry["name"] = host;
-        entry["nodes"] = json_names(nodes);
+        entry["nodes"] = text_array(nodes);
         entry["bundle"] = (operator_bundle.parent_path() / bundle_name(made, host)).string();
     }
     return out;

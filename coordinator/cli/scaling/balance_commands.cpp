@@ -3,6 +3,7 @@
 #include <iterator>
 
 #include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
@@ -41,8 +42,8 @@ Result<Json::Value> request_of(const RebalanceOptions& options) {
         return std::unexpected(throttle.error());
     }
     Json::Value request;
-    request["leave"] = json_names(options.leave);
-    request["exclude"] = json_names(options.exclude);
+    request["leave"] = text_array(options.leave);
+    request["exclude"] = text_array(options.exclude);
     request["leaders"] = options.leaders;
     if (options.disks) {
         if (!options.leave.empty() || !options.topic.empty() || options.leaders ||

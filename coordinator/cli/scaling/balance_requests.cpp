@@ -112,14 +112,6 @@ OptionSpec throttle_option() {
                 "that does not raise canary latency"};
 }
 
-Json::Value json_names(const std::vector<std::string>& all) {
-    Json::Value out(Json::arrayValue);
-    for (const auto& text : all) {
-        out.append(text);
-    }
-    return out;
-}
-
 Result<Json::Value> parse_throttle(const std::string& text) {
     if (text == "auto") {
         return Json::Value(text);
@@ -235,7 +227,7 @@ int rebalance_for(const ScaleOptions& options, Json::Value request, bool wait,
 
 Json::Value request_without(const std::vector<std::string>& brokers) {
     Json::Value request;
-    request["leave"] = json_names(brokers);
+    request["leave"] = text_array(brokers);
     return request;
 }
 

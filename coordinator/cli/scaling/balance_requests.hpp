@@ -25,8 +25,6 @@ OptionSpec throttle_option();
 std::string warning_lines(const Json::Value& plan);
 
 // A JSON array, also if it is empty.
-Json::Value json_names(const std::vector<std::string>& all);
-
 // "auto", or bytes a second of "50MB/s". Errors: invalid.
 Result<Json::Value> parse_throttle(const std::string& text);
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/migration.hpp"
@@ -270,8 +271,8 @@ void describe_scale(const ScaleOptions& options, const Scaled& scaled, Terminal&
     result["role"] = options.role;
     result["replicas_before"] = replicas_of(scaled.document, scaled.role);
     result["replicas"] = options.count;
-    result["joining"] = json_names(wanted.joining(scaled.document));
-    result["leaving"] = json_names(wanted.leaving(scaled.document));
+    result["joining"] = text_array(wanted.joining(scaled.document));
+    result["leaving"] = text_array(wanted.leaving(scaled.document));
 }
 
 }  // namespace

@@ -56,6 +56,14 @@ TEST(SecurityChange, TellsWhereZooKeeperIsReachedInClear) {
     EXPECT_FALSE(is_less_secure(kKey, {}, over_tls));
 }
 
+TEST(SecurityChange, CountsTheRemovalOfTheMetricsPortsProtection) {
+    constexpr const char* kKey = "metrics.web: ...";
+    document::Document protected_port;
+    protected_port.metrics.web = "/etc/ballast/web.yml";
+    EXPECT_TRUE(is_less_secure(kKey, protected_port, {}));
+    EXPECT_FALSE(is_less_secure(kKey, {}, protected_port));
+}
+
 TEST(SecurityChange, TellsWhereMoreIsAllowed) {
     constexpr const char* kKey = "authorization.superUsers: ...";
     document::Document strict;
