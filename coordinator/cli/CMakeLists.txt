@@ -1,6 +1,6 @@
 # Each directory is one library. Subjects use each other, so they are linked as a group.
 set(subjects frame output client up install status logs config operations scaling node security
-  topics groups jvm support)
+  topics groups jvm support backup)
 set(dependencies ballast_agent_client ballast_coordinator_agents ballast_coordinator_inventory
   ballast_coordinator_plan ballast_coordinator_version_check ballast_judge ballast_platform_hosts)
 foreach(subject ${subjects})

@@ -1,0 +1,218 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/files.hpp"
+#include "coordinator/cli/backup/backup_options.hpp"
+#include "coordinator/cli/backup/restore.hpp"
+#include "coordinator/cli/backup/stored_journal.hpp"
+#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/table.hpp"
+#include "coordinator/state/cluster_index.hpp"
+
+namespace ballast::cli {
+namespace {
+
+Result<Backup> read_backup(const Reader& read) {
+    TRY(const auto passphrase, read_passphrase(read));
+    const auto file = read.argument() == "-" ? "/dev/stdin" : read.argument();
+    TRY(const auto bytes, read_file(file, kLargestBackup));
+    auto backup = decode_backup(bytes, passphrase);
+    if (!backup) {
+        return std::unexpected(in_context(backup.error(), file));
+    }
+    return backup;
+}
+
+// The index does not list a directory that has lost its cluster.json, but the backup names it.
+Result<ClusterFolder> restore_target(const Backup& backup, const ClusterChoice& choice,
+                                     const ClusterIndex& index) {
+    if (!choice.name.empty() && choice.name != backup.cluster) {
+        return fail(ErrorKind::refused,
+                    fmt::format("the backup is of cluster {}, not of {}: use that cluster's "
+                                "backup, or omit --name",
+                                backup.cluster, choice.name),
+                    "OTHER_CLUSTER");
+    }
+    TRY(const auto entries, index.list());
+    const auto known = std::ranges::find(entries, backup.cluster, &IndexEntry::name);
+    const ClusterFolder original{backup.directory};
+    std::error_code error;
+    const bool original_remains = std::filesystem::exists(original.lock(), error) ||
+                                  std::filesystem::exists(original.nodes(), error);
+    const ClusterFolder folder{canonical_folder(!choice.dir.empty()      ? choice.dir
+                                                : known != entries.end() ? known->dir
+                                                : original_remains
+                                                    ? original.root
+                                                    : index.default_folder(backup.cluster))};
+    if (known != entries.end() && known->dir != folder.root) {
+        return fail(ErrorKind::refused,
+                    fmt::format("a cluster named {} already exists in {}: omit --dir to restore "
+                                "into that directory",
+                                backup.cluster, known->dir.string()));
+    }
+    return folder;
+}
+
+struct RestoredFile {
+    std::string path;
+    std::string action;
+};
+
+std::vector<RestoredFile> restored_files(const Backup& backup, const RestorePlan& plan) {
+    std::map<std::string, std::string> actions;
+    for (const auto& [path, content] : backup.files) {
+        actions[path] = "keep";
+    }
+    if (!backup.journal.empty()) {
+        actions[imported_journal_path()] = "keep";
+    }
+    for (const auto& path : plan.removals) {
+        actions[path] = "remove";
+    }
+    for (const auto& [path, content] : plan.writes) {
+        const bool exists = plan.replaced.contains(path) || actions[path] == "remove";
+        actions[path] = exists ? "replace" : "create";
+    }
+    std::vector<RestoredFile> files;
+    for (const auto& [path, action] : actions) {
+        files.push_back({path, action});
+    }
+    return files;
+}
+
+void print_dry_run(const Backup& backup, const RestorePlan& plan, Terminal& terminal) {
+    Table table({{"FILE"}, {"ACTION"}});
+    for (const auto& file : restored_files(backup, plan)) {
+        table.add({{file.path}, {file.action}});
+    }
+    terminal.write(table.render(terminal));
+    if (!plan.conflicts.empty()) {
+        terminal.write("\nthe restore needs --yes, because:\n");
+    }
+    for (const auto& conflict : plan.conflicts) {
+        terminal.write(fmt::format("  {}\n", printable(conflict)));
+    }
+}
+
+void print_restored(const Backup& backup, const RestoreOutcome& outcome, Terminal& terminal) {
+    for (const auto& conflict : outcome.plan.conflicts) {
+        print_warning(terminal, "confirmed with --yes: " + conflict);
+    }
+    terminal.write(outcome.plan.changes_nothing()
+                       ? "the directory already matches the backup\n"
+                       : fmt::format("restored {} files\n", outcome.plan.writes.size()));
+    if (!outcome.replaced.empty()) {
+        terminal.write(fmt::format("the replaced files are in {}\n", outcome.replaced.string()));
+    }
+    terminal.write(fmt::format("next: ballast {} --name {}\n",
+                               backup.files.contains("hosts.yaml") ? "status" : "up",
+                               backup.cluster));
+}
+
+Json::Value restore_result(const Backup& backup, const RestoreOutcome& outcome) {
+    Json::Value result;
+    result["cluster"] = backup.cluster;
+    result["created"] = backup.created;
+    result["replaced_dir"] =
+        outcome.replaced.empty() ? Json::Value() : Json::Value(outcome.replaced.string());
+    result["files"] = Json::objectValue;
+    for (const auto& file : restored_files(backup, outcome.plan)) {
+        result["files"][file.path] = file.action;
+    }
+    result["conflicts"] = Json::arrayValue;
+    for (const auto& conflict : outcome.plan.conflicts) {
+        result["conflicts"].append(conflict);
+    }
+    result["warnings"] = Json::arrayValue;
+    for (const auto& note : outcome.plan.notes) {
+        result["warnings"].append(note);
+    }
+    return result;
+}
+
+Result<void> restore_from_file(const Reader& read, const ClusterChoice& choice,
+                               Terminal& terminal) {
+    // This comes first because the file does not exist in the coordinator's pod.
+    if (const auto present = find_cluster(choice.name, choice.dir)) {
+        TRY_VOID(check_not_in_kubernetes(*present, true));
+    }
+    TRY(const auto backup, read_backup(read));
+    TRY(const auto folders, user_folders());
+    ClusterIndex index(folders.data);
+    TRY(const auto folder, restore_target(backup, choice, index));
+    const RestoreRequest request{.only = read.text("only").value_or(""),
+                                 .dry_run = read.flag("dry-run"),
+                                 .confirmed = read.flag("yes"),
+                                 .now = SystemClock().wall()};
+    TRY(const auto outcome, restore_backup(backup, folder, request));
+    if (!request.dry_run) {
+        TRY_VOID(index.add({backup.cluster, folder.root}));
+    }
+    terminal.result() = restore_result(backup, outcome);
+    terminal.result()["dir"] = folder.root.string();
+    terminal.result()["dry_run"] = request.dry_run;
+    terminal.write(printable(fmt::format("backup of cluster {} from {}, directory {}",
+                                         backup.cluster, backup.created, folder.root.string())) +
+                   "\n");
+    for (const auto& note : outcome.plan.notes) {
+        print_warning(terminal, note);
+    }
+    if (request.dry_run) {
+        print_dry_run(backup, outcome.plan, terminal);
+    } else {
+        print_restored(backup, outcome, terminal);
+    }
+    return {};
+}
+
+int run_restore(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto done = restore_from_file(read, choice, terminal);
+    return done ? kExitDone : report_error(terminal, done.error());
+}
+
+CommandSpec restore_spec() {
+    return {
+        .path = "restore",
+        .run = run_restore,
+        .summary = "Restore the coordinator's state from a backup",
+        .text =
+            "Restores the cluster directory from a file that `ballast backup` created. Nodes "
+            "can keep running, and their volumes are never changed. A coordinator on this host "
+            "must be stopped; `ballast up` starts it again.\n"
+            "If the directory has state that differs from the backup, the command lists what "
+            "would be lost and changes nothing. Operations that were unfinished in the backup "
+            "are restored as cancelled. If interrupted, run the command again.",
+        .arguments = {{.value = value(ValueKind::file, "FILE"),
+                       .help = "The backup, or - for standard input"}},
+        .options = {passphrase_file_option("Decrypt the backup with the passphrase in this file"),
+                    {.name = "only",
+                     .value = choice("PART", {"pki", "users"}),
+                     .help = "Restore only the CA and the keys, or only the user credentials"},
+                    {.letter = 'y',
+                     .name = "yes",
+                     .value = flag(),
+                     .help = "Replace state that differs, and keep a copy of it"},
+                    dry_run(),
+                    result_output()},
+        .examples = {{"ballast restore demo.backup --dry-run",
+                      "Check a backup and show its contents"},
+                     {"ballast restore demo.backup --only pki",
+                      "Restore a lost CA key and keep the newer configuration"}},
+        .exit_codes = {{0, "the backup was restored, or --dry-run could read it"},
+                       {1, "a file could not be read or written"},
+                       {4,
+                        "refused: the coordinator is running, the backup is of another cluster, "
+                        "or state would be lost"}}};
+}
+
+}  // namespace
+
+std::vector<CommandSpec> restore_rows() {
+    return {restore_spec()};
+}
+
+}  // namespace ballast::cli

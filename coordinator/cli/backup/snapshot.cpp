@@ -1,0 +1,142 @@
+#include "coordinator/cli/backup/snapshot.hpp"
+
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include <algorithm>
+
+#include "common/base/json.hpp"
+#include "common/document/members.hpp"
+#include "coordinator/cli/backup/stored_journal.hpp"
+#include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/state/file_lock.hpp"
+#include "coordinator/state/helm_release.hpp"
+#include "coordinator/store/kept_inventories.hpp"
+
+namespace ballast::cli {
+namespace {
+
+constexpr int kSnapshotAttempts = 5;
+
+// A running coordinator holds its SQLite file exclusively, so it has to export the journal.
+Result<std::string> export_journal(const ClusterFolder& folder, const CoordinatorGet& get) {
+    if (!is_on_machines(folder) && !is_locked(folder.coordinator().init_lock())) {
+        return read_stored_journal(folder);
+    }
+    TRY(const auto answer, get("/v1/journal"));
+    return to_json(answer);
+}
+
+Result<std::string> journal_for_backup(const ClusterFolder& folder, const CoordinatorGet& get) {
+    auto journal = get ? export_journal(folder, get) : std::string();
+    if (!journal) {
+        auto error = in_context(journal.error(), "cannot save the operation journal");
+        error.message += "; to back up everything else now, pass --without-journal";
+        return std::unexpected(std::move(error));
+    }
+    return journal;
+}
+
+// The admin host's copy of the cluster configuration does not follow `ballast apply`.
+Result<void> add_current_configuration(const ClusterFolder& folder, Snapshot& snapshot) {
+    auto& backup = snapshot.backup;
+    TRY(const auto root, parse_json(backup.journal, {.bytes = backup.journal.size()}));
+    TRY(const auto revisions, JsonView(root).objects("revisions"));
+    TRY(const auto prepared, read_cluster_document(folder));
+    const auto text = revisions.empty() ? "" : revisions.back().string("text").value_or("");
+    const auto current = document::read_accepted(text, "the current revision");
+    const auto has_same_nodes = [&](Role role) {
+        return ids_of(*current, role) == ids_of(prepared, role);
+    };
+    if (!text.empty() && current &&
+        std::ranges::all_of(std::array{Role::kafka, Role::controller, Role::zookeeper},
+                            has_same_nodes)) {
+        backup.files["cluster.yaml"] = text;
+    } else {
+        snapshot.warnings.emplace_back(
+            "the coordinator does not report the nodes that were last prepared on this host, so "
+            "the backup has this host's cluster configuration: install the host bundles, then "
+            "create another backup");
+    }
+    return {};
+}
+
+// With several hosts, the inventories are on the coordinator's host.
+Result<void> add_remote_inventories(const CoordinatorGet& get, Snapshot& snapshot) {
+    TRY(const auto kept, coordinator::read_kept_operations(snapshot.backup.journal));
+    std::vector<std::string> ids{std::string(coordinator::kBeforeMigration)};
+    for (const auto& operation : kept.operations) {
+        ids.push_back(operation.id);
+    }
+    for (const auto& id : ids) {
+        const auto inventory = get(fmt::format("/v1/operations/{}/inventory", id));
+        if (inventory) {
+            snapshot.backup.files[fmt::format("coordinator/inventories/{}.json", id)] =
+                to_json(*inventory);
+        } else if (inventory.error().kind != ErrorKind::not_found) {
+            snapshot.warnings.push_back(fmt::format(
+                "the backup lacks the inventories from {} on: {}", id, inventory.error().message));
+            break;
+        }
+    }
+    return {};
+}
+
+// Every writer of these files survives a crash at any step. So files that did not change while they
+// and the journal were read are consistent, and no lock has to keep other commands waiting.
+Result<void> read_unchanged(const ClusterFolder& folder, const CoordinatorGet& get,
+                            Backup& backup) {
+    TRY(backup.files, read_state_files(folder));
+    for (int attempt = 0; attempt < kSnapshotAttempts; ++attempt) {
+        TRY(backup.journal, journal_for_backup(folder, get));
+        TRY(auto again, read_state_files(folder));
+        if (again == backup.files) {
+            return {};
+        }
+        backup.files = std::move(again);
+    }
+    return fail(ErrorKind::refused,
+                fmt::format("the files in {} keep changing: wait for other commands to finish, "
+                            "then try again",
+                            folder.root.string()));
+}
+
+}  // namespace
+
+Result<Snapshot> take_snapshot(const ClusterFolder& folder, const CoordinatorGet& get,
+                               WallTime now) {
+    TRY(const auto record, read_record(folder));
+    TRY_VOID(read_cluster_document(folder));
+    if (record.purging) {
+        return fail(ErrorKind::refused,
+                    "the cluster is partly deleted: finish that with `ballast down --purge`");
+    }
+    Snapshot snapshot;
+    auto& backup = snapshot.backup;
+    backup.cluster = record.name;
+    backup.created = to_rfc3339(now);
+    backup.directory = folder.root.string();
+    TRY_VOID(read_unchanged(folder, get, backup));
+    if (!backup.files.contains("pki/ca.crt")) {
+        return fail(ErrorKind::refused,
+                    fmt::format("{} is missing, so a backup would be useless: restore it with "
+                                "`ballast restore FILE --only pki`",
+                                folder.ca_certificate().string()));
+    }
+    if (!backup.files.contains("pki/ca.key")) {
+        snapshot.warnings.push_back(
+            fmt::format("the backup does not contain the CA key, because {} does not exist: run "
+                        "`ballast backup` on the host that has the key",
+                        folder.ca_key().string()));
+    }
+    if (!backup.journal.empty()) {
+        TRY_VOID(without_unfinished_operations(backup.journal, now));  // as a restore will
+        if (is_on_machines(folder)) {
+            TRY_VOID(add_current_configuration(folder, snapshot));
+            TRY_VOID(add_remote_inventories(get, snapshot));
+        }
+    }
+    return snapshot;
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,1 @@
+ballast_integration_test(backup_jvm_test SOURCES backup_jvm_test.cpp TIMEOUT 600 BESIDE)

@@ -1,0 +1,1 @@
+ballast_test(backup_test SOURCES backup_file_test.cpp backup_restore_test.cpp DEPS ballast_cli)
