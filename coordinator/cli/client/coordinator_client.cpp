@@ -155,7 +155,7 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
     if (response->status >= 400) {
         return std::unexpected(http::to_error(*response));
     }
-    return parse_json(response->body);
+    return parse_json(response->body, {.bytes = response->body.size()});  // the client bounds it
 }
 
 }  // namespace ballast::cli

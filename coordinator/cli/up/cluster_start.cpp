@@ -177,6 +177,7 @@ Result<void> ClusterStart::decide() {
     for (const auto& node : nodes_) {
         names.push_back(node.name);
     }
+    facts.has_ca = std::filesystem::exists(place_.folder.ca_certificate());
     plan_ = plan_start(facts, wanted_, names, options_.grows);
     return read_variables();
 }
@@ -280,13 +281,6 @@ Result<int> ClusterStart::write_files() {
 }
 
 Result<int> ClusterStart::renew_certificates() {
-    const auto authority = place_.folder.ca_certificate();
-    if (starts() == 0 && !std::filesystem::exists(authority)) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} is missing, and the running nodes trust no other CA: restore "
-                                "the file, or run `ballast down` and then `ballast up`",
-                                authority.string()));
-    }
     TRY(const int made,
         ensure_certificates(place_.folder, place_.name, nodes_, clock_.wall(), system_files(),
                             "localhost", names_for_clients(wanted_, nodes_)));

@@ -58,6 +58,19 @@ void plan_document(const ClusterFacts& facts, const document::Document& wanted, 
     plan.differences = differences;
 }
 
+void plan_missing_ca(const ClusterFacts& facts, StartPlan& plan) {
+    if (std::ranges::any_of(facts.nodes, is_up)) {
+        plan.blockers.emplace_back(
+            "pki/ca.crt is missing in the cluster directory, and the running nodes trust no other "
+            "CA: restore it with `ballast restore FILE --only pki`, or run `ballast down` and then "
+            "`ballast up` to create a new CA");
+    } else if (facts.record && facts.record->born) {
+        plan.notes.emplace_back(
+            "pki/ca.crt is missing, so a new CA is created; clients that use TLS need its "
+            "certificate, and users with certificates need `ballast user rotate`");
+    }
+}
+
 NodePlan plan_node(const std::string& name, const NodeFacts* facts) {
     NodePlan plan{name, NodeAction::start, {}, {}};
     if (facts == nullptr || facts->init.state == InitFact::State::none) {
@@ -88,6 +101,9 @@ StartPlan plan_start(const ClusterFacts& facts, const document::Document& wanted
         return plan;
     }
     plan_document(facts, wanted, grows, plan);
+    if (!facts.has_ca) {
+        plan_missing_ca(facts, plan);
+    }
     for (const auto& name : wanted_nodes) {
         const auto found = std::ranges::find(facts.nodes, name, &NodeFacts::name);
         plan.nodes.push_back(plan_node(name, found == facts.nodes.end() ? nullptr : &*found));

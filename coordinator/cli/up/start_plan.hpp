@@ -26,6 +26,7 @@ struct ClusterFacts {
     std::optional<document::Document> document;  // the one it runs by; none: a new cluster
     std::vector<NodeFacts> nodes;                // wanted ones and those that exist
     OfflineUpgrade upgrade = {};
+    bool has_ca = true;
 };
 
 enum class NodeAction : std::uint8_t {
@@ -45,7 +46,7 @@ struct StartPlan {
     std::vector<std::string> blockers;     // any: nothing is done
     std::vector<std::string> differences;  // accepted changes of the document
     std::vector<NodePlan> nodes;           // the wanted ones, in the order given
-    std::vector<std::string> notes = {};   // about another Kafka version
+    std::vector<std::string> notes = {};   // about another Kafka version, or a new CA
 };
 
 // `wanted_nodes`: the names that the wanted document asks for, in the order to start them.

@@ -54,6 +54,18 @@ TEST(StartPlan, OnlyMoreNodesMayComeToThoseThatRun) {
     EXPECT_THAT(plan_start(facts, wanted, names, true).blockers, Contains(HasSubstr("apply")));
 }
 
+TEST(StartPlan, NeverReplacesTheCaSilently) {
+    auto facts = facts_of({running("zookeeper-1"), down("kafka-0")});
+    facts.has_ca = false;
+    facts.record->born = true;
+    EXPECT_THAT(plan_start(facts, small_document(), kWanted).blockers,
+                ElementsAre(HasSubstr("ballast restore")));
+    facts.nodes.front() = down("zookeeper-1");
+    const auto plan = plan_start(facts, small_document(), kWanted);
+    EXPECT_THAT(plan.blockers, IsEmpty());
+    EXPECT_THAT(plan.notes, ElementsAre(HasSubstr("a new CA is created")));
+}
+
 TEST(StartPlan, StartsAllOfANewCluster) {
     const auto plan = plan_start({}, small_document(), kWanted);
     EXPECT_THAT(plan.blockers, IsEmpty());
