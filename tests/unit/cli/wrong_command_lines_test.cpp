@@ -16,18 +16,11 @@ struct WrongLine {
 const WrongLine kWrongLines[] = {
     {{}, "a command is missing"},
     {{},
-     "available commands: up, status, logs, events, down, config, topic, group, quota, user, acl, "
-     "client-config, "
-     "certificates, health, top, may-stop, "
-     "plan, canary, dashboard, roll, operations, scale, rebalance, diff, apply, edit, drift, "
-     "revisions, upgrade, "
-     "export, import, migrate, metrics, jmx, log-level, "
-     "node, "
-     "nodes, "
-     "coordinator, context, "
-     "agent, "
-     "support, "
-     "kafka, help, completion, version"},
+     "available commands: up, status, logs, events, down, config, topic, group, quota, user, "
+     "client-config, acl, certificates, export, import, health, top, may-stop, dashboard, canary, "
+     "plan, roll, operations, scale, rebalance, diff, apply, edit, drift, revisions, upgrade, "
+     "migrate, metrics, jmx, log-level, node, nodes, coordinator, context, agent, backup, restore, "
+     "support, kafka, help, completion, version"},
     {{""}, "unknown command ''"},
     {{"stauts"}, "did you mean status?"},
     {{"dow"}, "did you mean down?"},

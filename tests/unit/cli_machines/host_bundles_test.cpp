@@ -33,8 +33,8 @@ class HostBundles : public testing::Test {
     void SetUp() override {
         ASSERT_TRUE(write_file_durably(
             inputs_.hosts,
-            "hosts:\n  a: {address: 127.0.0.11}\n  b: {address: 127.0.0.12}\n  c: {address: "
-            "127.0.0.13}\n  d: {address: 127.0.0.14}\ncoordinator: a\n"));
+            "hosts:\n  a: {address: a.example}\n  b: {address: b.example}\n  c: {address: "
+            "c.example}\n  d: {address: d.example}\ncoordinator: a\n"));
         write_config("");
         answer_from("a");
     }
@@ -250,7 +250,7 @@ TEST_F(HostBundles, AReinstallationKeepsKafkaAndJava) {
                                        .role = Role::kafka,
                                        .id = 0,
                                        .name = "kafka-0",
-                                       .address = "127.0.0.11",
+                                       .address = "a.example",
                                        .kafka_home = "/opt/old",
                                        .java_home = java}));
     EXPECT_EQ(previous_homes(home, document).kafka, "/opt/old") << "as an earlier release left it";
