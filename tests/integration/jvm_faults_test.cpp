@@ -120,7 +120,8 @@ TEST_F(JvmFaults, AJavaThatIsTooOldHoldsTheNode) {
 
     // The release file says 17, the classes say otherwise.
     ASSERT_TRUE(write_file_durably(fake / "release", "JAVA_VERSION=\"17.0.1\"\n"));
-    EXPECT_TRUE(eventually([] { return node()["reason"].asString().contains("require Java 11"); }));
+    EXPECT_TRUE(eventually(
+        [] { return node()["reason"].asString().contains("to be loaded require Java 11"); }));
     EXPECT_EQ(node()["code"], "WRONG_JAVA");
     EXPECT_THAT(node()["reason"].asString(), HasSubstr("this is Java 8"));
     expect_held_after(1, before);
