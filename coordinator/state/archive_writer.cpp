@@ -14,7 +14,6 @@
 namespace ballast {
 namespace {
 
-
 std::unexpected<Error> exists_already(const std::filesystem::path& file) {
     return fail(ErrorKind::refused,
                 file.string() + " already exists; choose another file with --output");

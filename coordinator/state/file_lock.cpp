@@ -13,7 +13,6 @@
 namespace ballast {
 namespace {
 
-
 Result<int> open_lock(const std::filesystem::path& file) {
     const int fd = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, kPrivateFile);
     if (fd < 0) {

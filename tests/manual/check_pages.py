@@ -18,7 +18,7 @@ SEARCH_TERMS = {
     "tiered storage": "storage",
     "production": "production",
     "sizing": "production",
-    "disaster recovery": "backup",
+    "disaster recovery": "disaster-recovery",
     "rack awareness": "configuration",
     "voter": "kraft",
     "combined": "kraft",

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/groups/group.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "common/base/result.hpp"
-#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/logs/line_pattern.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {

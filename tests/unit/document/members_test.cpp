@@ -33,9 +33,9 @@ TEST(Members, KeepTheirGapsWhateverAFileSays) {
 TEST(Members, SurviveAChangeThatBeganBeforeTheyChanged) {
     Document changed;
     changed.kafka.config["num.io.threads"] = "16";
-    for (const auto& current : {three_of_five(), with_replicas({}, Role::kafka, 4),
-                                with_replicas({}, Role::zookeeper, 5),
-                                with_replicas({}, Role::controller, 3), Document{}}) {
+    for (const auto& current :
+         {three_of_five(), with_replicas({}, Role::kafka, 4), with_replicas({}, Role::zookeeper, 5),
+          with_replicas({}, Role::controller, 3), Document{}}) {
         auto expected = current;
         expected.kafka.config = changed.kafka.config;
         EXPECT_EQ(to_yaml(with_members_of(current, changed)), to_yaml(expected));
