@@ -43,11 +43,11 @@ Result<ClusterFolder> restore_target(const Backup& backup, const ClusterChoice& 
     std::error_code error;
     const bool original_remains = std::filesystem::exists(original.lock(), error) ||
                                   std::filesystem::exists(original.nodes(), error);
-    const ClusterFolder folder{canonical_folder(!choice.dir.empty()      ? choice.dir
-                                                : known != entries.end() ? known->dir
-                                                : original_remains
-                                                    ? original.root
-                                                    : index.default_folder(backup.cluster))};
+    ClusterFolder folder{canonical_folder(!choice.dir.empty()      ? choice.dir
+                                          : known != entries.end() ? known->dir
+                                          : original_remains
+                                              ? original.root
+                                              : index.default_folder(backup.cluster))};
     if (known != entries.end() && known->dir != folder.root) {
         return fail(ErrorKind::refused,
                     fmt::format("a cluster named {} already exists in {}: omit --dir to restore "

@@ -59,7 +59,7 @@ std::string without_marks(std::string text) {
 
 std::string explain_page(const Json::Value& setting, const Terminal& terminal) {
     const auto value = shown_value(setting);
-    const auto document = setting["document"];
+    const auto& document = setting["document"];
     auto page =
         fmt::format("{}\n  value       {}\n  source      {}\n  configured  {}\n  changes     {}\n",
                     terminal.paint(Colour::bold, setting["name"].asString()),

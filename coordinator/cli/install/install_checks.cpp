@@ -165,7 +165,7 @@ Result<HostUser> choose_host_user(const std::filesystem::path& home, const std::
         (with_systemd && ::stat(home.c_str(), &status) != 0)) {
         return wanted;
     }
-    const auto owner = user_with_id(status.st_uid);
+    auto owner = user_with_id(status.st_uid);
     if (owner.id == wanted.id || (with_systemd && named.empty())) {
         return owner;
     }
