@@ -17,7 +17,7 @@ namespace {
 
 constexpr const char* kStrayFix =
     "run `ballast diff` to see the differences and `ballast apply` to restore the cluster "
-    "configuration, or `ballast operations rollback` after a canceled change";
+    "configuration, or `ballast operations rollback` after a cancelled change";
 
 Finding stray_finding(const std::vector<std::string>& nodes, const std::vector<std::string>& keys) {
     const auto subject =

@@ -134,7 +134,7 @@ net::awaitable<void> SettingsKeeper::catch_up_on_strays() {
     }
 }
 
-// The journal has the configurations of recent operations, including canceled ones. The revision
+// The journal has the configurations of recent operations, including cancelled ones. The revision
 // history, where the platform keeps one, has those that came without an operation.
 net::awaitable<void> SettingsKeeper::learn_configurations(document::Document present) {
     const auto revision = document::revision(present);

@@ -38,7 +38,7 @@ TEST_F(Apply, RestartsTheBrokersThatItConcernsAndGoesBackAgain) {
     EXPECT_TRUE(faults().lost().empty());
 }
 
-TEST_F(Apply, ThatIsCanceledIsReportedAndCanBeRolledBack) {
+TEST_F(Apply, ThatIsCancelledIsReportedAndCanBeRolledBack) {
     ASSERT_TRUE(faults().all_in_sync());
     const auto having = [] {
         const std::array brokers{"kafka-0", "kafka-1", "kafka-2"};

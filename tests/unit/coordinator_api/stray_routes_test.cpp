@@ -98,7 +98,7 @@ TEST_F(StrayRoutes, IncludeADynamicSettingThatWasLeft) {
               "kafka.config.num.io.threads: (default) -> 9");
 }
 
-TEST_F(StrayRoutes, GoBackByARollbackOfTheCanceledApplyOnceItIsConfirmed) {
+TEST_F(StrayRoutes, GoBackByARollbackOfTheCancelledApplyOnceItIsConfirmed) {
     ASSERT_EQ(apply(with("log.retention.hours", "1000"), true).status, 201);
     last().state = OperationState::cancelled;
     const auto* const rollback = "/v1/operations/apply-1/rollback";

@@ -74,7 +74,7 @@ TEST(StrayNodes, DifferOnlyInKeysThatAffectThem) {
          "zookeeper-1: zookeeper.config.maxClientCnxns"},
         {"an added directory", [](auto& s) { s.runs.kafka.storage_dirs.emplace_back("more"); },
          "kafka-0: kafka.storage.dirs"},
-        {"a canceled upgrade", [](auto& s) { s.cluster.kafka.version = "3.8.1"; },
+        {"a cancelled upgrade", [](auto& s) { s.cluster.kafka.version = "3.8.1"; },
          "kafka-0: kafka.version; controller-100: kafka.version"},
         {"scaled",
          [](auto& s) {
@@ -129,7 +129,7 @@ TEST(StrayNodes, WithAnUnknownRevisionCountOnlyIfTheyHaveJoinedWithIt) {
     EXPECT_EQ(strays[0].runs, nullptr);
 }
 
-TEST(StrayNodes, IncludeADynamicSettingThatACanceledChangeLeft) {
+TEST(StrayNodes, IncludeADynamicSettingThatACancelledChangeLeft) {
     StrayCluster state;
     state.cluster.kafka.config["log.retention.hours"] = "1";
     state.plan.record.settings = {{.name = "log.retention.ms", .value = "3600000"},
