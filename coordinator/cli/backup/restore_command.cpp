@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "coordinator/cli/backup/backup_options.hpp"
 #include "coordinator/cli/backup/restore.hpp"
 #include "coordinator/cli/backup/stored_journal.hpp"
@@ -57,12 +58,8 @@ Result<ClusterFolder> restore_target(const Backup& backup, const ClusterChoice& 
     return folder;
 }
 
-struct RestoredFile {
-    std::string path;
-    std::string action;
-};
-
-std::vector<RestoredFile> restored_files(const Backup& backup, const RestorePlan& plan) {
+// The action for each path.
+std::map<std::string, std::string> restored_files(const Backup& backup, const RestorePlan& plan) {
     std::map<std::string, std::string> actions;
     for (const auto& [path, content] : backup.files) {
         actions[path] = "keep";
@@ -77,17 +74,13 @@ std::vector<RestoredFile> restored_files(const Backup& backup, const RestorePlan
         const bool exists = plan.replaced.contains(path) || actions[path] == "remove";
         actions[path] = exists ? "replace" : "create";
     }
-    std::vector<RestoredFile> files;
-    for (const auto& [path, action] : actions) {
-        files.push_back({path, action});
-    }
-    return files;
+    return actions;
 }
 
 void print_dry_run(const Backup& backup, const RestorePlan& plan, Terminal& terminal) {
     Table table({{"FILE"}, {"ACTION"}});
-    for (const auto& file : restored_files(backup, plan)) {
-        table.add({{file.path}, {file.action}});
+    for (const auto& [path, action] : restored_files(backup, plan)) {
+        table.add({{path}, {action}});
     }
     terminal.write(table.render(terminal));
     if (!plan.conflicts.empty()) {
@@ -120,17 +113,11 @@ Json::Value restore_result(const Backup& backup, const RestoreOutcome& outcome) 
     result["replaced_dir"] =
         outcome.replaced.empty() ? Json::Value() : Json::Value(outcome.replaced.string());
     result["files"] = Json::objectValue;
-    for (const auto& file : restored_files(backup, outcome.plan)) {
-        result["files"][file.path] = file.action;
+    for (const auto& [path, action] : restored_files(backup, outcome.plan)) {
+        result["files"][path] = action;
     }
-    result["conflicts"] = Json::arrayValue;
-    for (const auto& conflict : outcome.plan.conflicts) {
-        result["conflicts"].append(conflict);
-    }
-    result["warnings"] = Json::arrayValue;
-    for (const auto& note : outcome.plan.notes) {
-        result["warnings"].append(note);
-    }
+    result["conflicts"] = text_array(outcome.plan.conflicts);
+    result["warnings"] = text_array(outcome.plan.notes);
     return result;
 }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "common/base/json.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/cli/backup/stored_journal.hpp"
 #include "coordinator/operations/moved_journal.hpp"
@@ -48,9 +49,7 @@ Result<void> add_current_configuration(const ClusterFolder& folder, Snapshot& sn
     const auto has_same_nodes = [&](Role role) {
         return ids_of(*current, role) == ids_of(prepared, role);
     };
-    if (!text.empty() && current &&
-        std::ranges::all_of(std::array{Role::kafka, Role::controller, Role::zookeeper},
-                            has_same_nodes)) {
+    if (!text.empty() && current && std::ranges::all_of(kAllRoles, has_same_nodes)) {
         backup.files["cluster.yaml"] = text;
     } else {
         snapshot.warnings.emplace_back(

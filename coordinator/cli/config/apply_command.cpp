@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
+#include <utility>
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -374,8 +374,7 @@ CommandSpec apply_spec() {
             {3, kNoCoordinator},
             {4, "the change was refused or not confirmed; the reasons are printed"},
             {5, kOperationTimedOut}}};
-    std::ranges::move(confirm_options(), std::back_inserter(command.options));
-    return command;
+    return with_confirm_options(std::move(command));
 }
 
 }  // namespace

@@ -7,14 +7,16 @@
 
 namespace ballast::cli {
 
-std::vector<OptionSpec> confirm_options() {
-    return {{.name = "allow-less-security",
-             .value = flag(),
-             .help = "Allow changes that weaken security, such as removing authentication"},
-            {.letter = 'y',
-             .name = "yes",
-             .value = flag(),
-             .help = "Do not ask for confirmation, even if records may be lost"}};
+CommandSpec with_confirm_options(CommandSpec command) {
+    command.options.push_back(
+        {.name = "allow-less-security",
+         .value = flag(),
+         .help = "Allow changes that weaken security, such as removing authentication"});
+    command.options.push_back({.letter = 'y',
+                               .name = "yes",
+                               .value = flag(),
+                               .help = "Do not ask for confirmation, even if records may be lost"});
+    return command;
 }
 
 ConfirmFlags read_confirm_flags(const Reader& read) {

@@ -15,8 +15,8 @@ struct ConfirmFlags {
     bool allow_less_security = false;
 };
 
-// --allow-less-security and --yes (-y), in this order.
-std::vector<OptionSpec> confirm_options();
+// Appends --allow-less-security and --yes (-y) to the options of a command.
+CommandSpec with_confirm_options(CommandSpec command);
 ConfirmFlags read_confirm_flags(const Reader& read);
 
 // Only its flag confirms weaker security. A possible loss of records can also be confirmed at a

@@ -9,7 +9,7 @@
 #include <array>
 #include <cerrno>
 #include <cstdlib>
-#include <iterator>
+#include <utility>
 
 #include "common/base/files.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
@@ -148,8 +148,7 @@ CommandSpec edit_spec() {
             {3, kNoCoordinator},
             {4, "the change was refused or not confirmed; the reasons are printed"},
             {5, kOperationTimedOut}}};
-    std::ranges::move(confirm_options(), std::back_inserter(command.options));
-    return command;
+    return with_confirm_options(std::move(command));
 }
 
 }  // namespace

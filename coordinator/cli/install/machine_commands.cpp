@@ -11,6 +11,7 @@
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -60,7 +61,7 @@ Result<document::Document> ask_in_force(const ClusterFolder& folder) {
 void report_bundles(const PreparedMachines& made, Terminal& terminal) {
     terminal.result() = bundles_result(made);
     if (!made.warning.empty()) {
-        terminal.write_error("warning: " + made.warning + "\n");
+        print_warning(terminal, made.warning);
     }
     terminal.write(archive_table(made, terminal));
     if (!made.delivered.empty()) {
@@ -199,10 +200,7 @@ CommandSpec nodes_prepare_spec() {
             {4,
              "refused: the change is not allowed for a cluster that already has data, or was not "
              "confirmed"}}};
-    for (auto& option : confirm_options()) {
-        spec.options.push_back(std::move(option));
-    }
-    return spec;
+    return with_confirm_options(std::move(spec));
 }
 
 CommandSpec node_install_spec() {

@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "common/base/json.hpp"
@@ -215,8 +214,7 @@ CommandSpec rollback_spec() {
         "there is no such operation; with --wait, the rollback was paused, halted or cancelled",
         "refused: the operation is still in progress or did not change the configuration, the "
         "configuration has changed since, or the rollback is not safe now or was not confirmed");
-    std::ranges::move(confirm_options(), std::back_inserter(command.options));
-    return command;
+    return with_confirm_options(std::move(command));
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 // The command line of `ballast up`.
 #include <algorithm>
-#include <iterator>
+#include <utility>
 
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/up/up.hpp"
@@ -109,8 +109,7 @@ CommandSpec up_spec() {
              "refused: the running cluster differs, the file is outdated, a change was not "
              "confirmed, or restarting such a JVM is unsafe"},
             {5, "not all nodes were ready in time"}}};
-    std::ranges::copy(confirm_options(), std::back_inserter(spec.options));
-    return spec;
+    return with_confirm_options(std::move(spec));
 }
 
 }  // namespace

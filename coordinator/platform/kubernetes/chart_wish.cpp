@@ -24,6 +24,14 @@ Notice not_applied(const std::string& differences, const std::string& why, std::
             .next_step = std::move(next_step)};
 }
 
+OperationRequest apply_request(const document::Document& document, const std::string& key) {
+    OperationRequest request;
+    request.work.kind = OperationKind::apply;
+    request.work.document.text = document::to_yaml(document);
+    request.key = key;
+    return request;
+}
+
 }  // namespace
 
 std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,
@@ -88,6 +96,15 @@ std::vector<std::string> returned_brokers(const ClusterView& view) {
                                                                     : std::vector<std::string>{};
 }
 
+bool ChartWish::may_ask(const std::string& subject, SteadyTime now) {
+    if (subject == asked_ && now - asked_at_ < kAgain) {
+        return false;
+    }
+    asked_ = subject;
+    asked_at_ = now;
+    return true;
+}
+
 // These brokers have no replicas, so their restart does not wait for the maintenance window.
 net::awaitable<std::optional<Notice>> ChartWish::update_returned_brokers(
     document::Document present, std::string version, const Platform::Coordinator& coordinator) {
@@ -99,16 +116,10 @@ net::awaitable<std::optional<Notice>> ChartWish::update_returned_brokers(
     const SystemClock clock;
     const auto key = fmt::format("returned-{}-{}", version,
                                  sha256_hex(names + document::revision(present)).substr(0, 12));
-    if (key == asked_ && clock.steady() - asked_at_ < kAgain) {
+    if (!may_ask(key, clock.steady())) {
         co_return notice_;
     }
-    asked_ = key;
-    asked_at_ = clock.steady();
-    OperationRequest request;
-    request.work.kind = OperationKind::apply;
-    request.work.document.text = document::to_yaml(present);
-    request.key = key;
-    const auto begun = co_await coordinator.begin(std::move(request));
+    const auto begun = co_await coordinator.begin(apply_request(present, key));
     notice_ = begun || begun.error().code == "NOTHING_TO_DO"
                   ? std::nullopt
                   : judge_wish(begun, "an old volume has another configuration on " + names,
@@ -130,18 +141,12 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
     if (auto waits = wait_for(window_, differences, clock.wall())) {
         co_return waits;
     }
-    const auto asked = document::revision(present) + document::revision(wanted);
-    if (asked == asked_ && clock.steady() - asked_at_ < kAgain) {
+    if (!may_ask(document::revision(present) + document::revision(wanted), clock.steady())) {
         co_return notice_;
     }
-    asked_ = asked;
-    asked_at_ = clock.steady();
     // Whoever rolls back, or makes the chart the same again later, means it.
-    OperationRequest request;
-    request.work.kind = OperationKind::apply;
-    request.work.document.text = document::to_yaml(wanted);
-    request.key = fmt::format("chart-{}-{}", version, document::revision(wanted));
-    const auto begun = co_await coordinator.begin(std::move(request));
+    const auto key = fmt::format("chart-{}-{}", version, document::revision(wanted));
+    const auto begun = co_await coordinator.begin(apply_request(wanted, key));
     notice_ = judge_wish(begun, differences, clock.wall());
     co_return notice_;
 }

@@ -32,6 +32,8 @@ class ChartWish {
     SteadyTime asked_at_{};
     std::optional<Notice> notice_;  // what came of it
 
+    // Returns false if the same request was made a moment ago; otherwise records this one.
+    bool may_ask(const std::string& subject, SteadyTime now);
     boost::asio::awaitable<std::optional<Notice>> update_returned_brokers(
         document::Document present, std::string version, const Platform::Coordinator& coordinator);
 };
