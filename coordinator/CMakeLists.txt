@@ -1,10 +1,11 @@
-ballast_add_folders(model plan agents inventory operations store web api state pki cli platform upkeep)
+ballast_add_folders(model plan agents inventory operations reconcile store web api admin state pki cli
+  platform upkeep)
 
 # The parts of the program that tests look at, too.
 ballast_library(coordinator_identity SOURCES coordinator_identity.cpp DEPS ballast_base)
 ballast_library(coordinator_event_log SOURCES event_log.cpp DEPS ballast_base jsoncpp_lib)
 
 ballast_executable(ballast-coordinator IO
-  SOURCES args.cpp coordinator.cpp main.cpp
+  SOURCES args.cpp coordinator.cpp coordinator_nodes.cpp main.cpp
   DEPS ballast_coordinator_agents ballast_coordinator_api ballast_coordinator_event_log ballast_coordinator_identity ballast_coordinator_inventory ballast_platform_kubernetes
-    ballast_coordinator_upkeep ballast_init_client ballast_tls CLI11::CLI11)
+    ballast_coordinator_reconciler ballast_coordinator_upkeep ballast_init_client ballast_tls CLI11::CLI11)

@@ -27,6 +27,7 @@
 #include "coordinator/inventory/read_inventory.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/reconcile/reconciler.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 #include "coordinator/upkeep/registration_keeper.hpp"
 
@@ -138,7 +139,9 @@ Coordinator::Coordinator(Inputs inputs)
                    return read_setting_now(std::move(node), std::move(name));
                },
            .features = [this] { return read_features(); },
-           .agent = [this](const std::string& node) { return keeper_.agent(node); }} {}
+           .agent = [this](const std::string& node) { return keeper_.agent(node); },
+           .administer = [this](AdminWork work) { return administer(std::move(work)); },
+           .nodes = &in_.platform->nodes()} {}
 
 RunnerParts Coordinator::runner_parts() {
     return {
@@ -357,19 +360,6 @@ std::shared_ptr<const ClusterView> Coordinator::view() {
     return {std::shared_ptr<void>(), &keeper_.view()};
 }
 
-std::vector<WatchedNode> Coordinator::watched_nodes() const {
-    std::vector<WatchedNode> nodes;
-    for (const auto& node : in_.identity.nodes) {
-        nodes.push_back(
-            {.name = node.name,
-             .role = node.role,
-             .id = node.id,
-             .address = node.address,
-             .agent = agent_api::make_http_agent({node.address, node.ports.control}, in_.agents)});
-    }
-    return nodes;
-}
-
 Result<void> Coordinator::listen(const std::string& address, std::uint16_t port,
                                  http::Router router, const tls::Context& context) {
     servers_.push_back(std::make_unique<http::Server>(
@@ -412,6 +402,8 @@ int Coordinator::run() {
     net::co_spawn(loop_, settings_.run(), rethrow_failure);
     net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),
                   rethrow_failure);
+    net::co_spawn(loop_, run_reconciler(api_, [this] { return settings_.catch_up(); }),
+                  rethrow_failure);
     if (in_.init_fd) {
         talk_to_init(*in_.init_fd);
     }
@@ -432,6 +424,7 @@ void Coordinator::attend_to_platform() {
                  [this](std::vector<Notice> notices) {
                      set_notices(NoticesOf::platform, std::move(notices));
                  },
+             .reload = [this](const std::string& identity) { reload_identity(identity); },
              .start_anew = [this](const std::string& why) { end(0, why); },
              .begin =
                  [this](OperationRequest wanted) { return begin_for_chart(std::move(wanted)); },

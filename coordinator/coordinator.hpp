@@ -67,6 +67,8 @@ class Coordinator {
     std::vector<std::unique_ptr<http::Server>> servers_;
     std::unique_ptr<InitClient> init_;
     int exit_code_ = 0;
+    // For administrative requests and the reconciler. It is last, so that its work ends first.
+    boost::asio::thread_pool workers_{4};
 
     std::vector<WatchedNode> watched_nodes() const;
     RunnerParts runner_parts();
@@ -94,6 +96,8 @@ class Coordinator {
                         const tls::Context& context);
     Result<void> listen_on_all();
     void attend_to_platform();
+    void reload_identity(const std::string& text);
+    boost::asio::awaitable<Result<void>> administer(AdminWork work);
     void talk_to_init(int fd);
     void on_init_message(const init::Message& message);
     void log(const std::string& line) const;

@@ -11,7 +11,9 @@
 #include "common/net/address.hpp"
 #include "coordinator/args.hpp"
 #include "coordinator/coordinator.hpp"
+#include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_platform.hpp"
+#include "coordinator/platform/local/local_nodes.hpp"
 #include "coordinator/platform/local/local_platform.hpp"
 
 namespace {
@@ -21,7 +23,10 @@ using namespace ballast::coordinator;
 
 Result<std::unique_ptr<Platform>> platform_of(const RunVerb& verb) {
     if (verb.cluster.empty()) {
-        return make_local_platform(verb.node_dir);
+        const ClusterFolder folder{verb.node_dir.parent_path()};
+        return make_local_platform(verb.node_dir, is_host_installation(folder)
+                                                      ? make_host_nodes(folder)
+                                                      : make_local_nodes(folder));
     }
     TRY(auto api, KubernetesApi::place_of_pod());
     return make_kubernetes_platform({.cluster = verb.cluster,

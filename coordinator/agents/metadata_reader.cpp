@@ -96,6 +96,14 @@ MetadataReader::MetadataReader(const Clock& clock, std::map<std::int32_t, agent_
 
 MetadataReader::~MetadataReader() = default;
 
+void MetadataReader::set_agents(std::map<std::int32_t, agent_api::Agent*> agents) {
+    std::erase_if(accesses_, [&](const auto& access) {
+        const auto next = agents.find(access.first);
+        return next == agents.end() || next->second != agents_[access.first];
+    });
+    agents_ = std::move(agents);
+}
+
 std::vector<std::int32_t> MetadataReader::shunned_now() {
     std::erase_if(shunned_, [now = clock_.steady()](const auto& one) { return one.second <= now; });
     std::vector<std::int32_t> ids;

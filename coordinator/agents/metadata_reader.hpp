@@ -54,6 +54,9 @@ class MetadataReader {
                    Limits limits);
     ~MetadataReader();
 
+    // Replaces those agents. Not during take().
+    void set_agents(std::map<std::int32_t, agent_api::Agent*> agents);
+
     // Puts a new snapshot in the place of `view`; without one only its `failure` changes. `nodes`
     // is what the agents tell of themselves. Both outlive the call.
     boost::asio::awaitable<void> take(std::span<const NodeView> nodes, KafkaView& view);

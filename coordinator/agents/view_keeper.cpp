@@ -29,15 +29,7 @@ std::vector<WatchedNode> in_order(std::vector<WatchedNode> nodes) {
     return nodes;
 }
 
-std::map<std::int32_t, agent_api::Agent*> agents_of_brokers(const std::vector<WatchedNode>& nodes) {
-    std::map<std::int32_t, agent_api::Agent*> agents;
-    for (const auto& node : nodes) {
-        if (node.role == Role::kafka) {
-            agents[node.id] = node.agent.get();
-        }
-    }
-    return agents;
-}
+constexpr const char* kNotPolled = "it has not been polled yet";
 
 }  // namespace
 
@@ -52,29 +44,23 @@ struct ViewKeeper::State {
         : executor(std::move(loop)),
           clock(time),
           times(limits),
-          nodes(in_order(std::move(watched))),
-          metadata(time, agents_of_brokers(nodes), limits.metadata) {
+          metadata(time, {}, limits.metadata) {
         view.cluster = std::move(cluster);
         view.fresh = view.metadata_fresh = times.fresh;
-        for (const auto& node : nodes) {
-            view.nodes.push_back({.name = node.name,
-                                  .role = node.role,
-                                  .id = node.id,
-                                  .address = node.address,
-                                  .silence = "it has not been polled yet"});
-            if (node.role == Role::zookeeper) {
-                view.zookeeper.push_back({.id = node.id, .silence = "it has not been polled yet"});
-            }
-        }
+        take_nodes(std::move(watched));
     }
 
     net::any_io_executor executor;
     const Clock& clock;
     PollTimes times;
-    std::vector<WatchedNode> nodes;
+    // Also those of former nodes, because a call to one may still be in progress.
+    std::deque<WatchedNode> nodes;
+    std::map<std::string, const WatchedNode*, std::less<>> named;  // the latest of each name
+    std::optional<std::vector<WatchedNode>> next_nodes;
+    std::set<std::string> polled;  // "kafka-0", and "zookeeper-1 server"
     MetadataReader metadata;
     ClusterView view;
-    std::map<std::size_t, DiskGrowth> disks;  // by the place of their node
+    std::map<std::string, DiskGrowth> disks;
     std::deque<net::cancellation_signal> stops;
     bool stopped = false;
     SteadyTime wanted{};                   // facts that were asked for before are asked for anew
@@ -90,23 +76,86 @@ struct ViewKeeper::State {
                (!view.kafka.failure.empty() || (view.kafka.taken && *view.kafka.taken >= question));
     }
 
-    net::awaitable<milliseconds> ask_node(std::size_t place) {
-        auto& node = view.nodes[place];
-        co_await poll_node(*nodes[place].agent, clock, view.cluster, times.answer, node);
+    NodeView* node_named(const std::string& name) {
+        const auto found = std::ranges::find(view.nodes, name, &NodeView::name);
+        return found == view.nodes.end() ? nullptr : &*found;
+    }
+
+    ZooKeeperView* server_with(int id) {
+        const auto found = std::ranges::find(view.zookeeper, id, &ZooKeeperView::id);
+        return found == view.zookeeper.end() ? nullptr : &*found;
+    }
+
+    // Never during a snapshot, which refers to the view's nodes.
+    void take_nodes(std::vector<WatchedNode> watched) {
+        std::vector<NodeView> members;
+        std::vector<ZooKeeperView> servers;
+        std::map<std::int32_t, agent_api::Agent*> brokers;
+        for (auto& node : in_order(std::move(watched))) {
+            const auto* const known = node_named(node.name);
+            const auto* const server =
+                node.role == Role::zookeeper ? server_with(node.id) : nullptr;
+            const bool stays = known != nullptr && known->address == node.address &&
+                               named[node.name]->port == node.port;
+            members.push_back(stays ? *known
+                                    : NodeView{.name = node.name,
+                                               .role = node.role,
+                                               .id = node.id,
+                                               .address = node.address,
+                                               .silence = kNotPolled});
+            if (node.role == Role::zookeeper) {
+                servers.push_back(stays && server != nullptr
+                                      ? *server
+                                      : ZooKeeperView{.id = node.id, .silence = kNotPolled});
+            }
+            const auto& member = members.back();
+            if (!stays) {
+                disks.erase(member.name);
+                named[member.name] = &nodes.emplace_back(std::move(node));
+            }
+            if (member.role == Role::kafka) {
+                brokers[member.id] = named[member.name]->agent.get();
+            }
+        }
+        view.nodes = std::move(members);
+        view.zookeeper = std::move(servers);
+        metadata.set_agents(std::move(brokers));
+    }
+
+    // These work on a copy, because the list can change meanwhile. They end with their node.
+    net::awaitable<std::optional<milliseconds>> ask_node(std::string name) {
+        if (node_named(name) == nullptr) {
+            polled.erase(name);
+            co_return std::nullopt;
+        }
+        auto node = *node_named(name);
+        const auto* const asked = named[name];
+        co_await poll_node(*asked->agent, clock, view.cluster, times.answer, node);
         if (node.silence.empty() && node.disk_total_bytes > 0) {
-            auto& growth = disks[place];
+            auto& growth = disks[name];
             growth.take(node.disk_free_bytes, node.disk_total_bytes, clock.steady());
             node.disk_left = growth.left();
+        }
+        if (auto* const place = node_named(name); place != nullptr && named[name] == asked) {
+            *place = std::move(node);
         }
         co_return times.period;
     }
 
-    net::awaitable<milliseconds> ask_zookeeper(std::size_t place, std::size_t server) {
-        co_await poll_zookeeper(*nodes[place].agent, clock, times.answer, view.zookeeper[server]);
+    net::awaitable<std::optional<milliseconds>> ask_zookeeper(std::string name, int id) {
+        if (server_with(id) == nullptr) {
+            polled.erase(name + " server");
+            co_return std::nullopt;
+        }
+        auto server = *server_with(id);
+        co_await poll_zookeeper(*named[name]->agent, clock, times.answer, server);
+        if (auto* const place = server_with(id)) {
+            *place = std::move(server);
+        }
         co_return times.period;
     }
 
-    net::awaitable<milliseconds> take_snapshot() {
+    net::awaitable<std::optional<milliseconds>> take_snapshot() {
         co_await metadata.take(view.nodes, view.kafka);
         if (!view.kafka.taken) {
             co_return times.period / 10;  // the first one comes as soon as an agent was heard
@@ -147,7 +196,11 @@ template <class State, class Work>
 net::awaitable<void> repeat(std::shared_ptr<State> state, Work work) {
     while (true) {
         const auto began = state->clock.steady();
-        const auto period = co_await work(*state);
+        const auto next = co_await work(*state);
+        if (!next) {
+            co_return;
+        }
+        const auto period = *next;
         const auto passed = std::chrono::duration_cast<milliseconds>(state->clock.steady() - began);
         cancel_all(state->waiters);
         // Somebody who is slower than the period is not asked without a pause. What costs much is
@@ -179,6 +232,20 @@ void spawn(const std::shared_ptr<State>& state, Work work) {
                                               }));
 }
 
+template <class State>
+void poll_new_nodes(const std::shared_ptr<State>& state) {
+    for (const auto& node : state->view.nodes) {
+        if (state->polled.insert(node.name).second) {
+            spawn(state, [name = node.name](State& keeper) { return keeper.ask_node(name); });
+        }
+        if (node.role == Role::zookeeper && state->polled.insert(node.name + " server").second) {
+            spawn(state, [name = node.name, id = node.id](State& keeper) {
+                return keeper.ask_zookeeper(name, id);
+            });
+        }
+    }
+}
+
 }  // namespace
 
 ViewKeeper::ViewKeeper(net::any_io_executor executor, const Clock& clock, std::string cluster,
@@ -194,17 +261,20 @@ ViewKeeper::~ViewKeeper() {
     cancel_all(state_->waiters);
 }
 
+void ViewKeeper::set_nodes(std::vector<WatchedNode> nodes) {
+    state_->next_nodes = std::move(nodes);
+    cancel_all(state_->pauses);
+}
+
 void ViewKeeper::start() {
-    std::size_t server = 0;
-    for (std::size_t place = 0; place < state_->nodes.size(); ++place) {
-        spawn(state_, [place](State& state) { return state.ask_node(place); });
-        if (state_->nodes[place].role == Role::zookeeper) {
-            spawn(state_,
-                  [place, server](State& state) { return state.ask_zookeeper(place, server); });
-            ++server;
+    poll_new_nodes(state_);
+    spawn(state_, [shared = state_](State& state) {
+        if (state.next_nodes) {
+            state.take_nodes(*std::exchange(state.next_nodes, std::nullopt));
+            poll_new_nodes(shared);
         }
-    }
-    spawn(state_, [](State& state) { return state.take_snapshot(); });
+        return state.take_snapshot();
+    });
 }
 
 net::awaitable<void> ViewKeeper::catch_up(milliseconds limit) {
@@ -240,8 +310,8 @@ void ViewKeeper::set_strays(Strays strays) {
 }
 
 agent_api::Agent* ViewKeeper::agent(std::string_view node) {
-    const auto found = std::ranges::find(state_->nodes, node, &WatchedNode::name);
-    return found == state_->nodes.end() ? nullptr : found->agent.get();
+    const auto found = state_->named.find(node);
+    return found == state_->named.end() ? nullptr : found->second->agent.get();
 }
 
 }  // namespace ballast::coordinator

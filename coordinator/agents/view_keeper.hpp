@@ -5,6 +5,7 @@
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/awaitable.hpp>
 #include <chrono>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -23,6 +24,7 @@ struct WatchedNode {
     int id = 0;
     std::string address;
     std::unique_ptr<agent_api::Agent> agent;
+    std::uint16_t port = 0;  // of the agent
 };
 
 struct PollTimes {
@@ -56,7 +58,10 @@ class ViewKeeper {
     // In place of those before.
     void set_notices(std::vector<Notice> notices);
     void set_strays(Strays strays);
-    // Null: there is no such node. Lives as long as this.
+    // The view has these nodes from the next snapshot on, and keeps what it knows of those that
+    // stay. Call it after start().
+    void set_nodes(std::vector<WatchedNode> nodes);
+    // Null: there never was such a node. Lives as long as this.
     agent_api::Agent* agent(std::string_view node);
 
   private:

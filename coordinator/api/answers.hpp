@@ -52,6 +52,10 @@ Json::Value plan_answer(const ClusterView& view, Moment moment, const RollOption
 
 // `last_step` is that of the operation that is not over yet; the others need none.
 Json::Value operation_answer(const Operation& operation, const Step& last_step, Moment moment);
+// The same for any operation of the book. One with stages shows the progress of its current child
+// and the history of all its children.
+Json::Value answer_with_children(const OperationBook& book, const Operation& operation,
+                                 const Step& last_step, Moment moment);
 // The newest one, with the end of its history; null where there was none yet.
 Json::Value newest_operation_answer(const OperationBook& book, const Step& last_step,
                                     Moment moment);

@@ -27,6 +27,8 @@ Result<void> check_value(const Parameter& parameter, const std::string& value) {
             }
             break;
         }
+        case ParameterType::text:
+            break;
         case ParameterType::name:
         case ParameterType::names:
             if (!is_name(value)) {

@@ -14,7 +14,7 @@ namespace ballast::coordinator {
 
 // A name is that of a topic or a node: 1 to 249 of the characters that Kafka takes in a topic's
 // (org.apache.kafka.common.internals.Topic), which are those of a node's name and more.
-enum class ParameterType : std::uint8_t { boolean, integer, name, names };
+enum class ParameterType : std::uint8_t { boolean, integer, name, names, text };
 
 constexpr std::string_view kNamePattern = "^[a-zA-Z0-9._-]{1,249}$";
 bool is_name(std::string_view text);
@@ -40,8 +40,9 @@ struct ApiOperation {
     std::string answer;  // the schema of the answer; empty: it is text
     int status = 200;    // of that answer
     std::string content_type = "application/json";
-    bool needs_view = false;    // 503 while there is none
-    std::vector<int> refusals;  // statuses of its own, besides those that every route has
+    bool needs_view = false;           // 503 while there is none
+    std::vector<int> refusals;         // statuses of its own, besides those that every route has
+    std::vector<Parameter> path = {};  // descriptions of the names in braces
 };
 
 // That the query has what the operation's parameters say, and nothing else. Errors: invalid, with

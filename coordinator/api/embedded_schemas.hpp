@@ -1,4 +1,4 @@
-// schemas.json, part of the program; made out of the file by common/cmake/Embed.cmake.
+// The files in schemas/, separated by NUL; common/cmake/Embed.cmake makes them part of the program.
 #pragma once
 
 #include <string_view>

@@ -89,6 +89,9 @@ Json::Value schema_of(const Parameter& parameter) {
             schema["minimum"] = Json::Int64{parameter.least};
             schema["maximum"] = Json::Int64{parameter.most};
             break;
+        case ParameterType::text:
+            schema["type"] = "string";
+            break;
         case ParameterType::name:
             schema["type"] = "string";
             schema["pattern"] = std::string(kNamePattern);
@@ -128,9 +131,10 @@ Json::Value parameters_of(const ApiOperation& operation) {
     Json::Value out(Json::arrayValue);
     for (const auto segment : split(operation.route.pattern, '/')) {
         if (segment.starts_with('{')) {
-            const Parameter parameter{.name = std::string(segment.substr(1, segment.size() - 2)),
-                                      .description = describe_path_parameter(segment)};
-            out.append(parameter_value(parameter, "path", true));
+            const Parameter usual{.name = std::string(segment.substr(1, segment.size() - 2)),
+                                  .description = describe_path_parameter(segment)};
+            const auto own = std::ranges::find(operation.path, usual.name, &Parameter::name);
+            out.append(parameter_value(own == operation.path.end() ? usual : *own, "path", true));
         }
     }
     for (const auto& parameter : operation.query) {
@@ -231,7 +235,12 @@ Json::Value make_openapi(const std::vector<ApiOperation>& operations, const std:
             operation_value(operation);
     }
     // The file is part of the program, and a test reads it: it cannot be wrong here.
-    out["components"]["schemas"] = parse_json(embedded::kSchemas).value();
+    for (const auto file : split(embedded::kSchemas, '\0')) {
+        const auto schemas = parse_json(file).value();
+        for (const auto& name : schemas.getMemberNames()) {
+            out["components"]["schemas"][name] = schemas[name];
+        }
+    }
     out["components"]["responses"] = refusals();
     out["components"]["securitySchemes"] = security_schemes(cookie);
     return out;

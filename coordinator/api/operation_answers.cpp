@@ -87,7 +87,81 @@ Json::Value allowed_events(const Operation& operation) {
     return out;
 }
 
+const Operation& root_of(const OperationBook& book, const Operation& operation) {
+    const auto* const parent = book.find(operation.parent);
+    return parent == nullptr ? operation : *parent;
+}
+
+Json::Value merged_history(const OperationBook& book, const Operation& parent) {
+    std::multimap<WallTime, std::string> entries;
+    for (const auto& part : book.all()) {
+        if (part.id == parent.id || part.parent == parent.id) {
+            for (const auto& entry : part.history) {
+                entries.emplace(entry.at,
+                                (part.id == parent.id ? "" : part.id + ": ") + entry.text);
+            }
+        }
+    }
+    Json::Value out(Json::arrayValue);
+    for (const auto& [at, text] : entries) {
+        auto& line = out.append(Json::objectValue);
+        line["at"] = to_rfc3339(at, true);
+        line["text"] = text;
+    }
+    return out;
+}
+
+// The child that runs now, or else the last one of any stage.
+const Operation* shown_child(const OperationBook& book, const Operation& parent) {
+    const auto& all = book.all();
+    const auto last = std::find_if(all.rbegin(), all.rend(), [&](const Operation& other) {
+        return other.parent == parent.id;
+    });
+    return last == all.rend() ? nullptr : &*last;
+}
+
 }  // namespace
+
+Json::Value answer_with_children(const OperationBook& book, const Operation& operation,
+                                 const Step& last_step, Moment moment) {
+    if (!operation.staged) {
+        return operation_answer(operation, last_step, moment);
+    }
+    Step own;
+    const auto* const stage = operation.staged->current();
+    if (stage != nullptr && !stage->code.empty()) {
+        own.waits.push_back({.code = stage->code, .message = stage->message});
+    }
+    const bool leaves = !operation.staged->goal.leaving.empty();
+    for (const auto& node : operation.nodes) {
+        own.phases.push_back(node.turn == Turn::in_hand && !leaves ? NodePhase::starting
+                                                                   : phase_of(node.turn));
+    }
+    auto out = operation_answer(operation, own, moment);
+    out["stage"] = stage == nullptr || is_over(operation.state) ? "" : stage->name;
+    out["eta_seconds"] = Json::Value();
+    out["history"] = merged_history(book, operation);
+    for (auto& entry : out["stages"]) {
+        entry.removeMember("code");
+        entry.removeMember("message");
+    }
+    const auto* const child = shown_child(book, operation);
+    if (child == nullptr) {
+        return out;
+    }
+    const auto progress = operation_answer(*child, last_step, moment);
+    std::vector<const char*> shown{"moves", "longest_wait_ms"};
+    if (!is_over(child->state)) {
+        shown.insert(shown.end(), {"nodes", "nodes_done", "nodes_total", "waits", "document",
+                                   "partitions_catching_up", "leaders_to_return", "eta_seconds"});
+    }
+    for (const auto* const member : shown) {
+        if (progress.isMember(member)) {
+            out[member] = progress[member];
+        }
+    }
+    return out;
+}
 
 Json::Value operation_answer(const Operation& operation, const Step& last_step, Moment moment) {
     const Step none;
@@ -129,8 +203,9 @@ Json::Value newest_operation_answer(const OperationBook& book, const Step& last_
     if (book.all().empty()) {
         return {};
     }
-    const auto& newest = book.all().back();
-    auto out = operation_answer(newest, last_step, moment);
+    const auto* const active = book.active();
+    const auto& newest = root_of(book, active == nullptr ? book.all().back() : *active);
+    auto out = answer_with_children(book, newest, last_step, moment);
     Json::Value history(Json::arrayValue);
     const auto all = out["history"].size();
     for (auto i = all - std::min(all, kEntries); i < all; ++i) {
@@ -143,12 +218,20 @@ Json::Value newest_operation_answer(const OperationBook& book, const Step& last_
 Json::Value operations_answer(const OperationBook& book) {
     Json::Value out;
     out["operations"] = Json::Value(Json::arrayValue);
-    for (auto at = book.all().rbegin(); at != book.all().rend(); ++at) {
+    // An operation precedes its children.
+    std::multimap<std::uint64_t, const Operation*, std::greater<>> listed;
+    for (const auto& operation : book.all()) {
+        listed.emplace(root_of(book, operation).number, &operation);
+    }
+    for (const auto& [number, at] : listed) {
         const auto whole = to_json_value(*at);
         Json::Value entry;
         for (const auto* key :
              {"id", "kind", "reason", "by", "state", "message", "created", "ended"}) {
             entry[key] = whole[key];
+        }
+        if (!at->parent.empty()) {
+            entry["parent"] = at->parent;
         }
         entry["nodes_done"] = count_value(count(*at, Turn::done));
         entry["nodes_total"] = count_value(at->nodes.size());

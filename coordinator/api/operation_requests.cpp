@@ -64,7 +64,7 @@ Result<void> check_members(const JsonView& view, OperationKind kind) {
         case OperationKind::disks:
             return wrong(
                 "/kind: must be rebalance; set /disks to move replicas between log directories");
-        case OperationKind::settings:
+        default:
             break;
     }
     return wrong("/kind: must be apply; Ballast detects which settings need no restart");
@@ -92,8 +92,12 @@ Result<Work> read_work(const Json::Value& root) {
     const auto kind = parse_operation_kind(name);
     if (!kind) {
         return wrong(
-            "/kind: must be roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes or "
-            "remove-votes");
+            "/kind: must be roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes, "
+            "remove-votes, scale, kraft-migration, finalize-upgrade, replace-node, "
+            "rotate-certificates or rotate-ca");
+    }
+    if (has_stages(*kind)) {
+        return Work{.kind = *kind, .options = {}};  // settle_staged() reads its members
     }
     TRY_VOID(check_members(view, *kind));
     Work work{.kind = *kind, .options = {}};

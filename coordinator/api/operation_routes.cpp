@@ -18,6 +18,7 @@
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
+#include "coordinator/api/staged_routes.hpp"
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 
@@ -34,8 +35,8 @@ constexpr std::chrono::milliseconds kWatchTick{250};
 constexpr std::chrono::seconds kWatchKeepAlive{15};
 
 Json::Value answer(const ApiParts& parts, const Operation& operation) {
-    return operation_answer(operation, parts.operations.last_step(),
-                            {parts.clock.steady(), parts.clock.wall()});
+    return answer_with_children(parts.operations.book(), operation, parts.operations.last_step(),
+                                {parts.clock.steady(), parts.clock.wall()});
 }
 
 Response refuse(ApiParts& parts, const Refusal& refusal) {
@@ -74,6 +75,13 @@ net::awaitable<Response> begin(ApiParts& parts, Request request) {
                  {}});
         }
         wanted->key = key->second;
+    }
+    // A repeated request would find a part of its work done, so it is not planned again.
+    if (has_stages(wanted->work.kind) && parts.operations.book().find_key(wanted->key) == nullptr) {
+        wanted = co_await settle_staged(parts, *std::move(wanted), std::move(request.body));
+        if (!wanted) {
+            co_return wanted.error();
+        }
     }
     co_return co_await begin_and_answer(parts, *std::move(wanted), Asker::person);
 }
@@ -143,7 +151,8 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
     if (operation == nullptr) {
         co_return http::error_response(no_such(id));
     }
-    if (operation->work.kind == OperationKind::migrate) {
+    if (operation->work.kind == OperationKind::migrate ||
+        operation->work.kind == OperationKind::kraft_migration) {
         co_return http::error_response(
             {ErrorKind::refused,
              "a migration cannot be rolled back with this command; run `ballast migrate revert`",
@@ -240,7 +249,7 @@ ApiOperation row(ApiParts& parts, const char* method, const char* pattern, RowHa
 ApiOperation begin_row(ApiParts& parts) {
     auto operation = row(parts, "POST", "/v1/operations", begin, "beginOperation",
                          "Starts an operation, such as a rolling restart, a configuration change, "
-                         "a rebalance or a migration",
+                         "a rebalance, scaling, a migration or a CA rotation",
                          "Operation");
     operation.route.body_limit = kOperationBody;
     operation.body = "OperationRequest";
@@ -351,6 +360,7 @@ std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
         rollback_row(parts),
         inventory_row(parts),
         make_rebalance_plan_row(parts),
+        make_staged_plan_row(parts),
         journal_row(parts),
         make_migration_row(parts),
     };

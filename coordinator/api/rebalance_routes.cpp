@@ -27,7 +27,6 @@ using http::Request;
 using http::Response;
 
 constexpr std::size_t kLargestPlan = std::size_t{4} << 20U;
-constexpr std::int64_t kLeastLimit = 1024;
 constexpr std::chrono::seconds kAllFacts{15};
 constexpr std::chrono::milliseconds kLookAgain{250};
 
@@ -202,18 +201,6 @@ Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
         options.replicas = *replicas;
     }
     return options;
-}
-
-Result<std::int64_t> read_move_limit(const Json::Value& root) {
-    const auto& limit = root["throttle"];
-    if (limit.isNull() || limit == "auto") {
-        return 0;
-    }
-    if (!limit.isInt64() || limit.asInt64() < kLeastLimit) {
-        return wrong(fmt::format("/throttle: must be \"auto\" or at least {} bytes per second",
-                                 kLeastLimit));
-    }
-    return limit.asInt64();
 }
 
 net::awaitable<std::expected<OperationRequest, Refusal>> settle_rebalance(ApiParts& parts,

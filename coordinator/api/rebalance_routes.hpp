@@ -16,8 +16,6 @@ boost::asio::awaitable<RebalancePlan> plan_rebalance_now(ApiParts& parts, Rebala
 
 // Of a request's body, whose other members are those of all operations. Errors: invalid.
 Result<RebalanceOptions> read_rebalance_options(const Json::Value& root);
-// Bytes a second; 0: "auto". Errors: invalid.
-Result<std::int64_t> read_move_limit(const Json::Value& root);
 
 // With the moves that it takes now, or why there are none.
 boost::asio::awaitable<std::expected<OperationRequest, Refusal>> settle_rebalance(

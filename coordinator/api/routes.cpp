@@ -7,7 +7,9 @@
 #include <optional>
 
 #include "common/http/envelope.hpp"
+#include "coordinator/api/admin_rows.hpp"
 #include "coordinator/api/document_routes.hpp"
+#include "coordinator/api/log_routes.hpp"
 #include "coordinator/api/openapi.hpp"
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/operation_routes.hpp"
@@ -434,10 +436,10 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
         text_metrics(parts),
         healthz(parts),
     };
-    std::ranges::move(make_operation_rows(parts), std::back_inserter(operations));
-    std::ranges::move(make_document_rows(parts), std::back_inserter(operations));
-    std::ranges::move(make_revision_rows(parts), std::back_inserter(operations));
-    std::ranges::move(make_setting_rows(parts), std::back_inserter(operations));
+    for (const auto rows : {make_operation_rows, make_document_rows, make_revision_rows,
+                            make_setting_rows, make_admin_rows, make_log_rows}) {
+        std::ranges::move(rows(parts), std::back_inserter(operations));
+    }
     operations.push_back(get("/openapi.json", {}, "getDocument",
                              "Returns the OpenAPI document of this API", "Document"));
     const auto document =

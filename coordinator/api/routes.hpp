@@ -22,7 +22,16 @@
 #include "coordinator/plan/broker_setting.hpp"
 #include "coordinator/plan/departures.hpp"
 
+namespace ballast {
+struct AdminCluster;
+}
+
 namespace ballast::coordinator {
+
+class NodePlatform;
+
+// Blocking work on the cluster. It returns the event to record, or an empty string.
+using AdminWork = std::function<std::string(const AdminCluster&)>;
 
 // What the handlers work on; owned by the main program, outlives the server. A handler takes one
 // view, uses it and awaits nothing meanwhile, so `view` may give what the event loop changes later.
@@ -65,6 +74,10 @@ struct ApiParts {
     std::function<boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>()> features = {};
     // The agent of a node in the view. Null: nothing is checked against another Kafka version.
     std::function<agent_api::Agent*(const std::string& node)> agent = {};
+    // Runs the work on another thread, and to its end even if the caller is cancelled. Errors:
+    // those of reading the coordinator's certificate.
+    std::function<boost::asio::awaitable<Result<void>>(AdminWork)> administer = {};
+    NodePlatform* nodes = nullptr;  // only for use within AdminWork
 };
 
 // The API alone, for its document and its tests.

@@ -1,8 +1,8 @@
 # Each directory is one library. Subjects use each other, so they are linked as a group.
 set(subjects frame output client up install status logs config operations scaling node security
-  topics groups jvm support backup)
-set(dependencies ballast_agent_client ballast_coordinator_agents ballast_coordinator_inventory
-  ballast_coordinator_plan ballast_coordinator_version_check ballast_judge ballast_platform_hosts)
+  topics groups jvm support backup hosts)
+set(dependencies ballast_admin ballast_coordinator_stage_actions ballast_coordinator_version_check
+  ballast_judge)
 foreach(subject ${subjects})
   file(GLOB sources CONFIGURE_DEPENDS ${subject}/*.cpp)
   ballast_library(cli_${subject} IO SOURCES ${sources} DEPS ${dependencies})

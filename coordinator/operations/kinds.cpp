@@ -49,7 +49,7 @@ RollPlan one_by_one(const ClusterView& view, const RollOptions& options) {
     return plan;
 }
 
-constexpr std::array<Kind, 10> kKinds{{
+constexpr std::array<Kind, 16> kKinds{{
     {.name = "roll",
      .plan = plan_roll,
      .turns = {.one = "restarts",
@@ -122,6 +122,12 @@ constexpr std::array<Kind, 10> kKinds{{
                .loads_nodes = true,
                .choose = next_moves,
                .follow = follow_moves_on_disks}},
+    {.name = "scale", .turns = {.one = "joins or leaves the cluster"}},
+    {.name = "kraft-migration", .turns = {.one = "joins or leaves the cluster"}},
+    {.name = "finalize-upgrade"},
+    {.name = "replace-node", .turns = {.one = "is being replaced"}},
+    {.name = "rotate-certificates", .turns = {.one = "gets a new certificate"}},
+    {.name = "rotate-ca", .turns = {.one = "gets a new certificate"}},
 }};
 
 }  // namespace

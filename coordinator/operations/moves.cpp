@@ -159,4 +159,18 @@ Result<Moves> read_moves(const Json::Value& value) {
     return moves;
 }
 
+Result<std::int64_t> read_move_limit(const Json::Value& root) {
+    constexpr std::int64_t kLeastLimit = 1024;
+    const auto& limit = root["throttle"];
+    if (limit.isNull() || limit == "auto") {
+        return 0;
+    }
+    if (!limit.isInt64() || limit.asInt64() < kLeastLimit) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("/throttle: must be \"auto\" or at least {} bytes per second",
+                                kLeastLimit));
+    }
+    return limit.asInt64();
+}
+
 }  // namespace ballast::coordinator

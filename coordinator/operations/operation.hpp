@@ -14,6 +14,7 @@
 #include "common/base/clock.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/operations/moves.hpp"
+#include "coordinator/operations/staged.hpp"
 #include "coordinator/plan/broker_setting.hpp"
 #include "coordinator/plan/planned_restarts.hpp"
 #include "coordinator/plan/roll_plan.hpp"
@@ -31,7 +32,17 @@ enum class OperationKind : std::uint8_t {
     add_votes,      // controllers that follow become voters
     remove_votes,
     disks,  // replicas go from one directory of their broker to another
+    // These have stages (staged.hpp).
+    scale,
+    kraft_migration,
+    finalize_upgrade,
+    replace_node,
+    rotate_certificates,
+    rotate_ca,
 };
+constexpr bool has_stages(OperationKind kind) {
+    return kind >= OperationKind::scale;
+}
 // As requests, answers and the journal have it; ids begin with it.
 std::string_view to_string(OperationKind kind);
 std::optional<OperationKind> parse_operation_kind(std::string_view text);
@@ -169,6 +180,8 @@ struct Operation {
     // tenths of a second.
     std::chrono::milliseconds longest_wait{0};
     std::deque<OperationEntry> history;  // the last ones, oldest first
+    std::optional<Staged> staged = {};
+    std::string parent = {};  // the operation of whose stage this one is a part
 
     void tell(WallTime at, std::string text);
     bool operator==(const Operation&) const = default;

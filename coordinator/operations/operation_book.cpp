@@ -19,15 +19,87 @@ Refusal refusal(const char* code, std::string message) {
         .error = {ErrorKind::refused, std::move(message), code}, .blockers = {}, .operation = {}};
 }
 
-auto* find_active(auto& operations) {
-    const auto found = std::ranges::find_if(
-        operations, [](const auto& operation) { return !is_over(operation.state); });
+auto* find_active(auto& operations, bool staged) {
+    const auto found = std::ranges::find_if(operations, [staged](const auto& operation) {
+        return !is_over(operation.state) && operation.staged.has_value() == staged;
+    });
     return found == operations.end() ? nullptr : &*found;
 }
 
-bool has_node_in_hand(const Operation& operation) {
-    return std::ranges::any_of(operation.nodes,
-                               [](const auto& node) { return node.turn == Turn::in_hand; });
+// A lost disk, an expired certificate or a lack of brokers may be what holds the other one up.
+bool may_run_beside(const OperationRequest& request, const Operation& other) {
+    using enum OperationKind;
+    if (!request.parent.empty()) {
+        return other.staged.has_value();
+    }
+    const auto kind = other.work.kind;
+    if (!request.staged) {
+        return false;
+    }
+    const auto& goal = request.staged->goal;
+    switch (request.work.kind) {
+        case replace_node:
+            return kind != replace_node || other.staged->goal.nodes != goal.nodes;
+        case rotate_certificates:
+            return kind != rotate_certificates && kind != rotate_ca;
+        case scale:
+            return goal.role == Role::kafka && goal.leaving.empty() && kind == rebalance &&
+                   other.parent.empty();
+        default:
+            return false;
+    }
+}
+
+// Its child, or its nodes in progress, would be left behind.
+bool may_be_superseded(const Operation& operation) {
+    return !operation.staged && operation.parent.empty() &&
+           std::ranges::count(operation.nodes, Turn::in_hand, &OperationNode::turn) == 0;
+}
+
+void add_goal_nodes(Operation& operation, const ClusterView& view) {
+    const auto& goal = operation.staged->goal;
+    for (const auto* const names : {&goal.joining, &goal.leaving, &goal.nodes}) {
+        for (const auto& name : *names) {
+            const auto* const seen = find_node(view, name);
+            operation.nodes.push_back(
+                {.name = name, .role = seen == nullptr ? goal.role : seen->role});
+        }
+    }
+}
+
+Result<void> steer_one(Operation& operation, OperationEvent event, const std::string& by,
+                       WallTime now) {
+    const auto& id = operation.id;
+    // What is so already is no mistake.
+    if ((event == OperationEvent::pause && operation.state == OperationState::paused) ||
+        (event == OperationEvent::resume && operation.state == OperationState::running) ||
+        (event == OperationEvent::cancel && operation.state == OperationState::cancelled)) {
+        return {};
+    }
+    if (is_over(operation.state)) {
+        return fail(
+            ErrorKind::refused,
+            fmt::format("{} has already ended: it is {}", id, to_lower(to_string(operation.state))),
+            "OPERATION_OVER");
+    }
+    if (event == OperationEvent::cancel && operation.state == OperationState::paused &&
+        operation.moves.all) {
+        // What has moved has to go back.
+        apply(operation, OperationEvent::resume, now, "by " + by);
+        for (auto& node : operation.nodes) {
+            node.turn = Turn::in_hand;
+        }
+    }
+    if (event == OperationEvent::cancel && operation.staged && !acts(operation.state)) {
+        operation.state = OperationState::running;  // the reconciler has to wind it up
+    }
+    if (!apply(operation, event, now, "by " + by)) {
+        return fail(ErrorKind::refused,
+                    fmt::format("{} is {}, so it cannot {}", id,
+                                to_lower(to_string(operation.state)), to_string(event)),
+                    "NOT_NOW");
+    }
+    return {};
 }
 
 bool is_same(const Operation& operation, const OperationRequest& request) {
@@ -56,7 +128,12 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
                         .nodes = {},
                         .expected = plan.expected,
                         .expected_left = plan.expected,
-                        .history = {}};
+                        .history = {},
+                        .staged = request.staged,
+                        .parent = request.parent};
+    if (operation.staged) {
+        add_goal_nodes(operation, view);
+    }
     for (const auto& batch : plan.batches) {
         for (const auto& name : batch.nodes) {
             OperationNode node;
@@ -65,8 +142,10 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
             operation.nodes.push_back(std::move(node));
         }
     }
-    operation.tell(now, fmt::format("requested by {}{}", request.by,
-                                    request.reason.empty() ? "" : ": " + request.reason));
+    operation.tell(now, request.parent.empty()
+                            ? fmt::format("requested by {}{}", request.by,
+                                          request.reason.empty() ? "" : ": " + request.reason)
+                            : "started by " + request.parent);
     if (auto words = step_in_words(request.work.document); !words.empty()) {
         operation.tell(now, std::move(words));
     }
@@ -77,6 +156,20 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
 }
 
 }  // namespace
+
+Refusal refusal_by(const Operation& other) {
+    auto told = refusal(
+        "OPERATION_ACTIVE",
+        fmt::format(
+            "{} is {}, and only one operation can be active at a time{}", other.id,
+            to_lower(to_string(other.state)),
+            may_be_superseded(other)
+                ? "; let it finish, cancel it, or replace it with --supersede where the "
+                  "command has that option (`supersede` in the API)"
+                : "; wait for it, or cancel it, which lets the nodes in progress finish first"));
+    told.operation = other.id;
+    return told;
+}
 
 OperationBook::OperationBook(std::vector<Operation> kept)
     : operations_(std::make_move_iterator(kept.begin()), std::make_move_iterator(kept.end())) {}
@@ -94,21 +187,15 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
                 "this Idempotency-Key was already used for a different request, which started {}",
                 known->id)));
     }
-    auto* const other = active();
-    if (other != nullptr && (!request.supersede || has_node_in_hand(*other))) {
-        auto told = refusal(
-            "OPERATION_ACTIVE",
-            fmt::format(
-                "{} is {}, and only one operation can be active at a time{}", other->id,
-                to_lower(to_string(other->state)),
-                has_node_in_hand(*other)
-                    ? "; wait for it, or cancel it, which lets the nodes in progress finish first"
-                    : "; let it finish, cancel it, or replace it with --supersede where the "
-                      "command has that option (`supersede` in the API)"));
-        told.operation = other->id;
-        return std::unexpected(std::move(told));
+    const auto* const obstacle = obstacle_to(request);
+    // Only the sole unfinished operation can be superseded.
+    if (obstacle != nullptr && (!request.supersede || !may_be_superseded(*obstacle) ||
+                                find_active(operations_, true) != nullptr)) {
+        return std::unexpected(refusal_by(*obstacle));
     }
-    const auto plan = row_of(request.work.kind).plan(view, request.work.options);
+    auto* const other = obstacle == nullptr ? nullptr : worker();
+    const auto plan =
+        request.staged ? RollPlan{} : row_of(request.work.kind).plan(view, request.work.options);
     if (!plan.refused.empty()) {
         auto told =
             is_not_known(plan)
@@ -120,7 +207,7 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
         told.blockers = plan.refused;
         return std::unexpected(std::move(told));
     }
-    if (plan.batches.empty()) {
+    if (plan.batches.empty() && !request.staged) {
         return std::unexpected(
             refusal("NOTHING_TO_DO", "no node of the cluster matches the request"));
     }
@@ -138,7 +225,7 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
 }
 
 bool OperationBook::lacks_facts(const OperationRequest& request, const ClusterView& view) const {
-    return active() == nullptr &&
+    return !has_stages(request.work.kind) && obstacle_to(request) == nullptr &&
            is_not_known(row_of(request.work.kind).plan(view, request.work.options));
 }
 
@@ -161,41 +248,43 @@ Result<const Operation*> OperationBook::steer(std::string_view id, OperationEven
     if (found == operations_.end()) {
         return fail(ErrorKind::not_found, fmt::format("there is no operation {}", id));
     }
-    // What is so already is no mistake.
-    if ((event == OperationEvent::pause && found->state == OperationState::paused) ||
-        (event == OperationEvent::resume && found->state == OperationState::running) ||
-        (event == OperationEvent::cancel && found->state == OperationState::cancelled)) {
-        return &*found;
-    }
-    if (is_over(found->state)) {
-        return fail(
-            ErrorKind::refused,
-            fmt::format("{} has already ended: it is {}", id, to_lower(to_string(found->state))),
-            "OPERATION_OVER");
-    }
-    if (event == OperationEvent::cancel && found->state == OperationState::paused &&
-        found->moves.all) {
-        // What has moved has to go back.
-        apply(*found, OperationEvent::resume, now, "by " + by);
-        for (auto& node : found->nodes) {
-            node.turn = Turn::in_hand;
-        }
-    }
-    if (!apply(*found, event, now, "by " + by)) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} is {}, so it cannot {}", id, to_lower(to_string(found->state)),
-                                to_string(event)),
-                    "NOT_NOW");
+    auto* const parent = is_over(found->state) ? nullptr : find_to_change(found->parent);
+    auto& root = parent == nullptr || is_over(parent->state) ? *found : *parent;
+    TRY_VOID(steer_one(root, event, by, now));
+    if (child_of(root.id) != nullptr) {
+        // If the child cannot follow, the operation returns to the child's state.
+        (void)steer_one(*worker(), event, by, now);
     }
     return &*found;
 }
 
-Operation* OperationBook::active() {
-    return find_active(operations_);
+Operation* OperationBook::worker() {
+    return find_active(operations_, false);
+}
+
+const Operation* OperationBook::worker() const {
+    return find_active(operations_, false);
 }
 
 const Operation* OperationBook::active() const {
-    return find_active(operations_);
+    const auto* const found = worker();
+    return found == nullptr ? find_active(operations_, true) : found;
+}
+
+const Operation* OperationBook::child_of(std::string_view parent) const {
+    const auto* const found = worker();
+    return found != nullptr && found->parent == parent ? found : nullptr;
+}
+
+const Operation* OperationBook::obstacle_to(const OperationRequest& request) const {
+    // A journal in Kubernetes has only the newest 11 operations, and must not lose an active one.
+    constexpr std::uint64_t kMostBeside = 8;
+    const auto found = std::ranges::find_if(operations_, [&](const Operation& other) {
+        const bool is_crowded =
+            request.parent.empty() && operations_.back().number - other.number >= kMostBeside;
+        return !is_over(other.state) && (is_crowded || !may_run_beside(request, other));
+    });
+    return found == operations_.end() ? nullptr : &*found;
 }
 
 const Operation* OperationBook::find_key(std::string_view key) const {

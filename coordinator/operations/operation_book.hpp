@@ -27,6 +27,8 @@ struct OperationRequest {
     std::string by;
     std::string key;  // Idempotency-Key: asked again with it, the first answer is given again
     MigrationGoal goal = MigrationGoal::kraft;
+    std::optional<Staged> staged = {};
+    std::string parent = {};
 };
 
 // Why an operation does not begin.
@@ -35,6 +37,9 @@ struct Refusal {
     std::vector<Blocker> blockers;
     std::string operation;  // the one that is in the way
 };
+
+// OPERATION_ACTIVE.
+Refusal refusal_by(const Operation& other);
 
 class OperationBook {
   public:
@@ -60,14 +65,22 @@ class OperationBook {
     // A change that could not be kept: it never was.
     void restore(const Operation& before);
 
+    // An operation and its active child are steered together, whichever of them `id` names.
     // `event` is pause, resume or cancel. Errors: not_found, refused (code OPERATION_OVER, or
     // NOT_NOW where it means nothing in that state).
     Result<const Operation*> steer(std::string_view id, OperationEvent event, const std::string& by,
                                    WallTime now);
 
-    // The one that is not over; there is at most one.
-    Operation* active();
+    // The unfinished operation without stages, which restarts nodes or moves replicas. There is at
+    // most one.
+    Operation* worker();
+    const Operation* worker() const;
+    // The worker, or else the oldest unfinished operation with stages.
     const Operation* active() const;
+    // The worker, if it is a child of that operation.
+    const Operation* child_of(std::string_view parent) const;
+    // The unfinished operation beside which this request cannot start.
+    const Operation* obstacle_to(const OperationRequest& request) const;
     const Operation* find(std::string_view id) const;
     // That which was asked for with this Idempotency-Key; null: none.
     const Operation* find_key(std::string_view key) const;

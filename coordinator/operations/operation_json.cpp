@@ -188,6 +188,12 @@ Json::Value to_json_value(const Operation& operation) {
     if (operation.moves.all) {
         out["moves"] = to_json_value(operation.moves);
     }
+    if (operation.staged) {
+        put_staged(*operation.staged, out);
+    }
+    if (!operation.parent.empty()) {
+        out["parent"] = operation.parent;
+    }
     out["progress_deadline_seconds"] = Json::Int64{operation.progress_deadline.count()};
     out["state"] = std::string(to_string(operation.state));
     out["message"] = operation.message;
@@ -242,6 +248,10 @@ Result<Operation> read_operation(std::string_view json) {
     if (view.has("moves")) {
         TRY(operation.moves, read_moves(root["moves"]));
     }
+    if (has_stages(operation.work.kind)) {
+        TRY(operation.staged, read_staged(root));
+    }
+    TRY(operation.parent, view.string_or("parent", ""));
     TRY(operation.progress_deadline, read_seconds(view, "progress_deadline_seconds"));
     TRY(const auto state, view.string("state"));
     const auto known = parse_operation_state(state);

@@ -102,6 +102,26 @@ struct OperationRunner::State {
         co_return done;
     }
 
+    // Journals those that now differ from `before`. After a failure all are as before again.
+    net::awaitable<Result<bool>> keep_changes(std::vector<Operation> before) {
+        std::erase_if(before, [&](const Operation& old) {
+            return *book.find(old.id) == old && !unkept.contains(old.id);
+        });
+        for (const auto& old : before) {
+            if (const auto kept = co_await keep(*book.find(old.id)); !kept) {
+                for (const auto& undone : before) {
+                    book.restore(undone);
+                    unkept.insert(undone.id);
+                }
+                co_return std::unexpected(kept.error());
+            }
+        }
+        for (const auto& old : before) {
+            tell(*book.find(old.id), old.history);
+        }
+        co_return !before.empty();
+    }
+
     // What could not be written when it happened.
     net::awaitable<void> keep_the_rest() {
         for (const auto& id : std::set(unkept)) {
@@ -157,7 +177,7 @@ struct OperationRunner::State {
 
     net::awaitable<void> take_step(std::string id) {
         co_await parts.catch_up();
-        auto* const operation = book.active();
+        auto* const operation = book.worker();
         if (changing || operation == nullptr || operation->id != id) {
             co_return;  // it was taken away meanwhile, or may be
         }
@@ -308,14 +328,14 @@ struct OperationRunner::State {
             co_await introduce_controllers(parts.agent, parts.view(), times.answer);
             introduced_again = parts.clock.steady() + std::chrono::seconds{2};
         }
-        const auto* const operation = std::as_const(book).active();
+        const auto* const operation = std::as_const(book).worker();
         if (operation == nullptr || !acts(operation->state)) {
             attention.rest();
             if (operation == nullptr || operation->state != OperationState::halted) {
                 step = {};  // else a person wants to see how far its nodes are
             }
             co_await keep_the_rest();
-            if (std::as_const(book).active() == nullptr) {
+            if (std::as_const(book).worker() == nullptr) {
                 co_await tend_leaders();
                 co_await lift_limits_left();
             }
@@ -380,7 +400,7 @@ net::awaitable<std::expected<OperationRunner::Begun, Refusal>> OperationRunner::
         state->times.all_facts);
     // Who asks again, or for another one, is answered by what became of the one before.
     const auto until_kept = co_await state->begin_change();
-    const auto* const other = std::as_const(state->book).active();
+    const auto* const other = request.supersede ? state->book.obstacle_to(request) : nullptr;
     const auto replaced = other == nullptr ? std::nullopt : std::optional(*other);
     const auto begun = state->book.begin(request, state->parts.view(), state->parts.clock.wall());
     if (!begun) {
@@ -388,7 +408,9 @@ net::awaitable<std::expected<OperationRunner::Begun, Refusal>> OperationRunner::
     }
     const auto operation = *begun->operation;
     if (begun->fresh) {
-        state->step = {};
+        if (!operation.staged) {
+            state->step = {};
+        }
         auto kept = Result<void>{};
         if (replaced) {
             kept = co_await state->keep(*state->book.find(replaced->id));
@@ -414,17 +436,26 @@ net::awaitable<Result<Operation>> OperationRunner::steer(std::string id, Operati
                                                          std::string by) {
     const auto state = state_;
     const auto until_kept = co_await state->begin_change();
-    const auto* const found = std::as_const(state->book).find(id);
-    const auto before = found == nullptr ? Operation{} : *found;
+    std::vector<Operation> before;  // a parent precedes its child
+    std::ranges::copy_if(state->book.all(), std::back_inserter(before),
+                         [](const Operation& operation) { return !is_over(operation.state); });
     CO_TRY(const auto* const steered, state->book.steer(id, event, by, state->parts.clock.wall()));
     const auto operation = *steered;
-    auto kept = co_await state->keep(operation);
-    if (!kept) {
-        state->book.restore(before);
-        co_return std::unexpected(kept.error());
-    }
-    state->tell(operation, before.history);
+    CO_TRY_VOID(co_await state->keep_changes(std::move(before)));
     co_return operation;
+}
+
+net::awaitable<Result<bool>> OperationRunner::change(std::string id,
+                                                     std::function<void(Operation&)> edit) {
+    const auto state = state_;
+    const auto until_kept = co_await state->begin_change();
+    auto* const operation = state->book.find_to_change(id);
+    if (operation == nullptr) {
+        co_return fail(ErrorKind::not_found, "there is no operation " + id);
+    }
+    std::vector<Operation> before{*operation};
+    edit(*operation);
+    co_return co_await state->keep_changes(std::move(before));
 }
 
 const OperationBook& OperationRunner::book() const {

@@ -74,6 +74,11 @@ class OperationRunner {
     boost::asio::awaitable<Result<Operation>> steer(std::string id, OperationEvent event,
                                                     std::string by);
 
+    // Lets the reconciler change an operation that has stages. True if it differs afterwards, and
+    // then it is durable. Errors: not_found; io, and the change is undone.
+    boost::asio::awaitable<Result<bool>> change(std::string id,
+                                                std::function<void(Operation&)> edit);
+
     const OperationBook& book() const;
     // All that a coordinator elsewhere needs to go on.
     KeptOperations kept() const;

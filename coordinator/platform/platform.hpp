@@ -15,6 +15,7 @@
 #include "coordinator/model/revision.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/operations/operation_journal.hpp"
+#include "coordinator/platform/node_platform.hpp"
 
 namespace ballast::coordinator {
 
@@ -37,9 +38,10 @@ class Platform {
     struct Coordinator {
         boost::asio::thread_pool& disk;  // for what blocks
         std::function<const ClusterView&()> view;
-        std::function<void(const std::string&)> tell;            // as an event
-        std::function<void(std::vector<Notice>)> set_notices;    // of its health
-        std::function<void(const std::string& why)> start_anew;  // ends this one
+        std::function<void(const std::string&)> tell;             // as an event
+        std::function<void(std::vector<Notice>)> set_notices;     // of its health
+        std::function<void(const std::string& identity)> reload;  // a changed coordinator.json
+        std::function<void(const std::string& why)> start_anew;   // ends this one
         // In the chart's name; or gives the one that the same key began. Errors: as
         // POST /v1/operations has them.
         std::function<boost::asio::awaitable<Result<Operation>>(OperationRequest)> begin;
@@ -54,6 +56,11 @@ class Platform {
     // Restarts a node that can be spared, together with what it runs in, where that has changed;
     // `first` is done before. False: it has not, and its agent restarts the JVM.
     virtual boost::asio::awaitable<Result<bool>> replace(std::string node, Preparing first) = 0;
+
+    // Starts, stops and removes nodes. It lives as long as this platform.
+    virtual NodePlatform& nodes() = 0;
+    // As AdminCluster::save_secrets. Blocks. Errors: any.
+    virtual Result<void> save_secrets() { return {}; }
 
     // By which the cluster runs. Blocks. Errors: any.
     virtual Result<document::Document> document() = 0;

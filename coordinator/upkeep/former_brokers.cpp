@@ -12,6 +12,17 @@
 namespace ballast::coordinator {
 namespace {
 
+// A broker is also fenced while it starts, but it fetches the metadata log from its first seconds.
+bool fetches_metadata(const kafka::QuorumDescription& quorum, const kafka::QuorumReplica& leader,
+                      std::int32_t id) {
+    constexpr std::int64_t kSilentMilliseconds = 10'000;
+    return std::ranges::any_of(quorum.observers, [&](const kafka::QuorumReplica& observer) {
+        return observer.id == id && leader.last_fetch - observer.last_fetch < kSilentMilliseconds;
+    });
+}
+
+}  // namespace
+
 // The canary's records are disposable, and its agents add partitions until their brokers stop.
 NamedPartitions replicas_on(const PartitionTable& table, std::int32_t id) {
     NamedPartitions held;
@@ -29,17 +40,6 @@ NamedPartitions replicas_on(const PartitionTable& table, std::int32_t id) {
     }
     return held;
 }
-
-// A broker is also fenced while it starts, but it fetches the metadata log from its first seconds.
-bool fetches_metadata(const kafka::QuorumDescription& quorum, const kafka::QuorumReplica& leader,
-                      std::int32_t id) {
-    constexpr std::int64_t kSilentMilliseconds = 10'000;
-    return std::ranges::any_of(quorum.observers, [&](const kafka::QuorumReplica& observer) {
-        return observer.id == id && leader.last_fetch - observer.last_fetch < kSilentMilliseconds;
-    });
-}
-
-}  // namespace
 
 std::vector<std::int32_t> possible_broker_ids(const document::Document& document,
                                               std::int32_t found) {

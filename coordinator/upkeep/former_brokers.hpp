@@ -12,8 +12,12 @@
 #include "common/document/document.hpp"
 #include "common/kafka/describe_quorum.hpp"
 #include "coordinator/model/cluster_view.hpp"
+#include "coordinator/plan/finding.hpp"
 
 namespace ballast::coordinator {
+
+// The replicas that a broker has, apart from the canary's.
+NamedPartitions replicas_on(const PartitionTable& table, std::int32_t id);
 
 // Kafka 3.9 cannot list fenced brokers. These IDs may be registered there: all up to a few above
 // the highest one that is a member or was `found`.

@@ -56,7 +56,9 @@ BrokerSettings SettingsKeeper::replaceable() const {
 
 std::string SettingsKeeper::operation_state() const {
     const auto& all = book_.all();
-    return all.empty() ? "" : fmt::format("{} {}", all.back().id, is_over(all.back().state));
+    const auto* const worker = book_.worker();
+    return all.empty() ? ""
+                       : fmt::format("{} {}", all.back().id, worker == nullptr ? "" : worker->id);
 }
 
 bool SettingsKeeper::is_changing_document() const {
@@ -211,7 +213,7 @@ net::awaitable<Result<bool>> SettingsKeeper::look() {
     if (!record_) {
         CO_TRY_VOID(co_await load_record());
     }
-    const auto* const active = book_.active();
+    const auto* const active = book_.worker();
     const bool has_operation = active != nullptr;
     const bool has_change = has_operation && !active->work.document.revision.empty();
     if (is_changing_document()) {

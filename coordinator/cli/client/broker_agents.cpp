@@ -1,6 +1,6 @@
 #include "coordinator/cli/client/broker_agents.hpp"
 
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 
 namespace ballast::cli {

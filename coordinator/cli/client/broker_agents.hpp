@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "common/base/result.hpp"
-#include "coordinator/cli/client/asked_brokers.hpp"
+#include "coordinator/admin/asked_brokers.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 

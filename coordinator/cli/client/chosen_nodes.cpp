@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "coordinator/admin/node_choice.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
 #include "coordinator/cli/client/cluster_status.hpp"
-#include "coordinator/cli/client/node_choice.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {

@@ -14,7 +14,7 @@
 #include "common/cluster/ports.hpp"
 #include "common/http/envelope.hpp"
 #include "common/net/address.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
 #include "coordinator/state/helm_release.hpp"
 

@@ -7,7 +7,7 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/cli/client/temporary_folder.hpp"
+#include "coordinator/admin/temporary_folder.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/platform/local/processes.hpp"
 #include "coordinator/platform/local/program_folder.hpp"

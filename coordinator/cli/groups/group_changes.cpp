@@ -10,7 +10,7 @@
 #include "common/kafka/list_offsets.hpp"
 #include "common/kafka/offset_commit.hpp"
 #include "common/kafka/share_group_offsets.hpp"
-#include "coordinator/cli/groups/end_offsets.hpp"
+#include "coordinator/admin/groups/end_offsets.hpp"
 
 namespace ballast::cli {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "common/base/result.hpp"
-#include "coordinator/cli/client/asked_brokers.hpp"
-#include "coordinator/cli/groups/group.hpp"
+#include "coordinator/admin/asked_brokers.hpp"
+#include "coordinator/admin/groups/group.hpp"
 #include "coordinator/cli/groups/offset_reset.hpp"
 
 namespace ballast::cli {

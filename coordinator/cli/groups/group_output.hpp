@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/cli/groups/group.hpp"
+#include "coordinator/admin/groups/group.hpp"
 #include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 

@@ -10,7 +10,7 @@
 
 #include "common/base/result.hpp"
 #include "common/kafka/offset_commit.hpp"
-#include "coordinator/cli/groups/group.hpp"
+#include "coordinator/admin/groups/group.hpp"
 #include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 

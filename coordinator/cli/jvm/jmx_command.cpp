@@ -6,7 +6,7 @@
 #include "common/agent_api/at_once.hpp"
 #include "common/base/json.hpp"
 #include "common/http/target.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/jvm/bean_page.hpp"

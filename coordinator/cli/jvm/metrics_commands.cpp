@@ -6,7 +6,7 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/yaml/yaml.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/jvm/metric_samples.hpp"

@@ -13,8 +13,8 @@
 
 #include "common/base/files.hpp"
 #include "common/base/units.hpp"
+#include "coordinator/admin/support/rotated_files.hpp"
 #include "coordinator/cli/logs/log_line.hpp"
-#include "coordinator/cli/logs/rotated_files.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common/base/clock.hpp"
-#include "coordinator/cli/logs/log_source.hpp"
+#include "coordinator/admin/support/log_source.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

@@ -2,9 +2,9 @@
 #include <filesystem>
 #include <utility>
 
+#include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/logs/agent_log_source.hpp"
 #include "coordinator/cli/logs/event_file_source.hpp"
 #include "coordinator/cli/logs/event_line.hpp"
 #include "coordinator/cli/logs/line_pattern.hpp"

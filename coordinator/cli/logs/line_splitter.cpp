@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "coordinator/cli/logs/log_source.hpp"
+#include "coordinator/admin/support/log_source.hpp"
 
 namespace ballast::cli {
 

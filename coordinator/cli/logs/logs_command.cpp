@@ -4,9 +4,9 @@
 #include <array>
 
 #include "common/jvm_options/blind_options.hpp"
+#include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/logs/agent_log_source.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/logs/offline_log_source.hpp"
 #include "coordinator/cli/output/display_width.hpp"

@@ -5,8 +5,8 @@
 #include <functional>
 #include <stop_token>
 
+#include "coordinator/admin/support/log_source.hpp"
 #include "coordinator/cli/logs/log_inbox.hpp"
-#include "coordinator/cli/logs/log_source.hpp"
 
 namespace ballast::cli {
 

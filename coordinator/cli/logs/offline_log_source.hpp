@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "coordinator/cli/logs/log_source.hpp"
+#include "coordinator/admin/support/log_source.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

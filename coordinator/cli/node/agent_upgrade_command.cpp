@@ -8,7 +8,7 @@
 #include "common/agent_api/at_once.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"

@@ -5,12 +5,12 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "coordinator/admin/groups/group_reader.hpp"
+#include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/cli/client/broker_agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/groups/group_reader.hpp"
 #include "coordinator/cli/output/errors.hpp"
-#include "coordinator/cli/topics/topic_client.hpp"
 #include "coordinator/platform/hosts/node_unit.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"

@@ -7,7 +7,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"

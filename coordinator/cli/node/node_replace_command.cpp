@@ -10,7 +10,7 @@
 #include "common/base/json.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/elect_leaders.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"

@@ -37,7 +37,11 @@ Result<std::string> find_id(const Coordinator& coordinator, const std::string& g
     if (operations.empty()) {
         return fail(ErrorKind::not_found, "no operation has run on this cluster yet");
     }
-    return operations[0]["id"].asString();  // only the newest can be one that is not over
+    const auto unfinished =
+        std::find_if(operations.begin(), operations.end(), [](const Json::Value& operation) {
+            return operation["state"] != "DONE" && operation["state"] != "CANCELLED";
+        });
+    return (unfinished == operations.end() ? operations[0] : *unfinished)["id"].asString();
 }
 
 struct ChosenOperation {

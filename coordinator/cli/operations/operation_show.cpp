@@ -39,16 +39,16 @@ class Watch {
           told_(told),
           terminal_(terminal) {}
 
-    int run(const Deadline& deadline, std::string_view wanted_state) {
+    int run(const Deadline& deadline, std::string_view wanted_state, const IsEnough& is_enough) {
         LiveArea area(terminal_);
         const auto end = watch_operation(
             coordinator_, id_, terminal_, [&](const auto& operation) { show(operation, area); },
-            deadline);
+            deadline, is_enough);
         if (!end) {
             return end.error();
         }
         const auto state = (*end)["state"].asString();
-        if (state == "DONE" || state == wanted_state) {
+        if (state == "DONE" || state == wanted_state || is_moving(*end)) {
             return kExitDone;
         }
         const auto message = (*end)["message"].asString();
@@ -127,8 +127,8 @@ class Watch {
 
 int show_operation(const Coordinator& coordinator, const std::string& id, OutputFormat format,
                    Told told, const Deadline& deadline, Terminal& terminal,
-                   std::string_view wanted_state) {
-    return Watch(coordinator, id, format, told, terminal).run(deadline, wanted_state);
+                   std::string_view wanted_state, const IsEnough& is_enough) {
+    return Watch(coordinator, id, format, told, terminal).run(deadline, wanted_state, is_enough);
 }
 
 int follow_operation(const Coordinator& coordinator, const Json::Value& operation, bool wait,

@@ -8,6 +8,7 @@
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
@@ -19,7 +20,7 @@ enum class Told : std::uint8_t { each_change, end };
 // Until it moves no more. The command's exit code: 0 if it is done or in `wanted_state`.
 int show_operation(const Coordinator& coordinator, const std::string& id, OutputFormat format,
                    Told told, const Deadline& deadline, Terminal& terminal,
-                   std::string_view wanted_state = "DONE");
+                   std::string_view wanted_state = "DONE", const IsEnough& is_enough = {});
 
 // Waits for an operation that was just started or steered, or only prints its state. The exit code.
 int follow_operation(const Coordinator& coordinator, const Json::Value& operation, bool wait,

@@ -94,7 +94,8 @@ int report_not_begun(const Error& error, Terminal& terminal) {
 std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
                                                 const std::string& id, Terminal& terminal,
                                                 const std::function<void(const Json::Value&)>& show,
-                                                const Deadline& deadline) {
+                                                const Deadline& deadline,
+                                                const IsEnough& is_enough) {
     InterruptWait interrupts;
     const SystemClock clock;
     const auto watch_command = "ballast operations watch " + id;
@@ -105,7 +106,7 @@ std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
             heard = clock.steady();
             terminal.result()["operation"] = *operation;
             show(*operation);
-            if (!is_moving(*operation)) {
+            if (!is_moving(*operation) || (is_enough && is_enough(*operation))) {
                 return *std::move(operation);
             }
         } else if (operation.error().kind != ErrorKind::unreachable ||

@@ -30,13 +30,17 @@ Result<Json::Value> begin_operation(const Coordinator& coordinator, const Json::
 // Why none was begun, with what to look at; the exit code.
 int report_not_begun(const Error& error, Terminal& terminal);
 
+// Ends the watching of an operation that is still moving.
+using IsEnough = std::function<bool(const Json::Value& operation)>;
+
 // Looks again and again and shows each answer, until the operation moves no more; gives that
 // answer. Or the exit code, where the watching ended earlier and said so: by Ctrl-C, at the
 // deadline, or since no coordinator answers any more. The operation goes on.
 std::expected<Json::Value, int> watch_operation(const Coordinator& coordinator,
                                                 const std::string& id, Terminal& terminal,
                                                 const std::function<void(const Json::Value&)>& show,
-                                                const Deadline& deadline);
+                                                const Deadline& deadline,
+                                                const IsEnough& is_enough = {});
 
 // The error of a wait that `--timeout` ended. `subject` is what the command waited for, and
 // `outcome` says what happens now.

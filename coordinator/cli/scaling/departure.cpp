@@ -10,7 +10,7 @@
 #include "common/base/files.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/migration.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"

@@ -3,7 +3,7 @@
 #include <chrono>
 
 #include "common/net/run_here.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include "common/cluster/roles.hpp"
 #include "common/document/migration.hpp"
 #include "common/kafka/broker_questions.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"

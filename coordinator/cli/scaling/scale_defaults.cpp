@@ -10,7 +10,7 @@
 #include "common/cluster/roles.hpp"
 #include "common/document/config_values.hpp"
 #include "common/kafka/canary_topic_name.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"

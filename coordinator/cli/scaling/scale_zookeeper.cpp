@@ -7,7 +7,7 @@
 
 #include "common/agent_api/ensemble.hpp"
 #include "common/net/run_here.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"

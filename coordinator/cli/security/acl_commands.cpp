@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "coordinator/admin/access/acl_checks.hpp"
+#include "coordinator/admin/access/acl_words.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -12,9 +14,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/cli/security/acl_checks.hpp"
 #include "coordinator/cli/security/acl_watch.hpp"
-#include "coordinator/cli/security/acl_words.hpp"
 #include "coordinator/cli/security/user_directory.hpp"
 #include "coordinator/state/cluster_index.hpp"
 

@@ -8,9 +8,9 @@
 #include "common/agent_api/at_once.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
-#include "coordinator/cli/client/agents.hpp"
-#include "coordinator/cli/client/temporary_folder.hpp"
-#include "coordinator/cli/security/client_config.hpp"
+#include "coordinator/admin/agents.hpp"
+#include "coordinator/admin/temporary_folder.hpp"
+#include "coordinator/admin/users/client_config.hpp"
 
 namespace ballast::cli {
 namespace {

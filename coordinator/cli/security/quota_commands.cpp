@@ -4,6 +4,7 @@
 #include <boost/asio/awaitable.hpp>
 
 #include "common/kafka/client_quotas.hpp"
+#include "coordinator/admin/access/quota_words.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -11,7 +12,6 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/cli/security/quota_words.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -8,8 +8,8 @@
 #include "common/base/bytes.hpp"
 #include "common/base/clock.hpp"
 #include "common/tls/node_files.hpp"
+#include "coordinator/admin/users/client_config.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
-#include "coordinator/cli/security/client_config.hpp"
 #include "coordinator/pki/certificates.hpp"
 
 namespace ballast::cli {

@@ -6,9 +6,9 @@
 #include <string>
 #include <utility>
 
+#include "coordinator/admin/users/user_accounts.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/output/terminal.hpp"
-#include "coordinator/cli/security/user_accounts.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {

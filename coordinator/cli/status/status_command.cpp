@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"

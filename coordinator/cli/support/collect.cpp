@@ -9,7 +9,7 @@
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
-#include "coordinator/cli/logs/rotated_files.hpp"
+#include "coordinator/admin/support/rotated_files.hpp"
 #include "coordinator/cli/support/thread_dump.hpp"
 
 namespace ballast::cli {

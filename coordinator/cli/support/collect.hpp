@@ -11,7 +11,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
-#include "coordinator/cli/logs/log_source.hpp"
+#include "coordinator/admin/support/log_source.hpp"
 #include "coordinator/cli/support/bundle.hpp"
 #include "coordinator/platform/local/processes.hpp"
 

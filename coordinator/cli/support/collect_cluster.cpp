@@ -9,7 +9,7 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
-#include "coordinator/cli/logs/rotated_files.hpp"
+#include "coordinator/admin/support/rotated_files.hpp"
 
 namespace ballast::cli {
 namespace {

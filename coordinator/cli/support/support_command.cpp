@@ -1,12 +1,12 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
+#include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
-#include "coordinator/cli/logs/agent_log_source.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/support/collect_cluster.hpp"

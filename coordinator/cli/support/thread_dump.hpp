@@ -9,7 +9,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
-#include "coordinator/cli/logs/log_source.hpp"
+#include "coordinator/admin/support/log_source.hpp"
 
 namespace ballast::cli {
 

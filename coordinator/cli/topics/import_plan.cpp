@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "common/document/secrets.hpp"
+#include "coordinator/admin/access/acl_words.hpp"
+#include "coordinator/admin/access/quota_words.hpp"
 #include "coordinator/cli/output/display_width.hpp"
-#include "coordinator/cli/security/acl_words.hpp"
-#include "coordinator/cli/security/quota_words.hpp"
 
 namespace ballast::cli {
 

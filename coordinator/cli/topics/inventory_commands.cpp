@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "common/base/json.hpp"
+#include "coordinator/admin/access/acl_checks.hpp"
+#include "coordinator/admin/access/acl_words.hpp"
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/document_file.hpp"
@@ -14,8 +16,6 @@
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/security/acl_checks.hpp"
-#include "coordinator/cli/security/acl_words.hpp"
 #include "coordinator/cli/topics/import_plan.hpp"
 #include "coordinator/cli/topics/topic_access.hpp"
 #include "coordinator/inventory/inventory_changes.hpp"

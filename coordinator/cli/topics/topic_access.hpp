@@ -3,10 +3,10 @@
 
 #include <string>
 
+#include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 #include "coordinator/cli/topics/topic_change.hpp"
-#include "coordinator/cli/topics/topic_client.hpp"
 
 namespace ballast::cli {
 

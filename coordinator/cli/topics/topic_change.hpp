@@ -9,8 +9,8 @@
 
 #include "common/base/result.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
+#include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/cli/output/output_format.hpp"
-#include "coordinator/cli/topics/topic_client.hpp"
 
 namespace ballast::cli {
 

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "common/kafka/metadata.hpp"
+#include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
-#include "coordinator/cli/topics/topic_client.hpp"
 
 namespace ballast::cli {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "common/base/clock.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/up/machine.hpp"
 #include "coordinator/cli/up/option_checks.hpp"
 #include "coordinator/cli/up/options.hpp"

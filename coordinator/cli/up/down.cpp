@@ -7,7 +7,7 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "common/cluster/node_identity.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/up/start_plan.hpp"
 #include "coordinator/platform/local/processes.hpp"
 #include "coordinator/state/cluster_folder.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "common/agent_api/at_once.hpp"
-#include "coordinator/cli/client/agents.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/up/preflight.hpp"
 #include "coordinator/platform/local/java_home.hpp"

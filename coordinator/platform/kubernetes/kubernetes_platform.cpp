@@ -20,6 +20,7 @@
 #include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/plan/document_steps.hpp"
+#include "coordinator/platform/external_nodes.hpp"
 #include "coordinator/platform/kubernetes/broker_number.hpp"
 #include "coordinator/platform/kubernetes/broker_racks.hpp"
 #include "coordinator/platform/kubernetes/chart_wish.hpp"
@@ -128,6 +129,8 @@ class KubernetesPlatform final : public Platform {
             : co_await replace_outdated(*api_, in_.cluster, *node, std::move(first));
     }
 
+    NodePlatform& nodes() override { return *nodes_; }
+
     Result<document::Document> document() override { return present_document(); }
 
     // To say yes to what the chart wants is all that is left to a person here.
@@ -183,6 +186,7 @@ class KubernetesPlatform final : public Platform {
 
   private:
     PodInputs in_;
+    std::unique_ptr<NodePlatform> nodes_ = make_external_nodes(NodeControl::chart);
     std::optional<KubernetesApi> api_;
     std::optional<PodKeeper> keeper_;
     std::optional<BrokerRacks> racks_;

@@ -21,12 +21,16 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr std::chrono::seconds kLook{2};
+constexpr std::chrono::seconds kLook{1};
 
 class LocalPlatform final : public Platform {
   public:
-    explicit LocalPlatform(std::filesystem::path folder)
-        : folder_(std::move(folder)), inventories_(folder_ / "inventories") {}
+    LocalPlatform(std::filesystem::path folder, std::unique_ptr<NodePlatform> nodes)
+        : folder_(std::move(folder)),
+          inventories_(folder_ / "inventories"),
+          nodes_(std::move(nodes)) {}
+
+    NodePlatform& nodes() override { return *nodes_; }
 
     Result<void> prepare() override {
         known_ = read_file(identity()).value_or("");
@@ -54,7 +58,7 @@ class LocalPlatform final : public Platform {
         return open_sound(file);
     }
 
-    // The list of nodes is read at a start; a cluster on machines of its own gets another one.
+    // Scaling and the installation of a host bundle change the list of nodes.
     boost::asio::awaitable<void> attend(Coordinator coordinator) override {
         boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
         for (;;) {
@@ -63,8 +67,8 @@ class LocalPlatform final : public Platform {
             const auto now = co_await run_blocking(coordinator.disk,
                                                    [file = identity()] { return read_file(file); });
             if (now && *now != known_) {
-                coordinator.start_anew("the list of nodes has changed");
-                co_return;
+                known_ = *now;
+                coordinator.reload(known_);
             }
         }
     }
@@ -100,6 +104,7 @@ class LocalPlatform final : public Platform {
   private:
     std::filesystem::path folder_;
     KeptInventories inventories_;
+    std::unique_ptr<NodePlatform> nodes_;
     std::string known_;  // coordinator.json as it was read
 
     ClusterFolder cluster() const { return {folder_.parent_path()}; }
@@ -141,8 +146,9 @@ class LocalPlatform final : public Platform {
 
 }  // namespace
 
-std::unique_ptr<Platform> make_local_platform(std::filesystem::path folder) {
-    return std::make_unique<LocalPlatform>(std::move(folder));
+std::unique_ptr<Platform> make_local_platform(std::filesystem::path folder,
+                                              std::unique_ptr<NodePlatform> nodes) {
+    return std::make_unique<LocalPlatform>(std::move(folder), std::move(nodes));
 }
 
 }  // namespace ballast::coordinator

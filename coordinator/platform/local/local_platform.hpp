@@ -9,6 +9,7 @@
 namespace ballast::coordinator {
 
 // Its journal is in `folder`.
-std::unique_ptr<Platform> make_local_platform(std::filesystem::path folder);
+std::unique_ptr<Platform> make_local_platform(std::filesystem::path folder,
+                                              std::unique_ptr<NodePlatform> nodes);
 
 }  // namespace ballast::coordinator

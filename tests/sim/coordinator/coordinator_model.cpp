@@ -188,7 +188,7 @@ bool CoordinatorModel::take_charge() {
 
 void CoordinatorModel::decide() {
     later(kPeriod / 4, [this] { look(); });
-    auto* const operation = book_.active();
+    auto* const operation = book_.worker();
     if (operation == nullptr || !acts(operation->state)) {
         attention_.rest();
         if (operation == nullptr) {
@@ -427,7 +427,7 @@ void CoordinatorModel::send(const coordinator::Order& order, WallTime decided) {
 }
 
 void CoordinatorModel::pass_over(const std::string& node) {
-    if (auto* const operation = book_.active()) {
+    if (auto* const operation = book_.worker()) {
         std::ranges::find(operation->nodes, node, &coordinator::OperationNode::name)->turn =
             coordinator::Turn::done;
     }
@@ -445,7 +445,7 @@ void CoordinatorModel::begin(const coordinator::OperationRequest& request) {
 
 void CoordinatorModel::steer(coordinator::OperationEvent event) {
     later(0, [this, event] {
-        if (auto* const operation = book_.active()) {
+        if (auto* const operation = book_.worker()) {
             if (book_.steer(operation->id, event, "alice", clock_.wall())) {
                 if (event == coordinator::OperationEvent::resume &&
                     parts_.plant == Plant::resume_begins_anew) {

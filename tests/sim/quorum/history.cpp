@@ -28,7 +28,7 @@ class History {
                     setting_.misread(node, view.now);
                 }
             }
-            if (book_.active() != nullptr) {
+            if (book_.worker() != nullptr) {
                 take_step(view);
             } else if (model_.is_reverted() || (has_shrunk_ && model_.voters() == 3)) {
                 return {{}, moments_};
@@ -129,7 +129,7 @@ class History {
     }
 
     void take_step(const ClusterView& view) {
-        auto& operation = *book_.active();
+        auto& operation = *book_.worker();
         const auto before = operation;
         if (by_chance(100)) {
             apply(operation, OperationEvent::cancel, {}, "by a person");

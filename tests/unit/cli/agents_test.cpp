@@ -11,8 +11,8 @@
 #include "common/agent_api/at_once.hpp"
 #include "common/http/envelope.hpp"
 #include "common/http/server.hpp"
-#include "coordinator/cli/client/agents.hpp"
-#include "coordinator/cli/logs/agent_log_source.hpp"
+#include "coordinator/admin/agents.hpp"
+#include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 

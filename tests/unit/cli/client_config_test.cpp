@@ -1,4 +1,4 @@
-#include "coordinator/cli/security/client_config.hpp"
+#include "coordinator/admin/users/client_config.hpp"
 
 #include <gtest/gtest.h>
 

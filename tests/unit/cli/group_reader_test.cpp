@@ -1,5 +1,5 @@
 // GroupReader on brokers in memory, some of which are in trouble.
-#include "coordinator/cli/groups/group_reader.hpp"
+#include "coordinator/admin/groups/group_reader.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,6 +1,6 @@
 #include <gmock/gmock.h>
 
-#include "coordinator/cli/groups/end_offsets.hpp"
+#include "coordinator/admin/groups/end_offsets.hpp"
 #include "coordinator/cli/groups/group_changes.hpp"
 #include "coordinator/cli/groups/group_output.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"

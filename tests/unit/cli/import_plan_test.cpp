@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/security/acl_words.hpp"
-#include "coordinator/cli/security/quota_words.hpp"
+#include "coordinator/admin/access/acl_words.hpp"
+#include "coordinator/admin/access/quota_words.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -6,7 +6,7 @@
 #include <cstdlib>
 
 #include "common/base/files.hpp"
-#include "coordinator/cli/client/node_choice.hpp"
+#include "coordinator/admin/node_choice.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "coordinator/cli/support/secret_mask.hpp"
+#include "coordinator/admin/support/secret_mask.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "coordinator/cli/security/served_certificates.hpp"
+#include "coordinator/admin/certificates/served_certificates.hpp"
 
 #include <gmock/gmock.h>
 

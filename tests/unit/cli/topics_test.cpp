@@ -8,8 +8,8 @@
 #include <algorithm>
 
 #include "common/kafka/wire.hpp"
+#include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/cli/topics/topic_change.hpp"
-#include "coordinator/cli/topics/topic_client.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 

@@ -1,4 +1,4 @@
-#include "coordinator/cli/security/acl_checks.hpp"
+#include "coordinator/admin/access/acl_checks.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -7,8 +7,8 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/document/secrets.hpp"
+#include "coordinator/admin/support/secret_mask.hpp"
 #include "coordinator/cli/logs/log_line.hpp"
-#include "coordinator/cli/support/secret_mask.hpp"
 
 namespace ballast::cli {
 namespace {

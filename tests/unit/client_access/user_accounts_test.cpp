@@ -1,4 +1,4 @@
-#include "coordinator/cli/security/user_accounts.hpp"
+#include "coordinator/admin/users/user_accounts.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -61,9 +61,9 @@ TEST(Metrics, TellHowAnOperationGoes) {
     const auto view = cluster_of(3, 3, {});
     OperationBook book;
     ASSERT_TRUE(book.begin({}, view, {}));
-    book.active()->longest_wait = std::chrono::milliseconds{1200};
-    book.active()->nodes[0].began = WallTime{} + std::chrono::seconds{5};
-    book.active()->nodes[0].ended = WallTime{} + std::chrono::seconds{14};
+    book.worker()->longest_wait = std::chrono::milliseconds{1200};
+    book.worker()->nodes[0].began = WallTime{} + std::chrono::seconds{5};
+    book.worker()->nodes[0].ended = WallTime{} + std::chrono::seconds{14};
     Step step{.phases = {NodePhase::done, NodePhase::starting, NodePhase::waiting}};
     step.waits = {{.code = "STARTING", .message = "kafka-1 is STARTING"}};
     ApiMetrics metrics("1.2.3");

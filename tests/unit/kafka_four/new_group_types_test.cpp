@@ -6,9 +6,9 @@
 #include "common/base/files.hpp"
 #include "common/kafka/describe_new_groups.hpp"
 #include "common/kafka/share_group_offsets.hpp"
+#include "coordinator/admin/groups/end_offsets.hpp"
+#include "coordinator/admin/groups/group_questions.hpp"
 #include "coordinator/agents/relay_channel.hpp"
-#include "coordinator/cli/groups/end_offsets.hpp"
-#include "coordinator/cli/groups/group_questions.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
 namespace ballast::cli {

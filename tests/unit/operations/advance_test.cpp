@@ -25,7 +25,7 @@ TEST_F(Roll, StopsTheBrokersOfABatchOneAfterTheOtherTheControllerLast) {
         tick();
     }
     EXPECT_THAT(cluster.restarted, ElementsAre("kafka-3"));
-    EXPECT_EQ(std::ranges::count(book.active()->nodes, Turn::in_hand, &OperationNode::turn), 2);
+    EXPECT_EQ(std::ranges::count(book.worker()->nodes, Turn::in_hand, &OperationNode::turn), 2);
     ASSERT_TRUE(run());
     EXPECT_THAT(cluster.restarted, ElementsAre("kafka-3", "kafka-0"));
     EXPECT_EQ(cluster.most_down, 2U) << "and does not wait until they are back";
@@ -102,7 +102,7 @@ TEST_F(Roll, WaitsForReplicasHoweverLongTheyTake) {
     for (int second = 0; second < 4000; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::running);
+    EXPECT_EQ(book.worker()->state, OperationState::running);
     EXPECT_EQ(step.waits.front().code, "CATCHING_UP");
     EXPECT_EQ(step.catching_up.count, 2U);
     EXPECT_TRUE(run(2000));
@@ -114,8 +114,8 @@ TEST_F(Roll, HaltsWhenANodeDoesNotComeBackAndTouchesNothingElse) {
     for (int second = 0; second < 1000; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::halted);
-    EXPECT_THAT(book.active()->message, HasSubstr("kafka-1 did not come back"));
+    EXPECT_EQ(book.worker()->state, OperationState::halted);
+    EXPECT_THAT(book.worker()->message, HasSubstr("kafka-1 did not come back"));
     EXPECT_THAT(cluster.restarted, ElementsAre("kafka-1"));
 
     // Somebody mends it and goes on.
@@ -136,7 +136,7 @@ TEST_F(Roll, StopsNoOtherNodeOfABatchWhenOneHasFailed) {
         tick();
     }
     EXPECT_THAT(cluster.restarted, ElementsAre("kafka-3"));
-    EXPECT_EQ(book.active()->state, OperationState::halted);
+    EXPECT_EQ(book.worker()->state, OperationState::halted);
     EXPECT_EQ(find_turn("kafka-0"), Turn::waiting);
     ASSERT_TRUE(book.steer("roll-1", OperationEvent::cancel, "alice", {}));
     EXPECT_EQ(find_turn("kafka-3"), Turn::waiting) << "nobody looks after it any more";
@@ -151,7 +151,7 @@ TEST_F(Roll, StopsNoOtherNodeOfABatchWhenItIsToPause) {
     for (int second = 0; second < 60; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::paused);
+    EXPECT_EQ(book.worker()->state, OperationState::paused);
     EXPECT_THAT(cluster.restarted, ElementsAre("kafka-3"));
     ASSERT_TRUE(book.steer("roll-1", OperationEvent::resume, "alice", {}));
     ASSERT_TRUE(run());
@@ -195,7 +195,7 @@ TEST_F(Roll, StopsNothingWhileSomebodyHasJustGoneSilent) {
 
 TEST_F(Roll, WaitsWhenANodeFailsThatItHadRestarted) {
     begin({.work = {.options = {.role = RollRole::kafka, .nodes = {}, .max_parallel = 1}}});
-    while (std::ranges::count(book.active()->nodes, Turn::done, &OperationNode::turn) == 0) {
+    while (std::ranges::count(book.worker()->nodes, Turn::done, &OperationNode::turn) == 0) {
         tick();
     }
     auto& failed = cluster.nodes.at(cluster.restarted.front());
@@ -221,7 +221,7 @@ TEST_F(Roll, HaltsWhenANodeStartsAndFailsAgainAndAgain) {
             node.down_as = node.down_as == "STARTING" ? "BACKOFF" : "STARTING";
         }
     }
-    EXPECT_EQ(book.active()->state, OperationState::halted);
+    EXPECT_EQ(book.worker()->state, OperationState::halted);
 }
 
 TEST_F(Roll, TellsWhyAnAgentDoesNotTakeItForTheOneInCharge) {
@@ -238,7 +238,7 @@ TEST_F(Roll, KnowsHowMuchIsLeftAlsoWhileOnlyServersHaveTheirTurn) {
     while (cluster.restarted.size() < 4) {
         tick();
     }
-    EXPECT_GE(book.active()->expected_left, seconds{40}) << "two batches of brokers";
+    EXPECT_GE(book.worker()->expected_left, seconds{40}) << "two batches of brokers";
 }
 
 TEST_F(Roll, GivesANodeThatRefusesAnotherTurnOnceTheOrderHasRunOut) {
@@ -265,12 +265,12 @@ TEST_F(Roll, HaltsWhenAnAgentObeysNoOrderForWhatOnlyAPersonCanMend) {
     for (int second = 0; second < 880; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::running) << "it may pass";
+    EXPECT_EQ(book.worker()->state, OperationState::running) << "it may pass";
     for (int second = 0; second < 60; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::halted);
-    EXPECT_THAT(book.active()->message, HasSubstr("clocks"));
+    EXPECT_EQ(book.worker()->state, OperationState::halted);
+    EXPECT_THAT(book.worker()->message, HasSubstr("clocks"));
     node.refuses.clear();
     ASSERT_TRUE(book.steer("roll-1", OperationEvent::resume, "alice", {}));
     ASSERT_TRUE(run());
@@ -286,9 +286,9 @@ TEST_F(Roll, HaltsAtOnceWhenAnAgentRefusesForItsNodeCouldNotStartAgain) {
     for (int second = 0; second < 40; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::halted);
-    EXPECT_THAT(book.active()->message, HasSubstr("kafka-1 was not restarted: DISK_NEARLY_FULL"));
-    EXPECT_EQ(std::ranges::find(book.active()->nodes, "kafka-1", &OperationNode::name)->tries, 1U);
+    EXPECT_EQ(book.worker()->state, OperationState::halted);
+    EXPECT_THAT(book.worker()->message, HasSubstr("kafka-1 was not restarted: DISK_NEARLY_FULL"));
+    EXPECT_EQ(std::ranges::find(book.worker()->nodes, "kafka-1", &OperationNode::name)->tries, 1U);
     EXPECT_THAT(cluster.restarted, IsEmpty());
 
     node.refuses.clear();
@@ -304,8 +304,8 @@ TEST_F(Roll, NeverStopsANodeThatCouldNotStartAgainAndHaltsWhenOnlySuchAreLeft) {
     for (int second = 0; second < 250; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::halted);
-    EXPECT_THAT(book.active()->message, AllOf(HasSubstr("kafka-1"), HasSubstr("3 MiB are free")));
+    EXPECT_EQ(book.worker()->state, OperationState::halted);
+    EXPECT_THAT(book.worker()->message, AllOf(HasSubstr("kafka-1"), HasSubstr("3 MiB are free")));
     EXPECT_EQ(cluster.restarted.size(), 3U);
     EXPECT_THAT(cluster.restarted, Not(Contains("kafka-1")));
 
@@ -322,7 +322,7 @@ TEST_F(Roll, IsNotHaltedByAStartThatWouldBeHeldForAMoment) {
         node.next_start_held = second % 10 == 0 ? "" : "ZOOKEEPER_UNREACHABLE: nobody answers";
         node.deaf = true;
         tick();
-        EXPECT_EQ(book.active()->state, OperationState::running) << second;
+        EXPECT_EQ(book.worker()->state, OperationState::running) << second;
     }
 }
 
@@ -336,7 +336,7 @@ TEST_F(Roll, GoesOnOnlyWhenTheRestartedBrokerKnowsTheTopics) {
     for (int second = 0; second < 600; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::running);
+    EXPECT_EQ(book.worker()->state, OperationState::running);
     EXPECT_EQ(cluster.restarted.size(), 1U);
     ASSERT_FALSE(step.waits.empty());
     EXPECT_EQ(step.waits.front().code, "TOPICS_NOT_KNOWN");
@@ -356,8 +356,8 @@ TEST_F(Roll, HaltsAtItsDeadlineAndNamesTheBrokerThatNeverLearnsTheTopics) {
     for (int second = 0; second < 950; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::halted);
-    EXPECT_THAT(book.active()->message, AllOf(HasSubstr(cluster.restarted.front()),
+    EXPECT_EQ(book.worker()->state, OperationState::halted);
+    EXPECT_THAT(book.worker()->message, AllOf(HasSubstr(cluster.restarted.front()),
                                               HasSubstr("has not loaded the topic metadata")));
     EXPECT_EQ(cluster.restarted.size(), 1U);
 }
@@ -368,15 +368,15 @@ TEST_F(Roll, PausesAndCancelsWithoutLeavingANodeDown) {
         tick();
     }
     ASSERT_TRUE(book.steer("roll-1", OperationEvent::pause, "alice", {}));
-    EXPECT_EQ(book.active()->state, OperationState::pausing);
+    EXPECT_EQ(book.worker()->state, OperationState::pausing);
     for (int second = 0; second < 60; ++second) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::paused);
+    EXPECT_EQ(book.worker()->state, OperationState::paused);
     EXPECT_EQ(cluster.restarted.size(), 1U);
     EXPECT_EQ(cluster.nodes.at(cluster.restarted.front()).in_sync_in, 0);
     ASSERT_TRUE(book.steer("roll-1", OperationEvent::cancel, "alice", {}));
-    EXPECT_EQ(book.active(), nullptr);
+    EXPECT_EQ(book.worker(), nullptr);
     EXPECT_EQ(book.all().back().state, OperationState::cancelled);
 }
 
@@ -406,8 +406,8 @@ TEST_F(Roll, IsCancelledWithoutABrokerInSync) {
     for (int second = 0; second < 30; ++second) {
         tick();
     }
-    ASSERT_NE(book.active(), nullptr);
-    ASSERT_TRUE(apply(*book.active(), OperationEvent::cancel, {}, {}));
+    ASSERT_NE(book.worker(), nullptr);
+    ASSERT_TRUE(apply(*book.worker(), OperationEvent::cancel, {}, {}));
     ASSERT_TRUE(run());
     EXPECT_EQ(book.all().back().state, OperationState::cancelled);
     EXPECT_EQ(cluster.restarted.size(), 1U);
@@ -421,10 +421,10 @@ TEST_F(Roll, IsCarriedOnByTheNextCoordinatorAfterAnyStep) {
         attention = {};
         epoch = 7;
         begin();
-        for (int second = 0; second < killed_after && book.active() != nullptr; ++second) {
+        for (int second = 0; second < killed_after && book.worker() != nullptr; ++second) {
             tick();
         }
-        if (book.active() == nullptr) {
+        if (book.worker() == nullptr) {
             break;
         }
         book = OperationBook({book.all().begin(), book.all().end()});

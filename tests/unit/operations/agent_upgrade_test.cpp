@@ -29,7 +29,7 @@ TEST_F(Upgrade, GivesOneNodeAfterTheOtherANewAgentAndTouchesNoJvm) {
     begin_upgrade({"zookeeper-1", "kafka-0", "kafka-1"});
     EXPECT_EQ(last().id, "agent-upgrade-1");
     int most = 0;
-    while (book.active() != nullptr) {
+    while (book.worker() != nullptr) {
         tick();
         most = std::max(most,
                         static_cast<int>(std::ranges::count_if(cluster.nodes, [](const auto& node) {

@@ -20,7 +20,7 @@ class Apply : public Roll {
 TEST_F(Apply, ShowsTheDocumentAtOneBrokerFirst) {
     begin_apply();
     std::size_t first = 0;
-    while (book.active() != nullptr) {
+    while (book.worker() != nullptr) {
         tick();
         if (first == 0) {
             first = cluster.restarted.size();

@@ -70,7 +70,7 @@ TEST_F(Roll, ACanaryThatNeverMeasuresHoldsNothingUpAndIsNamed) {
     }
     EXPECT_LE(cluster.now - began, seconds{15});
     EXPECT_THAT(
-        book.active()->history,
+        book.worker()->history,
         Contains(Field(
             &OperationEntry::text,
             "the client impact on kafka-0 and 3 more brokers cannot be measured: it is starting")));
@@ -126,11 +126,11 @@ TEST_F(Roll, DoesNotWaitForLeadersForEverWhereClientsAlwaysWait) {
 TEST_F(Roll, DoesNotWaitForLeadersForEverWhereClientsWaitNowAndThen) {
     begin({.work = {.options = {.role = RollRole::kafka, .nodes = {"kafka-0"}}}});
     cluster.obeys_elections = false;
-    for (int second = 0; second < 400 && book.active() != nullptr; ++second) {
+    for (int second = 0; second < 400 && book.worker() != nullptr; ++second) {
         cluster.clients_wait = std::chrono::milliseconds(second % 30 == 0 ? 900 : 20);
         tick();
     }
-    EXPECT_EQ(book.active(), nullptr);
+    EXPECT_EQ(book.worker(), nullptr);
 }
 
 TEST_F(Roll, IsHeldForEverByRecordsThatNobodyAcknowledges) {

@@ -163,7 +163,7 @@ class MovingReplicas : public ::testing::Test {
     void tick() {
         const auto view = cluster.view();
         const Situation now{.view = view, .epoch = 7, .now = cluster.now, .wall = {}};
-        if (auto* const operation = book.active()) {
+        if (auto* const operation = book.worker()) {
             step = advance(*operation, attention, now);
             for (const auto& order : step.orders) {
                 note_answer(attention, order, cluster.obey(order));
@@ -178,10 +178,10 @@ class MovingReplicas : public ::testing::Test {
         cluster.pass();
     }
     bool run(int most = 200) {
-        while (book.active() != nullptr && most-- > 0) {
+        while (book.worker() != nullptr && most-- > 0) {
             tick();
         }
-        return book.active() == nullptr;
+        return book.worker() == nullptr;
     }
     // Another coordinator goes on with what the journal has.
     void crash() {

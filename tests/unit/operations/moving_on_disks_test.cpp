@@ -109,9 +109,9 @@ class MovingOnDisks : public ::testing::Test {
     }
     // Brokers tell less often than steps are taken.
     void tick(int count = 1) {
-        for (; count > 0 && book.active() != nullptr; --count, ++second) {
+        for (; count > 0 && book.worker() != nullptr; --count, ++second) {
             const auto seen = view();
-            step = advance(*book.active(), attention, {.view = seen, .epoch = 7, .now = seen.now});
+            step = advance(*book.worker(), attention, {.view = seen, .epoch = 7, .now = seen.now});
             for (const auto& order : step.orders) {
                 brokers.at(order.node == "kafka-0" ? 0 : 1).obey(order);
                 note_answer(attention, order, OrderState::done);

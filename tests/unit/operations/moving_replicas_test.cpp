@@ -75,7 +75,7 @@ TEST_F(MovingReplicas, SurviveTheirCoordinatorAtAnyMoment) {
         book = OperationBook();
         attention = {};
         begin();
-        for (int i = 0; i < moment && book.active() != nullptr; ++i) {
+        for (int i = 0; i < moment && book.worker() != nullptr; ++i) {
             tick();
         }
         crash();
@@ -138,7 +138,7 @@ TEST_F(MovingReplicas, RestWhilePaused) {
     for (int i = 0; i < 10; ++i) {
         tick();
     }
-    EXPECT_EQ(book.active()->state, OperationState::paused);
+    EXPECT_EQ(book.worker()->state, OperationState::paused);
     const auto moved = std::ranges::count(cluster.replicas(), kAfter);
     EXPECT_GT(moved, 0);
     EXPECT_LT(moved, kPartitions);
@@ -155,8 +155,8 @@ TEST_F(MovingReplicas, WaitForABrokerThatTakesThem) {
         tick();
     }
     EXPECT_THAT(cluster.replicas(), Each(kBefore));
-    EXPECT_EQ(book.active()->state, OperationState::running);
-    EXPECT_THAT(planned_restarts(book.active()).nodes, IsEmpty()) << "health tells of it";
+    EXPECT_EQ(book.worker()->state, OperationState::running);
+    EXPECT_THAT(planned_restarts(book.worker()).nodes, IsEmpty()) << "health tells of it";
     cluster.down.clear();
     ASSERT_TRUE(run());
     EXPECT_THAT(cluster.replicas(), Each(kAfter));

@@ -55,7 +55,7 @@ TEST_F(NextDocument, BeginsWhenAllRunByTheOneBefore) {
         {"old"},   {"old", "opened"}, {"opened"}, {"moved", "opened"},
         {"moved"}, {"moved", "new"},  {"new"}};
     std::size_t seen = 0;
-    while (book.active() != nullptr) {
+    while (book.worker() != nullptr) {
         tick();
         while (seen < together.size() && documents() != together[seen]) {
             ++seen;
@@ -127,7 +127,7 @@ TEST_F(NextDocument, WaitsForWhoWasStoppedMeanwhile) {
 TEST_F(NextDocument, GivesEachRestartAnIdOfItsOwn) {
     begin_steps();
     std::map<std::string, std::set<std::string>> ids;
-    while (book.active() != nullptr) {
+    while (book.worker() != nullptr) {
         tick();
         for (const auto& order : step.orders) {
             if (order.kind == OrderKind::restart) {
@@ -152,7 +152,7 @@ TEST_F(NextDocument, FirstTakesBackWhatWouldNotGetOnWithTheWayBack) {
     for (auto& node : view.nodes) {
         node.config_revision = revision(node.name == "kafka-1" ? moved : opened);
     }
-    book.active()->state = OperationState::cancelled;
+    book.worker()->state = OperationState::cancelled;
     const auto back = plan_documents(opened, {}, view, book);
     ASSERT_THAT(back, SizeIs(2));
     EXPECT_EQ(back.front().revision, revision(opened));

@@ -62,7 +62,7 @@ TEST(OperationBook, RefusesWhatIsNotSafeAndNamesThePartitions) {
     EXPECT_EQ(refused.error().error.code, "NOT_SAFE");
     EXPECT_THAT(codes(refused.error().blockers), Contains("UNDER_MIN_ISR"));
     EXPECT_THAT(refused.error().blockers.front().message, HasSubstr("orders-0"));
-    EXPECT_EQ(book.active(), nullptr);
+    EXPECT_EQ(book.worker(), nullptr);
 }
 
 TEST(OperationBook, ListsWhatAnAllowedOneCosts) {
@@ -97,10 +97,10 @@ TEST(OperationBook, LacksFactsWhereNothingElseIsInTheWay) {
 TEST(OperationBook, LetsAWaitingOperationBeSupersededAndNoOtherOne) {
     OperationBook book;
     ASSERT_TRUE(book.begin({}, well(), kNow));
-    book.active()->nodes.front().turn = Turn::in_hand;
+    book.worker()->nodes.front().turn = Turn::in_hand;
     const OperationRequest urgent{.supersede = true};
     EXPECT_EQ(book.begin(urgent, well(), kNow).error().error.code, "OPERATION_ACTIVE");
-    book.active()->nodes.front().turn = Turn::done;
+    book.worker()->nodes.front().turn = Turn::done;
     const auto begun = book.begin(urgent, well(), kNow);
     ASSERT_TRUE(begun);
     EXPECT_EQ(begun->operation->id, "roll-2");
@@ -116,7 +116,7 @@ TEST(OperationBook, SteersByTheTable) {
     EXPECT_EQ(book.steer("roll-1", OperationEvent::pause, "bob", kNow).error().code, "NOT_NOW");
     EXPECT_EQ(book.steer("roll-9", OperationEvent::pause, "bob", kNow).error().kind,
               ErrorKind::not_found);
-    book.active()->state = OperationState::cancelled;
+    book.worker()->state = OperationState::cancelled;
     EXPECT_TRUE(book.steer("roll-1", OperationEvent::cancel, "bob", kNow)) << "asked for again";
     EXPECT_EQ(book.steer("roll-1", OperationEvent::resume, "bob", kNow).error().code,
               "OPERATION_OVER");
@@ -125,7 +125,7 @@ TEST(OperationBook, SteersByTheTable) {
 TEST(OperationBook, SteersNothingThatIsOver) {
     OperationBook book;
     ASSERT_TRUE(book.begin({}, well(), kNow));
-    book.active()->state = OperationState::done;
+    book.worker()->state = OperationState::done;
     EXPECT_EQ(book.steer("roll-1", OperationEvent::cancel, "bob", kNow).error().code,
               "OPERATION_OVER");
 }
@@ -141,7 +141,7 @@ TEST(OperationJson, GivesTheSameOperationBack) {
                             .by = "alice",
                             .key = "k1"},
                            well(), kNow));
-    auto operation = *book.active();
+    auto operation = *book.worker();
     operation.nodes.front() = {.name = "kafka-1",
                                .turn = Turn::in_hand,
                                .command_id = "roll-1-kafka-1-1",

@@ -24,11 +24,11 @@ class Roll : public ::testing::Test {
     Operation& begin(const OperationRequest& request = {}) {
         const auto begun = book.begin(request, cluster.view(), {});
         EXPECT_TRUE(begun) << begun.error().error.message;
-        return *book.active();
+        return *book.worker();
     }
     // A look, a step, its orders, a second.
     void tick() {
-        auto* const operation = book.active();
+        auto* const operation = book.worker();
         const auto view = cluster.view();
         step = advance(*operation, attention,
                        {.view = view, .epoch = epoch, .now = cluster.now, .wall = {}});
@@ -41,10 +41,10 @@ class Roll : public ::testing::Test {
         return std::ranges::find(book.all().back().nodes, node, &OperationNode::name)->turn;
     }
     bool run(int most = 300) {
-        while (book.active() != nullptr && most-- > 0) {
+        while (book.worker() != nullptr && most-- > 0) {
             tick();
         }
-        return book.active() == nullptr;
+        return book.worker() == nullptr;
     }
 };
 

@@ -32,9 +32,9 @@ class Unfinished : public Roll, public ::testing::WithParamInterface<const char*
         ASSERT_TRUE(kept) << kept.error().message;
         epoch = kept->epoch + 1;
         book = OperationBook(std::move(kept->operations));
-        ASSERT_NE(book.active(), nullptr);
-        EXPECT_EQ(book.active()->work.kind, OperationKind::roll);
-        EXPECT_EQ(book.active()->reason, "new kernel");
+        ASSERT_NE(book.worker(), nullptr);
+        EXPECT_EQ(book.worker()->work.kind, OperationKind::roll);
+        EXPECT_EQ(book.worker()->reason, "new kernel");
     }
 
   private:

@@ -44,7 +44,7 @@ TEST(MovedCoordinator, TakesTheSettingsRecordOnce) {
     const ::ballast::test::TemporaryFolder cluster;
     const auto folder = cluster.path() / "coordinator";
     ASSERT_TRUE(make_folders(folder));
-    const auto platform = make_local_platform(folder);
+    const auto platform = make_local_platform(folder, nullptr);
     const auto install = [&] {
         return write_file_durably(
                    folder / "operations.json",

@@ -42,7 +42,7 @@ class RebalanceCancel : public MovingReplicas {
         return std::ranges::count_if(cluster.partitions, &MovingCluster::Partition::is_running);
     }
     std::string stall() {
-        const auto health = judge(cluster.view(), operation_health(book.active(), step));
+        const auto health = judge(cluster.view(), operation_health(book.worker(), step));
         const auto found = std::ranges::find(health.findings, "OPERATION_STALLED", &Finding::code);
         EXPECT_TRUE(found == health.findings.end() || health.verdict != Verdict::ok);
         return found == health.findings.end() ? "" : found->message;
@@ -67,7 +67,7 @@ TEST_F(RebalanceCancel, RestoresTheAssignmentWithEitherQuorum) {
 TEST_F(RebalanceCancel, UndoesWhatAnEarlierVersionLeftStuck) {
     get_stuck();
     cancel();
-    book.active()->moves.back = true;
+    book.worker()->moves.back = true;
     cluster.partitions[20].submit(cluster.quorum, kBefore);
     ASSERT_EQ(cluster.partitions[20].adding, cluster.partitions[20].removing);
     crash();

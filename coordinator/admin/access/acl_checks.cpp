@@ -1,0 +1,194 @@
+#include "coordinator/admin/access/acl_checks.hpp"
+
+#include <arpa/inet.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "common/base/text.hpp"
+#include "common/document/listeners.hpp"
+#include "common/net/address.hpp"
+
+namespace ballast {
+namespace {
+
+using kafka::Acl;
+using kafka::AclPart;
+
+constexpr std::string_view kUserType = "User:";
+
+bool is_prefixed(const Acl& acl) {
+    return acl_word(AclPart::pattern, acl.pattern) == "PREFIXED";
+}
+
+bool is_wildcard(const Acl& acl) {
+    return !is_prefixed(acl) && acl.name == "*";
+}
+
+std::string kind_of(const Acl& acl) {
+    auto kind = to_lower(acl_word(AclPart::resource, acl.resource));
+    std::ranges::replace(kind, '_', '-');
+    return kind;
+}
+
+// Kafka 4.4 is the first to match an address range.
+bool knows_address_ranges(std::string_view version) {
+    const auto parts = split(version, '.');
+    return parts.size() >= 2 &&
+           std::pair(parse_integer(parts[0]).value_or(0), parse_integer(parts[1]).value_or(0)) >=
+               std::pair<std::int64_t, std::int64_t>(4, 4);
+}
+
+std::string why_host_never_matches(const std::string& host, std::string_view kafka_version) {
+    if (host == "*") {
+        return {};
+    }
+    if (is_ip(host)) {
+        return acl_host(host) == host ? ""
+                                      : fmt::format(
+                                            "Kafka compares addresses as text and knows {} "
+                                            "as {}",
+                                            host, acl_host(host));
+    }
+    const auto slash = host.find('/');
+    if (slash == std::string::npos || !is_ip(host.substr(0, slash))) {
+        return fmt::format(
+            "the host '{}' is not an IP address, and Kafka does not resolve host names in ACLs; "
+            "use the client's IP address",
+            host);
+    }
+    return knows_address_ranges(kafka_version)
+               ? ""
+               : fmt::format(
+                     "the host '{}' is an address range, which needs Kafka 4.4; add one ACL "
+                     "for each IP address",
+                     host);
+}
+
+bool allows_everyone_without_acl(const document::Document& document) {
+    const auto own = document.kafka.config.find("allow.everyone.if.no.acl.found");
+    return document.authorization.allow_everyone ||
+           (own != document.kafka.config.end() && to_lower(trim(own->second)) == "true");
+}
+
+std::string first_acl_warning(const Acl& acl) {
+    const auto kind = kind_of(acl);
+    const auto what = kind == "cluster"  ? std::string("the cluster")
+                      : is_wildcard(acl) ? fmt::format("every {} that has none", kind)
+                      : is_prefixed(acl) ? fmt::format("the {} prefix {}", kind, acl.name)
+                                         : fmt::format("{} {}", kind, acl.name);
+    return fmt::format(
+        "this is the first ACL on {}: allowEveryoneIfNoAclFound no longer applies there, so every "
+        "client without an ACL that allows it is now denied",
+        what);
+}
+
+// Kerberos, OAuth, another CA and mapping rules produce principals that Ballast cannot list.
+bool has_unlisted_users(const document::Document& document) {
+    const bool maps_names = std::ranges::any_of(document.kafka.config, [](const auto& entry) {
+        return entry.first.ends_with("ssl.principal.mapping.rules") ||
+               entry.first.ends_with("principal.builder.class");
+    });
+    return maps_names ||
+           std::ranges::any_of(document.kafka.listeners, [&](const document::Listener& listener) {
+               return listener.authentication == "mtls"
+                          ? !document.security.certificates.empty()
+                          : !listener.authentication.empty() && !uses_scram(listener);
+           });
+}
+
+std::string unknown_user_warning(const std::string& principal, const document::Document& document,
+                                 const std::set<std::string>& users) {
+    if (!principal.starts_with(kUserType)) {
+        return to_lower(principal).starts_with("user:")
+                   ? fmt::format("{} matches no client: Kafka spells the type User:", principal)
+                   : "";
+    }
+    const auto name = principal.substr(kUserType.size());
+    if (name == "*" || name == "ANONYMOUS" || users.contains(name)) {
+        return {};
+    }
+    const auto near = nearest(name, std::vector(users.begin(), users.end()));
+    if (!near && has_unlisted_users(document)) {
+        return {};
+    }
+    return fmt::format("there is no user {} in `ballast user list`{}", name,
+                       near ? fmt::format("; did you mean {}?", *near)
+                            : "; the ACL has no effect until that user exists");
+}
+
+}  // namespace
+
+bool covers(const Acl& present, const Acl& added) {
+    if (present.resource != added.resource || is_wildcard(present)) {
+        return present.resource == added.resource;
+    }
+    return is_prefixed(present) ? !is_wildcard(added) && added.name.starts_with(present.name)
+                                : !is_prefixed(added) && added.name == present.name;
+}
+
+std::string acl_host(const std::string& host) {
+    std::array<unsigned char, 16> bytes{};
+    const bool has_brackets = host.starts_with('[') && host.ends_with(']');
+    const auto address = has_brackets ? host.substr(1, host.size() - 2) : host;
+    if (::inet_pton(AF_INET6, address.c_str(), bytes.data()) != 1) {
+        return host;
+    }
+    std::vector<std::string> groups;
+    for (std::size_t i = 0; i < bytes.size(); i += 2) {
+        groups.push_back(fmt::format("{:x}", bytes.at(i) * 256 + bytes.at(i + 1)));
+    }
+    auto text = join(groups, ":");
+    return text.starts_with("0:0:0:0:0:ffff:")
+               ? fmt::format("{}.{}.{}.{}", bytes[12], bytes[13], bytes[14], bytes[15])
+               : text;
+}
+
+std::string why_acl_never_matches(const Acl& acl, std::string_view kafka_version) {
+    if (acl.principal.ends_with(':') || acl.principal.starts_with(':')) {
+        return fmt::format("'{}' is not a principal; write one like User:alice", acl.principal);
+    }
+    const auto kind = kind_of(acl);
+    if (is_prefixed(acl) && acl.name == "*") {
+        return fmt::format(
+            "'*' is not a wildcard in a prefix; for every {0} use --{0} '*' without "
+            "--prefix",
+            kind);
+    }
+    if (kind == "topic" && acl.name != "*" && acl.name.contains('*')) {
+        return fmt::format(
+            "no topic can be named '{}'; use --topic '*' for all topics, or --prefix with the "
+            "beginning of their names",
+            acl.name);
+    }
+    return why_host_never_matches(acl.host, kafka_version);
+}
+
+std::vector<std::string> acl_warnings(const std::vector<Acl>& added,
+                                      const std::vector<Acl>& present,
+                                      const document::Document& document,
+                                      const std::optional<std::set<std::string>>& users) {
+    std::vector<std::string> warnings;
+    const auto warn = [&](std::string text) {
+        if (!text.empty() && std::ranges::find(warnings, text) == warnings.end()) {
+            warnings.push_back(std::move(text));
+        }
+    };
+    for (const auto& acl : added) {
+        if (users) {
+            warn(unknown_user_warning(acl.principal, document, *users));
+        }
+        if (acl.name != "*" && acl.name.ends_with('*')) {
+            warn(fmt::format("the '*' in '{}' is not a wildcard; use --prefix without it",
+                             acl.name));
+        }
+        if (allows_everyone_without_acl(document) &&
+            std::ranges::none_of(present, [&](const Acl& one) { return covers(one, acl); })) {
+            warn(first_acl_warning(acl));
+        }
+    }
+    return warnings;
+}
+
+}  // namespace ballast

@@ -1,0 +1,103 @@
+#include "coordinator/admin/access/quota_words.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
+
+namespace ballast {
+
+using coordinator::kEveryOther;
+using coordinator::kQuotaTypes;
+
+namespace {
+
+// 10485760, 10M, 10Mi, 10MB/s, 0.5 and 50%.
+std::optional<double> quantity(std::string_view text) {
+    if (text.ends_with('%')) {
+        text.remove_suffix(1);
+    }
+    for (const std::string_view unit : {"/s", "B"}) {
+        if (text.ends_with(unit)) {
+            text.remove_suffix(unit.size());
+        }
+    }
+    double number = 0;
+    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (read.ec == std::errc{} && read.ptr == text.data() + text.size()) {
+        return number >= 0 ? std::optional(number) : std::nullopt;
+    }
+    const auto size = parse_size(text);
+    return size ? std::optional(static_cast<double>(*size)) : std::nullopt;
+}
+
+}  // namespace
+
+Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options) {
+    kafka::AlterClientQuotas request{.entity = {}, .changes = {}, .validate_only = options.dry_run};
+    for (const auto& type : kQuotaTypes) {
+        if (const auto given = options.whose.find(std::string(type.option));
+            given != options.whose.end()) {
+            request.entity[std::string(type.kafka)] =
+                given->second == kEveryOther ? std::nullopt : std::optional(given->second);
+        }
+    }
+    if (request.entity.empty()) {
+        return fail(ErrorKind::invalid,
+                    "specify whose quota to set with --user, --client, both, or --ip; '<default>' "
+                    "applies to every client that has no quota of its own");
+    }
+    for (const auto& word : options.quotas) {
+        const auto equals = word.find('=');
+        if (equals == std::string::npos || equals == 0) {
+            return fail(
+                ErrorKind::invalid,
+                fmt::format("{}: expected QUOTA=VALUE, for example producer_byte_rate=10M", word));
+        }
+        const auto value = word.substr(equals + 1);
+        const auto number = quantity(value);
+        if (!value.empty() && !number) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("{}: expected a number, a rate such as 10M or 10MB/s, or an "
+                                    "empty value to remove the quota",
+                                    word));
+        }
+        request.changes.push_back({.name = word.substr(0, equals), .value = number});
+    }
+    return request;
+}
+
+std::string describe_quota_change(const kafka::AlterClientQuotas& change) {
+    const auto json = quota_change_json(change);
+    std::vector<std::string> entity;
+    for (const auto& type : kQuotaTypes) {
+        if (const auto& name = json[std::string(type.option)]; !name.isNull()) {
+            entity.push_back(fmt::format("{} {}", type.option, name.asString()));
+        }
+    }
+    std::vector<std::string> quotas;
+    for (const auto& [name, value] : change.changes) {
+        quotas.push_back(value ? fmt::format("set {}={}", name, *value) : "remove " + name);
+    }
+    return join(entity, ", ") + ": " + join(quotas, ", ");
+}
+
+Json::Value quota_change_json(const kafka::AlterClientQuotas& change) {
+    Json::Value json;
+    for (const auto& type : kQuotaTypes) {
+        const auto part = change.entity.find(std::string(type.kafka));
+        json[std::string(type.option)] =
+            part == change.entity.end()
+                ? Json::Value()
+                : Json::Value(part->second.value_or(std::string(kEveryOther)));
+    }
+    json["quotas"] = Json::objectValue;
+    for (const auto& [name, value] : change.changes) {
+        json["quotas"][name] = value ? Json::Value(*value) : Json::Value();
+    }
+    return json;
+}
+
+}  // namespace ballast

@@ -1,0 +1,62 @@
+// The running cluster as an administrative request or an operation's action sees it. The
+// coordinator makes one for each call, and so does the CLI while the coordinator is down.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "common/agent_api/agent.hpp"
+#include "common/base/result.hpp"
+#include "common/document/document.hpp"
+#include "coordinator/admin/asked_brokers.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+#include "coordinator/state/file_lock.hpp"
+
+namespace ballast {
+
+// Used on one thread that may block, never on the event loop.
+struct AdminCluster {
+    std::string name;
+    ClusterFolder folder;  // the caller's own cluster directory
+    // The members. Only the cluster, role, ID, name, address and ports of each are reliable.
+    std::vector<NodeIdentity> nodes;
+    agent_api::Agents agents;
+    // Returns the cluster configuration in force.
+    std::function<Result<document::Document>()> document;
+    // Stores the keys and credentials in `folder` where they outlive the coordinator. Call it after
+    // changing them and before anything depends on the change.
+    std::function<Result<void>()> save_secrets = [] { return Result<void>{}; };
+};
+
+std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster);
+
+// Waits until no other thread or process changes the keys, credentials, tokens or members.
+Result<FileLock> lock_state(const ClusterFolder& folder);
+
+// `ask(exchange, limit)` gives an awaitable Result<T>; of the first broker that answers. `limit` is
+// that of each request. Errors: as Exchange::ask().
+template <class T, class Ask>
+Result<T> ask_any_broker(std::vector<BrokerAgent> agents, Ask ask,
+                         std::chrono::milliseconds limit = std::chrono::seconds{5}) {
+    AskedBrokers brokers(std::move(agents), limit);
+    Result<T> answer = fail(ErrorKind::not_found,
+                            "the cluster has no brokers yet; run `ballast up` to create them");
+    // ask_each() waits for it. NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
+    const auto ask_one = [&](AskedBroker& one,
+                             kafka::CallLimit each) -> boost::asio::awaitable<Result<T>> {
+        CO_TRY_VOID(co_await one.exchange.negotiate(each));
+        co_return co_await ask(one.exchange, each);
+    };
+    for (auto* const broker : brokers.all()) {
+        answer = std::move(brokers.ask_each<T>({broker}, ask_one).front());
+        // Some changes only the controller makes.
+        if (answer || (answer.error().kind == ErrorKind::refused &&
+                       answer.error().code != "NOT_CONTROLLER")) {
+            break;
+        }
+    }
+    return answer;
+}
+
+}  // namespace ballast

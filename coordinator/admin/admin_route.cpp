@@ -1,0 +1,52 @@
+#include "coordinator/admin/admin_route.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <string_view>
+
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+
+namespace ballast {
+
+AdminRoute admin_route(const char* method, const char* pattern, AdminHandler handler,
+                       const char* id, const char* summary, const char* answer, const char* body) {
+    constexpr std::chrono::seconds kDeadline{60};
+    const bool reads = std::string_view(method) == "GET";
+    return {.api = {.route = {.method = method,
+                              .pattern = pattern,
+                              .least = reads ? http::Role::viewer : http::Role::operator_,
+                              .deadline = kDeadline},
+                    .id = id,
+                    .summary = summary,
+                    .body = body,
+                    .answer = answer,
+                    .refusals = {409, 502}},
+            .handler = handler};
+}
+
+Result<AdminAnswer> call_route(const AdminRoute& route, const AdminCluster& cluster,
+                               const http::Request& request) {
+    Json::Value body(Json::objectValue);
+    if (!trim(request.body).empty()) {
+        TRY(body, parse_json(request.body, {.bytes = route.api.route.body_limit}));
+    }
+    if (!body.isObject()) {
+        return fail(ErrorKind::invalid, "the request must be a JSON object");
+    }
+    return route.handler(cluster, {.http = request, .body = std::move(body)});
+}
+
+const std::vector<AdminRoute>& admin_routes() {
+    static const auto kRoutes = [] {
+        std::vector<AdminRoute> all;
+        for (const auto rows : {topic_routes, group_routes, access_routes, user_routes,
+                                certificate_routes, token_routes, support_routes, host_routes}) {
+            std::ranges::move(rows(), std::back_inserter(all));
+        }
+        return all;
+    }();
+    return kRoutes;
+}
+
+}  // namespace ballast

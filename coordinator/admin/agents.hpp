@@ -1,0 +1,14 @@
+// The agents of a cluster: HTTPS with the operator's certificate that `ballast up` made.
+#pragma once
+
+#include "common/agent_api/agent.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+
+namespace ballast {
+
+// Errors of the first two: not_found (the cluster has no certificates yet), invalid, io.
+Result<tls::Context> operator_context(const ClusterFolder& folder);
+Result<agent_api::Agents> agents_of(const ClusterFolder& folder);
+agent_api::Agents agents_with(tls::Context context);
+
+}  // namespace ballast

@@ -1,0 +1,152 @@
+#include "coordinator/admin/groups/end_offsets.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+
+#include "common/kafka/broker_questions.hpp"
+#include "coordinator/admin/groups/group_questions.hpp"
+
+namespace ballast {
+
+namespace {
+
+std::set<std::pair<std::string, std::int32_t>> partitions_of(const std::vector<Group>& groups) {
+    std::set<std::pair<std::string, std::int32_t>> partitions;
+    for (const auto& group : groups) {
+        for (const auto& partition : group.partitions) {
+            partitions.emplace(partition.topic, partition.partition);
+        }
+    }
+    return partitions;
+}
+
+Names topics_of(const std::vector<Group>& groups) {
+    Names topics;
+    for (const auto& [topic, partition] : partitions_of(groups)) {
+        if (topics.empty() || topics.back() != topic) {
+            topics.push_back(topic);
+        }
+    }
+    return topics;
+}
+
+}  // namespace
+
+Result<kafka::Metadata> read_topics(AskedBrokers& brokers, const std::vector<std::string>& names) {
+    Result<kafka::Metadata> metadata = fail(ErrorKind::unreachable, "there are no brokers");
+    for (auto* broker : brokers.all()) {
+        auto answers = brokers.ask_each<kafka::Metadata>({broker}, [&](auto& one, auto limit) {
+            return ask_metadata(one.exchange, {.all = false, .names = names}, limit);
+        });
+        metadata = std::move(answers.front());
+        if (metadata) {
+            break;
+        }
+    }
+    return metadata;
+}
+
+std::map<std::int32_t, std::vector<kafka::TopicPartitions>> partitions_by_leader(
+    const std::vector<Group>& groups, const kafka::Metadata& metadata, Offsets& ends) {
+    std::map<std::pair<std::string, std::int32_t>, std::int32_t> leaders;
+    for (const auto& topic : metadata.topics) {
+        for (const auto& partition : topic.partitions) {
+            leaders[{topic.name, partition.index}] = partition.leader;
+        }
+    }
+    std::map<std::int32_t, std::vector<kafka::TopicPartitions>> by_leader;
+    for (const auto& where : partitions_of(groups)) {
+        const auto leader = leaders.find(where);
+        if (leader == leaders.end()) {
+            ends.emplace(where, fail(ErrorKind::not_found, "the partition does not exist"));
+            continue;
+        }
+        if (leader->second < 0) {
+            ends.emplace(where, fail(ErrorKind::unreachable, "no leader"));
+            continue;
+        }
+        auto& topics = by_leader[leader->second];
+        if (topics.empty() || topics.back().topic != where.first) {
+            topics.push_back({.topic = where.first, .partitions = {}});
+        }
+        topics.back().partitions.push_back(where.second);
+    }
+    return by_leader;
+}
+
+void add_ends(const Offsets& ends, std::vector<Group>& groups) {
+    for (auto& group : groups) {
+        // The source topics of a streams task need not all have a partition of the task's number.
+        std::erase_if(group.partitions, [&](const GroupPartition& partition) {
+            const auto end = ends.find({partition.topic, partition.partition});
+            return group.type == kafka::GroupType::streams && !partition.committed &&
+                   end != ends.end() && !end->second &&
+                   end->second.error().kind == ErrorKind::not_found;
+        });
+        for (auto& partition : group.partitions) {
+            const auto end = ends.find({partition.topic, partition.partition});
+            if (end == ends.end()) {
+                partition.problem = "its leader did not respond";
+            } else if (end->second) {
+                partition.end = *end->second;
+            } else {
+                partition.problem = end->second.error().message;
+            }
+        }
+    }
+}
+
+Offsets find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups, std::int64_t which,
+                     std::vector<std::string>& gaps) {
+    Offsets found;
+    const auto metadata = read_topics(brokers, topics_of(groups));
+    if (!metadata) {
+        gaps.push_back("cannot read any log end offsets: " + metadata.error().message);
+        return found;
+    }
+    const auto by_leader = partitions_by_leader(groups, *metadata, found);
+    auto leaders = brokers.all();
+    std::erase_if(leaders,
+                  [&](const auto* broker) { return !by_leader.contains(broker->agent.id); });
+    const auto answers =
+        brokers.ask_each<std::vector<kafka::ListedOffset>>(leaders, [&](auto& broker, auto limit) {
+            return ask_offsets(broker.exchange, by_leader.at(broker.agent.id), which, limit);
+        });
+    for (std::size_t i = 0; i < leaders.size(); ++i) {
+        if (!answers[i]) {
+            gaps.push_back(
+                fmt::format("cannot read the log end offsets of the partitions that {} leads: {}",
+                            leaders[i]->agent.name, answers[i].error().message));
+            continue;
+        }
+        for (const auto& listed : *answers[i]) {
+            found.emplace(std::pair(listed.topic, listed.partition),
+                          listed.error == 0
+                              ? Result<std::int64_t>(listed.offset)
+                              : fail(ErrorKind::unreachable, kafka::error_name(listed.error)));
+        }
+    }
+    return found;
+}
+
+void find_ends(AskedBrokers& brokers, std::vector<Group>& groups, std::vector<std::string>& gaps) {
+    if (partitions_of(groups).empty()) {
+        return;
+    }
+    const auto ends = find_offsets(brokers, groups, kafka::kLatestOffset, gaps);
+    // A topic that is gone is no gap: its commits stay for days.
+    const auto lacking = std::ranges::find_if(ends, [](const auto& end) {
+        return !end.second && end.second.error().kind != ErrorKind::not_found;
+    });
+    if (lacking != ends.end()) {
+        gaps.push_back(fmt::format("cannot read the log end offset of {}-{}: {}",
+                                   lacking->first.first, lacking->first.second,
+                                   lacking->second.error().message));
+    }
+    add_ends(ends, groups);
+}
+
+}  // namespace ballast

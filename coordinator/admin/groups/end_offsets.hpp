@@ -1,0 +1,35 @@
+// How far behind groups are: where the partitions begin and end that they read.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "common/kafka/metadata.hpp"
+#include "common/kafka/topic_partitions.hpp"
+#include "coordinator/admin/asked_brokers.hpp"
+#include "coordinator/admin/groups/group.hpp"
+
+namespace ballast {
+
+// By topic and number; or why it is not known.
+using Offsets = std::map<std::pair<std::string, std::int32_t>, Result<std::int64_t>>;
+
+// Which leader knows the ends of which partitions; those without one go to `ends`. Pure.
+std::map<std::int32_t, std::vector<kafka::TopicPartitions>> partitions_by_leader(
+    const std::vector<Group>& groups, const kafka::Metadata& metadata, Offsets& ends);
+// Pure.
+void add_ends(const Offsets& ends, std::vector<Group>& groups);
+
+// These block. Each leader is asked once, for all of its partitions; who did not answer is told in
+// `gaps`. `which` as in list_offsets.hpp.
+Offsets find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups, std::int64_t which,
+                     std::vector<std::string>& gaps);
+void find_ends(AskedBrokers& brokers, std::vector<Group>& groups, std::vector<std::string>& gaps);
+// From the first broker that answers.
+Result<kafka::Metadata> read_topics(AskedBrokers& brokers, const std::vector<std::string>& names);
+
+}  // namespace ballast

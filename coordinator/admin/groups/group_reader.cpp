@@ -1,0 +1,158 @@
+#include "coordinator/admin/groups/group_reader.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+
+#include "common/base/text.hpp"
+#include "coordinator/admin/groups/end_offsets.hpp"
+#include "coordinator/admin/groups/group_questions.hpp"
+
+namespace ballast {
+
+namespace {
+
+constexpr std::int16_t kUnknownTopic = 3;
+constexpr std::int16_t kNotCoordinator = 16;
+
+std::string problem_of(const kafka::DescribedGroup& group) {
+    return group.message.empty() ? kafka::error_name(group.error) : group.message;
+}
+
+Result<Group> not_found(const std::string& name) {
+    return fail(
+        ErrorKind::not_found,
+        fmt::format("there is no group '{}'; run `ballast group list` to see all groups", name));
+}
+
+}  // namespace
+
+void GroupReader::add_gap(const char* what, const AskedBroker& broker, const Error& error) {
+    gaps_.push_back(fmt::format("cannot read {} that {} coordinates: {}", what, broker.agent.name,
+                                error.message));
+}
+
+// Who leads a partition of that topic coordinates the groups in it. Metadata tells who that is;
+// FindCoordinator would make the topic where there is none yet.
+Result<AskedBrokers::List> GroupReader::find_coordinators() {
+    gaps_.clear();
+    const auto brokers = brokers_.all();
+    const auto answers = brokers_.ask_each<kafka::Metadata>(brokers, [](auto& broker, auto limit) {
+        return ask_offsets_topic(broker.exchange, limit);
+    });
+    for (std::size_t i = 0; i < brokers.size(); ++i) {
+        if (!answers[i]) {  // without its versions there is no use in other questions
+            brokers[i]->silence = answers[i].error();
+        }
+    }
+    const auto told =
+        std::ranges::find_if(answers, [](const auto& answer) { return answer.has_value(); });
+    if (told == answers.end()) {
+        return fail(ErrorKind::unreachable,
+                    answers.empty() ? "the cluster has no brokers"
+                                    : "no broker responded: " + answers[0].error().message);
+    }
+    const auto topic = std::ranges::find((*told)->topics, kOffsetsTopic, &kafka::Topic::name);
+    if (topic == (*told)->topics.end() || topic->error == kUnknownTopic) {
+        return AskedBrokers::List();  // nobody has ever committed anything
+    }
+    if (topic->error != 0) {
+        const auto code = kafka::error_name(topic->error);
+        return fail(ErrorKind::unreachable, fmt::format("{}: {}", kOffsetsTopic, code), code);
+    }
+    std::set<std::int32_t> leaders;
+    std::ranges::transform(topic->partitions, std::inserter(leaders, leaders.end()),
+                           &kafka::Partition::leader);
+    if (leaders.contains(-1)) {
+        gaps_.push_back(
+            fmt::format("{} of the {} partitions of {} have no leader, so the groups stored in "
+                        "them cannot be read",
+                        std::ranges::count(topic->partitions, -1, &kafka::Partition::leader),
+                        topic->partitions.size(), kOffsetsTopic));
+    }
+    AskedBrokers::List coordinators;
+    std::ranges::copy_if(brokers, std::back_inserter(coordinators),
+                         [&](const auto* broker) { return leaders.contains(broker->agent.id); });
+    return coordinators;
+}
+
+Result<std::vector<std::string>> GroupReader::names() {
+    TRY(const auto coordinators, find_coordinators());
+    const auto answers = brokers_.ask_each<Names>(coordinators, [](auto& broker, auto limit) {
+        return ask_group_names(broker.exchange, {}, limit);
+    });
+    Names all;
+    for (const auto& names : answers) {
+        std::ranges::copy(names.value_or(Names()), std::back_inserter(all));
+    }
+    return all;
+}
+
+Result<std::vector<Group>> GroupReader::list(const std::vector<std::string>& states) {
+    TRY(const auto coordinators, find_coordinators());
+    auto answers = brokers_.ask_each<ToldGroups>(coordinators, [&](auto& broker, auto limit) {
+        return ask_all_groups(broker.exchange, states, limit);
+    });
+    std::vector<Group> groups;
+    for (std::size_t i = 0; i < answers.size(); ++i) {
+        if (!answers[i]) {
+            add_gap("the groups", *coordinators[i], answers[i].error());
+            continue;
+        }
+        for (std::size_t k = 0; k < answers[i]->groups.size(); ++k) {
+            auto& group = answers[i]->groups[k];
+            if (group.error != 0) {  // it has got another coordinator meanwhile
+                gaps_.push_back(
+                    fmt::format("cannot read the group '{}': {}", group.name, problem_of(group)));
+            } else if (group.state != kDead) {
+                groups.push_back(make_group(std::move(group), answers[i]->offsets[k],
+                                            coordinators[i]->agent.name));
+            }
+        }
+    }
+    std::ranges::sort(groups, {}, &Group::name);
+    find_ends(brokers_, groups, gaps_);
+    return groups;
+}
+
+Result<Group> GroupReader::describe(const std::string& name) {
+    TRY(const auto coordinators, find_coordinators());
+    auto answers = brokers_.ask_each<ToldGroups>(coordinators, [&](auto& broker, auto limit) {
+        return ask_groups(broker.exchange, {name}, limit);
+    });
+    // One of them is this group's; the others say that they are not.
+    for (std::size_t i = 0; i < answers.size(); ++i) {
+        if (!answers[i]) {
+            add_gap("the groups", *coordinators[i], answers[i].error());
+            continue;
+        }
+        auto& group = answers[i]->groups.front();
+        if (group.error != 0) {
+            if (group.error != kNotCoordinator) {
+                gaps_.push_back(fmt::format("{} cannot describe the group yet: {}",
+                                            coordinators[i]->agent.name, problem_of(group)));
+            }
+            continue;
+        }
+        if (group.state == kDead) {
+            return not_found(name);
+        }
+        gaps_.clear();  // they are about others
+        std::vector<Group> found;
+        found.push_back(
+            make_group(std::move(group), answers[i]->offsets.front(), coordinators[i]->agent.name));
+        find_ends(brokers_, found, gaps_);
+        return std::move(found.front());
+    }
+    if (coordinators.empty() && gaps_.empty()) {
+        return not_found(name);
+    }
+    return fail(ErrorKind::unreachable,
+                fmt::format("cannot read the group '{}': {}", name,
+                            gaps_.empty() ? "it is moving to another group coordinator; try again"
+                                          : join(gaps_, "; ")));
+}
+
+}  // namespace ballast

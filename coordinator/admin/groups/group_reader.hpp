@@ -1,0 +1,43 @@
+// The consumer groups of a cluster.
+#pragma once
+
+#include <chrono>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "coordinator/admin/asked_brokers.hpp"
+#include "coordinator/admin/groups/group.hpp"
+
+namespace ballast {
+
+// Used on one thread; its calls block. Errors of all: unreachable (no broker answered).
+class GroupReader {
+  public:
+    // `limit` is that of each request to a broker; there are at most eleven rounds of them, and
+    // seven more for each 1,000 groups.
+    GroupReader(std::vector<BrokerAgent> agents, std::chrono::milliseconds limit)
+        : brokers_(std::move(agents), limit) {}
+
+    Result<std::vector<std::string>> names();
+    // By name. Only those in one of these states; none: all.
+    Result<std::vector<Group>> list(const std::vector<std::string>& states);
+    // Errors also: not_found; unreachable where its coordinator does not answer, or there is none.
+    Result<Group> describe(const std::string& name);
+
+    // To change a group that was described.
+    AskedBrokers& brokers() { return brokers_; }
+
+    // What the last answer lacks since somebody did not answer, a sentence each.
+    const std::vector<std::string>& gaps() const { return gaps_; }
+
+  private:
+    AskedBrokers brokers_;
+    std::vector<std::string> gaps_;
+
+    Result<AskedBrokers::List> find_coordinators();
+    void add_gap(const char* what, const AskedBroker& broker, const Error& error);
+};
+
+}  // namespace ballast

@@ -1,0 +1,23 @@
+// Why Kafka does not do what it is asked, with the broker's setting that forbids it. Pure.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "common/base/result.hpp"
+
+namespace ballast {
+
+enum class Deed : std::uint8_t { read, create, remove, alter };
+
+// What a broker answers to a request.
+struct KafkaVerdict {
+    std::int16_t error = 0;  // 0: done
+    std::string message;     // Kafka's own words; empty: none
+};
+
+// "creating topic 'a': Replication factor: 3 larger than available brokers: 1. (...)"; the code is
+// Kafka's name of the error.
+Error to_error(const KafkaVerdict& verdict, Deed deed, const std::string& what);
+
+}  // namespace ballast

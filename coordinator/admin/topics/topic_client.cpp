@@ -1,0 +1,365 @@
+#include "coordinator/admin/topics/topic_client.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include "common/base/clock.hpp"
+#include "common/kafka/broker_questions.hpp"
+#include "common/kafka/create_partitions.hpp"
+#include "common/kafka/delete_topics.hpp"
+#include "common/kafka/describe_configs.hpp"
+#include "coordinator/agents/broker_min_isr.hpp"
+#include "coordinator/agents/min_isr_cache.hpp"
+
+namespace ballast {
+
+namespace net = boost::asio;
+using kafka::ApiKey;
+using std::chrono::milliseconds;
+
+namespace {
+
+constexpr std::int16_t kNotController = 41;
+
+net::awaitable<Result<void>> greet_at_port(AskedBroker& broker, kafka::CallLimit limit) {
+    CO_TRY_VOID(co_await broker.channel.leave_agent(broker.agent.port, limit.time));
+    co_return co_await broker.exchange.negotiate(limit);
+}
+
+using Configs = std::vector<kafka::ResourceConfig>;
+
+// What a request about one thing came to.
+template <class T>
+Result<KafkaVerdict> only_one(const Result<std::vector<T>>& results) {
+    if (!results) {
+        return std::unexpected(results.error());
+    }
+    if (results->size() != 1) {
+        return fail(ErrorKind::invalid, "the broker's response does not match the request",
+                    "BAD_FRAME");
+    }
+    return KafkaVerdict{results->front().error, results->front().message};
+}
+
+// A request about one thing.
+template <class Decode>
+auto request(ApiKey key, std::string body, Decode decode) {
+    return [key, body = std::move(body), decode](
+               kafka::Exchange& exchange,
+               kafka::CallLimit limit) -> net::awaitable<Result<KafkaVerdict>> {
+        co_return only_one(co_await exchange.ask(key, body, decode, limit));
+    };
+}
+
+std::string about(std::string_view doing, const std::string& topic) {
+    return fmt::format("{} topic '{}'", doing, topic);
+}
+
+bool has_leaders(const kafka::Topic& topic) {
+    return topic.error == 0 && !topic.partitions.empty() &&
+           std::ranges::all_of(topic.partitions, [](const auto& one) { return one.leader >= 0; });
+}
+
+}  // namespace
+
+std::optional<int> TopicDescription::min_isr_of(const kafka::Partition& partition) const {
+    if (const auto found = min_isr.find(partition.leader); found != min_isr.end()) {
+        return found->second;
+    }
+    // Nobody applies one without a leader; the next leader may be any of them.
+    const auto most =
+        std::ranges::max_element(min_isr, {}, [](const auto& one) { return one.second; });
+    return partition.leader >= 0 || most == min_isr.end() ? std::nullopt
+                                                          : std::optional(most->second);
+}
+
+AskedBrokers::List TopicClient::greet(const AskedBrokers::List& brokers, bool by_agent) {
+    const auto answers =
+        brokers_.ask_each<void>(brokers, [&](AskedBroker& broker, kafka::CallLimit limit) {
+            return by_agent ? broker.exchange.negotiate(limit) : greet_at_port(broker, limit);
+        });
+    AskedBrokers::List answering;
+    for (std::size_t i = 0; i < brokers.size(); ++i) {
+        if (answers[i]) {
+            answering.push_back(brokers[i]);
+        } else {
+            brokers[i]->silence = answers[i].error();
+        }
+    }
+    return answering;
+}
+
+Result<void> TopicClient::reach() {
+    if (!reached_.empty()) {
+        return {};
+    }
+    const auto all = brokers_.all();
+    if (all.empty()) {
+        return fail(ErrorKind::not_found,
+                    "the cluster has no brokers yet; run `ballast up` to create them");
+    }
+    reached_ = greet(all, true);
+    if (reached_.empty()) {
+        const auto why = all.front()->silence->message;
+        for (auto* broker : all) {
+            broker->silence.reset();
+        }
+        reached_ = greet(all, false);
+        without_agents_ = true;
+        if (reached_.empty()) {
+            return fail(ErrorKind::unreachable,
+                        fmt::format("no broker responded: {}; run `ballast status` to check that "
+                                    "the cluster is running",
+                                    why));
+        }
+    }
+    brokers_.set_limit(limits_.each);
+    return {};
+}
+
+Result<kafka::Metadata> TopicClient::metadata(const kafka::TopicSelection& topics) {
+    TRY_VOID(reach());
+    Result<kafka::Metadata> answer = fail(ErrorKind::internal, "no broker was queried");
+    for (auto* broker : reached_) {
+        answer = std::move(
+            brokers_
+                .ask_each<kafka::Metadata>({broker},
+                                           [&](AskedBroker& one, kafka::CallLimit limit) {
+                                               return ask_metadata(one.exchange, topics, limit);
+                                           })
+                .front());
+        if (answer) {
+            return answer;
+        }
+        answer.error().message.insert(0, broker->agent.name + ": ");
+    }
+    return answer;
+}
+
+Result<std::vector<kafka::Topic>> TopicClient::list() {
+    TRY(auto found, metadata({.all = true, .names = {}}));
+    std::ranges::sort(found.topics, {}, &kafka::Topic::name);
+    return std::move(found.topics);
+}
+
+Result<kafka::Topic> TopicClient::read(const std::string& name) {
+    constexpr std::int16_t kUnknownTopic = 3;
+    TRY(auto found, metadata({.all = false, .names = {name}}));
+    const auto topic = std::ranges::find(found.topics, name, &kafka::Topic::name);
+    const bool told = topic != found.topics.end();
+    if (!told || topic->error == kUnknownTopic || topic->partitions.empty()) {
+        const auto code = told && topic->error != 0 ? topic->error : kUnknownTopic;
+        return std::unexpected(to_error({code, ""}, Deed::read, about("cannot read", name)));
+    }
+    std::ranges::sort(topic->partitions, {}, &kafka::Partition::index);
+    return std::move(*topic);
+}
+
+Result<TopicDescription> TopicClient::describe(const std::string& name) {
+    TRY(auto topic, read(name));
+    TopicDescription description{.topic = std::move(topic)};
+    add_config(description);
+    return description;
+}
+
+void TopicClient::add_config(TopicDescription& description) {
+    const kafka::ConfigResource resource{kafka::ResourceType::topic, description.topic.name};
+    const auto answer =
+        brokers_
+            .ask_each<Configs>(
+                {reached_.front()},
+                [&](AskedBroker& broker, kafka::CallLimit limit) {
+                    return ask_configs(
+                        broker.exchange,
+                        {.resources = {{.resource = resource, .keys = std::nullopt}}}, limit);
+                })
+            .front();
+    if (!answer || answer->size() != 1 || answer->front().error != 0) {
+        const auto what = about("cannot read the settings of", description.topic.name);
+        description.config_failure =
+            !answer ? what + ": " + answer.error().message
+            : answer->empty()
+                ? what + ": the broker returned none"
+                : to_error({answer->front().error, answer->front().message}, Deed::read, what)
+                      .message;
+        return;
+    }
+    for (const auto& entry : answer->front().entries) {
+        description.in_force[entry.name] = entry.value.value_or("");
+        if (entry.source == kafka::ConfigSource::topic) {
+            description.config[entry.name] = entry.value.value_or("");
+        }
+    }
+    std::set<std::int32_t> leaders;
+    for (const auto& partition : description.topic.partitions) {
+        leaders.insert(partition.leader);
+    }
+    leaders.erase(-1);
+    if (description.config.contains(coordinator::kMinIsrKey)) {
+        const auto own = coordinator::min_isr_in(answer->front());
+        for (const auto leader : leaders) {
+            description.min_isr[leader] = own.value_or(1);
+        }
+        return;
+    }
+    // Each leader applies its own, which only it can tell.
+    auto asked = reached_;
+    std::erase_if(asked, [&](const auto* broker) { return !leaders.contains(broker->agent.id); });
+    const auto told =
+        brokers_.ask_each<Configs>(asked, [](AskedBroker& broker, kafka::CallLimit limit) {
+            return ask_configs(broker.exchange, coordinator::request_for(broker.agent.id), limit);
+        });
+    for (std::size_t i = 0; i < asked.size(); ++i) {
+        const auto value = told[i] && told[i]->size() == 1
+                               ? coordinator::min_isr_in(told[i]->front())
+                               : std::nullopt;
+        if (value) {
+            description.min_isr[asked[i]->agent.id] = *value;
+        }
+    }
+    for (const auto leader : leaders) {
+        if (!description.min_isr.contains(leader)) {
+            description.config_failure =
+                fmt::format("kafka-{} did not report its effective min.insync.replicas", leader);
+        }
+    }
+}
+
+Result<AskedBroker*> TopicClient::controller() {
+    TRY(const auto found, metadata({}));
+    auto* const broker = brokers_.find(found.controller_id);
+    if (broker == nullptr) {
+        return std::unexpected(
+            to_error({kNotController, ""}, Deed::read, "cannot find the controller"));
+    }
+    if (std::ranges::find(reached_, broker) == reached_.end()) {
+        const auto why = broker->silence ? broker->silence->message : "it did not respond";
+        broker->silence.reset();
+        if (greet({broker}, false).empty()) {
+            return fail(ErrorKind::unreachable,
+                        fmt::format("{} is the controller and is unreachable: {}",
+                                    broker->agent.name, why));
+        }
+        reached_.push_back(broker);
+    }
+    return broker;
+}
+
+Result<void> TopicClient::change(Deed deed, const std::string& what, const Request& request) {
+    constexpr milliseconds kPause{100};
+    const SystemClock clock;
+    const auto until = clock.steady() + limits_.each;
+    while (true) {
+        TRY(auto* const broker, controller());
+        broker->channel.set_changes(true);
+        const auto verdict =
+            brokers_
+                .ask_each<KafkaVerdict>({broker},
+                                        [&](AskedBroker& one, kafka::CallLimit limit) {
+                                            return request(one.exchange, limit);
+                                        })
+                .front();
+        broker->channel.set_changes(false);
+        if (!verdict) {
+            auto error = in_context(verdict.error(), what);
+            if (error.kind != ErrorKind::refused) {
+                error.message +=
+                    " (the change may still complete; check the topic before you retry)";
+            }
+            return std::unexpected(std::move(error));
+        }
+        if (verdict->error == 0) {
+            return {};
+        }
+        if (verdict->error != kNotController || clock.steady() > until) {
+            return std::unexpected(to_error(*verdict, deed, what));
+        }
+        brokers_.pause(kPause);  // the brokers learn of the next one by themselves
+    }
+}
+
+Result<void> TopicClient::create(const kafka::CreatableTopic& topic) {
+    return change(Deed::create, about("cannot create", topic.name),
+                  request(ApiKey::create_topics,
+                          kafka::encode_create_topics({.topics = {topic}, .timeout = for_broker()}),
+                          kafka::decode_create_topics));
+}
+
+Result<bool> TopicClient::create_if_missing(const kafka::CreatableTopic& topic) {
+    const auto created = create(topic);
+    if (created) {
+        return true;
+    }
+    // In ZooKeeper mode, only Kafka's message tells a pending deletion from an existing topic.
+    const auto& error = created.error();
+    if (error.code == "TOPIC_ALREADY_EXISTS" && !error.message.contains("marked for deletion")) {
+        return false;
+    }
+    return std::unexpected(error);
+}
+
+Result<void> TopicClient::remove(const std::string& name) {
+    return change(Deed::remove, about("cannot delete", name),
+                  request(ApiKey::delete_topics,
+                          kafka::encode_delete_topics({.names = {name}, .timeout = for_broker()}),
+                          kafka::decode_delete_topics));
+}
+
+Result<void> TopicClient::configure(const std::string& name,
+                                    std::vector<kafka::ConfigChange> changes, bool only_check) {
+    const kafka::IncrementalAlterConfigs wanted{
+        .resources = {{.resource = {kafka::ResourceType::topic, name},
+                       .changes = std::move(changes)}},
+        .validate_only = only_check};
+    return change(
+        Deed::alter, about("cannot alter", name),
+        request(ApiKey::incremental_alter_configs, kafka::encode_incremental_alter_configs(wanted),
+                kafka::decode_incremental_alter_configs));
+}
+
+Result<void> TopicClient::add_partitions(const std::string& name, std::int32_t count,
+                                         bool only_check) {
+    return change(Deed::alter, about("cannot alter", name),
+                  request(ApiKey::create_partitions,
+                          kafka::encode_create_partitions({.topic = name,
+                                                           .count = count,
+                                                           .assignments = {},
+                                                           .timeout = for_broker(),
+                                                           .validate_only = only_check}),
+                          kafka::decode_create_partitions));
+}
+
+bool TopicClient::wait_until_known(const std::string& name, bool wanted, milliseconds patience) {
+    constexpr milliseconds kPause{50};
+    const SystemClock clock;
+    const auto until = clock.steady() + patience;
+    brokers_.set_limit(limits_.first);
+    auto waiting = reached_;
+    while (true) {
+        const auto answers = brokers_.ask_each<kafka::Metadata>(
+            waiting, [&](AskedBroker& broker, kafka::CallLimit limit) {
+                return ask_metadata(broker.exchange, {.all = false, .names = {name}}, limit);
+            });
+        AskedBrokers::List others;
+        for (std::size_t i = 0; i < waiting.size(); ++i) {
+            const bool knows =
+                answers[i] && std::ranges::any_of(answers[i]->topics, [&](const auto& topic) {
+                    return topic.name == name && has_leaders(topic);
+                });
+            if (answers[i] && knows != wanted) {
+                others.push_back(waiting[i]);
+            }
+        }
+        waiting = std::move(others);
+        if (waiting.empty() || clock.steady() > until) {
+            return waiting.empty();
+        }
+        brokers_.pause(kPause);
+    }
+}
+
+}  // namespace ballast

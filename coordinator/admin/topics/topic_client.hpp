@@ -1,0 +1,88 @@
+// A cluster's topics: read and changed by way of the brokers' agents, who are its super users;
+// where none of them answers, through the brokers' port for clients.
+#pragma once
+
+#include <boost/asio/awaitable.hpp>
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "common/kafka/create_topics.hpp"
+#include "common/kafka/incremental_alter_configs.hpp"
+#include "common/kafka/metadata.hpp"
+#include "coordinator/admin/asked_brokers.hpp"
+#include "coordinator/admin/topics/refusals.hpp"
+
+namespace ballast {
+
+struct TopicDescription {
+    kafka::Topic topic;
+    std::map<std::string, std::string> config;    // set on the topic, defaults left out
+    std::map<std::string, std::string> in_force;  // all, with the defaults
+    // min.insync.replicas in force, by the broker that leads partitions of it and applies it.
+    std::map<std::int32_t, int> min_isr;
+    std::string config_failure;  // why not all of these two is known
+
+    // Empty: not known.
+    std::optional<int> min_isr_of(const kafka::Partition& partition) const;
+};
+
+// Used on one thread; its calls block. Errors of all: unreachable (no broker answered), timed_out
+// (a change may still be made), refused, not_found, invalid, as to_error() says.
+class TopicClient {
+  public:
+    struct Limits {
+        std::chrono::milliseconds first{2'000};  // of an agent, to show that it answers
+        std::chrono::milliseconds each{15'000};  // of every other request
+    };
+
+    TopicClient(std::vector<BrokerAgent> brokers, Limits limits)
+        : brokers_(std::move(brokers), limits.first), limits_(limits) {}
+
+    // By name.
+    Result<std::vector<kafka::Topic>> list();
+    Result<kafka::Topic> read(const std::string& name);
+    Result<TopicDescription> describe(const std::string& name);
+
+    Result<void> create(const kafka::CreatableTopic& topic);
+    // Returns false if the topic already exists. One that is being deleted is still an error.
+    Result<bool> create_if_missing(const kafka::CreatableTopic& topic);
+    Result<void> remove(const std::string& name);
+    // Both: with `only_check` nothing is changed.
+    Result<void> configure(const std::string& name, std::vector<kafka::ConfigChange> changes,
+                           bool only_check);
+    Result<void> add_partitions(const std::string& name, std::int32_t count, bool only_check);
+
+    // Until each broker that answers lists the topic, with a leader for every partition, or none of
+    // them does (not `wanted`). False: not within `patience`.
+    bool wait_until_known(const std::string& name, bool wanted, std::chrono::milliseconds patience);
+
+    // No agent answered, so that brokers show only what everybody may see.
+    bool is_without_agents() const { return without_agents_; }
+
+  private:
+    using Request = std::function<boost::asio::awaitable<Result<KafkaVerdict>>(kafka::Exchange&,
+                                                                               kafka::CallLimit)>;
+
+    AskedBrokers brokers_;
+    Limits limits_;
+    AskedBrokers::List reached_;
+    bool without_agents_ = false;
+
+    // It answers before we give up, and says what it has not done yet.
+    std::chrono::milliseconds for_broker() const { return limits_.each * 2 / 3; }
+    Result<void> reach();
+    AskedBrokers::List greet(const AskedBrokers::List& brokers, bool by_agent);
+    Result<kafka::Metadata> metadata(const kafka::TopicSelection& topics);
+    Result<AskedBroker*> controller();
+    // Asks the controller, and the next one where it moves.
+    Result<void> change(Deed deed, const std::string& what, const Request& request);
+    void add_config(TopicDescription& description);
+};
+
+}  // namespace ballast

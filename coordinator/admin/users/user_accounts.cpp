@@ -1,0 +1,228 @@
+#include "coordinator/admin/users/user_accounts.hpp"
+
+#include <fmt/format.h>
+#include <openssl/crypto.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "common/base/bytes.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "coordinator/admin/users/client_config.hpp"
+
+namespace ballast {
+namespace {
+
+using kafka::ScramMechanism;
+
+struct ReservedUser {
+    std::string_view name;
+    std::string_view owner;
+};
+constexpr std::array kReservedUsers{
+    ReservedUser{kBrokerUser, "the brokers, which are super users"},
+    ReservedUser{"ballast-agent", "the agents, which are super users"},
+    ReservedUser{"ANONYMOUS", "clients that do not authenticate"}};
+
+Result<void> check_new_name(const std::string& name) {
+    if (!is_plain_user_name(name)) {
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("'{}' is not a valid user name: use 1 to 64 letters, digits or ._-, "
+                        "and do not begin with a dot",
+                        name));
+    }
+    for (const auto& reserved : kReservedUsers) {
+        // Principal mapping rules can change the case of a name.
+        if (name == reserved.name || to_lower(name) == reserved.name) {
+            return fail(ErrorKind::refused,
+                        fmt::format("the name {} is reserved for {}; choose another name",
+                                    reserved.name, reserved.owner));
+        }
+    }
+    return {};
+}
+
+Error left_unfinished(Error error, std::string_view verb, const std::string& name) {
+    error.message += fmt::format("; run `ballast user {} {}` again to finish", verb, name);
+    return error;
+}
+
+}  // namespace
+
+bool is_plain_user_name(std::string_view name) {
+    constexpr std::size_t kLongest = 64;
+    return !name.empty() && name.size() <= kLongest && !name.starts_with('.') &&
+           std::ranges::all_of(name, [](char c) {
+               return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '-' ||
+                      c == '_' || c == '.';
+           });
+}
+
+UserAccounts::UserAccounts(std::filesystem::path users, RequiredCredentials required,
+                           CredentialIssuer& issuer, FileCalls& calls)
+    : users_(std::move(users)), required_(std::move(required)), issuer_(issuer), calls_(calls) {}
+
+UserFiles UserAccounts::files(const std::string& name) const {
+    if (!is_plain_user_name(name)) {
+        return {};
+    }
+    const auto folder = users_ / name;
+    const auto has = [](const std::filesystem::path& path) {
+        std::error_code error;
+        return std::filesystem::exists(path, error);
+    };
+    const auto pair = read_file(folder / kUserPair);
+    const auto key = read_file(folder / kUserKey);
+    const auto certificate = read_file(folder / kUserCertificate);
+    const auto password = read_file(folder / kUserPassword);
+    const auto pending = read_file(folder / kUserPendingPassword);
+    return {.folder = has(folder),
+            .password = has(folder / kUserPassword),
+            .pending_password = pending && (!password || *password != *pending),
+            .certificate = pair || key || certificate,
+            .whole_certificate = pair && key && certificate && *pair == *key + *certificate};
+}
+
+Result<std::vector<ScramMechanism>> UserAccounts::check_and_look_up(const std::string& name) {
+    TRY_VOID(check_new_name(name));
+    if (!required_.mechanisms.empty()) {
+        return issuer_.mechanisms(name);
+    }
+    if (!required_.certificate) {
+        return fail(ErrorKind::refused,
+                    "no listener uses credentials that Ballast issues: set `authentication: mtls` "
+                    "or `scram-sha-512` on one (kafka.listeners)");
+    }
+    return std::vector<ScramMechanism>{};
+}
+
+Result<std::string> UserAccounts::create(const std::string& name) {
+    TRY(const auto in_kafka, check_and_look_up(name));
+    const auto here = files(name);
+    const bool was_interrupted = here.pending_password && !here.password;
+    if (!in_kafka.empty() && !here.password && !was_interrupted) {
+        return fail(ErrorKind::refused,
+                    fmt::format("user {0} already exists in Kafka, and its password was not "
+                                "changed. This host does not have that password. `ballast user "
+                                "rotate {0}` replaces it, which locks out clients that use it",
+                                name));
+    }
+    // client.crt is written last. The other two files may have been moved to the client.
+    const bool has_certificate = read_file(users_ / name / kUserCertificate).has_value();
+    if (required_.mechanisms.empty() ? has_certificate : !in_kafka.empty() && here.password) {
+        return fail(ErrorKind::refused,
+                    fmt::format("user {0} already exists; `ballast user rotate {0}` gives it new "
+                                "credentials",
+                                name));
+    }
+    if (auto done = issue(name, in_kafka, required_.certificate && !has_certificate); !done) {
+        return std::unexpected(left_unfinished(std::move(done).error(), "create", name));
+    }
+    return fmt::format("created user {0}; `ballast client-config {0}` prints its client settings\n",
+                       name);
+}
+
+Result<std::string> UserAccounts::rotate(const std::string& name) {
+    TRY(const auto in_kafka, check_and_look_up(name));
+    if (in_kafka.empty() && !files(name).folder) {
+        return fail(
+            ErrorKind::not_found,
+            fmt::format("there is no user {0}; `ballast user create {0}` creates it", name));
+    }
+    if (auto done = issue(name, in_kafka, required_.certificate); !done) {
+        return std::unexpected(left_unfinished(std::move(done).error(), "rotate", name));
+    }
+    return fmt::format(
+        "user {0} has new credentials{1}; `ballast client-config {0}` prints its client settings\n",
+        name, in_kafka.empty() ? "" : ", and its old password no longer works");
+}
+
+Result<std::string> UserAccounts::remove(const std::string& name) {
+    TRY(const auto in_kafka, issuer_.mechanisms(name));
+    const bool has_folder = files(name).folder;
+    if (in_kafka.empty() && !has_folder) {
+        return fail(ErrorKind::not_found, fmt::format("there is no user {}", name));
+    }
+    // Both, since the broker that answered may not have seen the latest change.
+    for (const auto mechanism : {ScramMechanism::sha_256, ScramMechanism::sha_512}) {
+        if (auto done = issuer_.delete_password(name, mechanism); !done) {
+            return std::unexpected(left_unfinished(std::move(done).error(), "delete", name));
+        }
+    }
+    auto text = fmt::format("user {} is deleted", name);
+    if (has_folder) {
+        const auto folder = users_ / name;
+        if (const auto ends = tls::certificate_expiry(folder / kUserCertificate)) {
+            text += fmt::format(
+                "; copies of its certificate are valid until {}, so remove its ACLs too",
+                to_rfc3339(*ends));
+        }
+        std::error_code error;
+        if (std::filesystem::remove_all(folder, error); error) {
+            return std::unexpected(left_unfinished(
+                system_error("cannot remove " + folder.string(), error.value()), "delete", name));
+        }
+    }
+    return text + "\n";
+}
+
+// `mechanisms` are those that Kafka has: the old password must not stay valid with any of them.
+Result<void> UserAccounts::issue(const std::string& name, std::vector<ScramMechanism> mechanisms,
+                                 bool with_certificate) {
+    const auto folder = users_ / name;
+    TRY_VOID(make_folders(folder, kPrivateFolder));
+    if (with_certificate) {
+        TRY_VOID(write_certificate(name));
+    }
+    if (required_.mechanisms.empty()) {
+        return {};
+    }
+    for (const auto mechanism : required_.mechanisms) {
+        if (std::ranges::find(mechanisms, mechanism) == mechanisms.end()) {
+            mechanisms.push_back(mechanism);
+        }
+    }
+    TRY(auto password, pending_password(name));
+    Result<void> done;
+    for (auto mechanism = mechanisms.begin(); done && mechanism != mechanisms.end(); ++mechanism) {
+        done = issuer_.set_password(name, *mechanism, password);
+    }
+    // Not rename_durably(): where that fails, it removes the only copy.
+    if (done) {
+        done = write_file_durably(folder / kUserPassword, password + "\n", kPrivateFile, calls_);
+    }
+    OPENSSL_cleanse(password.data(), password.size());
+    if (done) {
+        calls_.unlink(folder / kUserPendingPassword);  // if it stays, files() knows it as confirmed
+    }
+    return done;
+}
+
+Result<void> UserAccounts::write_certificate(const std::string& name) {
+    TRY(const auto made, issuer_.issue_certificate(name));
+    const auto folder = users_ / name;
+    auto pair = made.key + made.certificate;
+    auto written = write_file_durably(folder / kUserPair, pair, kPrivateFile, calls_);
+    OPENSSL_cleanse(pair.data(), pair.size());
+    TRY_VOID(std::move(written));
+    TRY_VOID(write_file_durably(folder / kUserKey, made.key, kPrivateFile, calls_));
+    return write_file_durably(folder / kUserCertificate, made.certificate, kPrivateFile, calls_);
+}
+
+// That of an interrupted command is used again, because its request may still reach Kafka.
+Result<std::string> UserAccounts::pending_password(const std::string& name) {
+    constexpr std::size_t kBytes = 24;
+    const auto file = users_ / name / kUserPendingPassword;
+    if (const auto kept = read_file(file);
+        kept && files(name).pending_password && trim(*kept).size() == 2 * kBytes) {
+        return std::string(trim(*kept));
+    }
+    auto password = random_hex(kBytes);
+    TRY_VOID(write_file_durably(file, password + "\n", kPrivateFile, calls_));
+    return password;
+}
+
+}  // namespace ballast

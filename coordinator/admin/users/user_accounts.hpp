@@ -1,0 +1,79 @@
+// Creates, rotates and deletes client users. A user has two parts: SCRAM credentials in Kafka, and
+// files in users/NAME. A command that fails or is killed at any step can be run again.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/base/files.hpp"
+#include "common/base/result.hpp"
+#include "common/kafka/scram_users.hpp"
+#include "common/tls/authority.hpp"
+
+namespace ballast {
+
+// A new password is written here before Kafka gets it, and moved once Kafka has confirmed it.
+constexpr const char* kUserPendingPassword = "password.pending";
+
+// Whether the name is safe in file names, certificates, JAAS and ACLs.
+bool is_plain_user_name(std::string_view name);
+
+// What issues credentials: Kafka and the cluster's CA.
+class CredentialIssuer {
+  public:
+    virtual ~CredentialIssuer() = default;
+    // Empty where Kafka does not know the user.
+    virtual Result<std::vector<kafka::ScramMechanism>> mechanisms(const std::string& user) = 0;
+    virtual Result<void> set_password(const std::string& user, kafka::ScramMechanism mechanism,
+                                      std::string_view password) = 0;
+    virtual Result<void> delete_password(const std::string& user,
+                                         kafka::ScramMechanism mechanism) = 0;
+    virtual Result<tls::Credentials> issue_certificate(const std::string& user) = 0;
+};
+
+// What the cluster's listeners require of a user.
+struct RequiredCredentials {
+    bool certificate = false;
+    std::vector<kafka::ScramMechanism> mechanisms;
+};
+
+// What users/NAME contains.
+struct UserFiles {
+    bool folder = false;
+    bool password = false;
+    bool pending_password = false;
+    bool certificate = false;        // at least one of its three files
+    bool whole_certificate = false;  // all three, and they belong together
+};
+
+// The caller makes sure that only one process changes users at a time. The methods that change a
+// user return the text for standard output. Errors: invalid (the name), not_found, refused, io, and
+// those of the issuer.
+class UserAccounts {
+  public:
+    UserAccounts(std::filesystem::path users, RequiredCredentials required,
+                 CredentialIssuer& issuer, FileCalls& calls = system_files());
+
+    // Never replaces a password that Kafka has, except to finish an interrupted create.
+    Result<std::string> create(const std::string& name);
+    Result<std::string> rotate(const std::string& name);
+    Result<std::string> remove(const std::string& name);
+
+    UserFiles files(const std::string& name) const;
+
+  private:
+    std::filesystem::path users_;
+    RequiredCredentials required_;
+    CredentialIssuer& issuer_;
+    FileCalls& calls_;
+
+    Result<std::vector<kafka::ScramMechanism>> check_and_look_up(const std::string& name);
+    Result<void> issue(const std::string& name, std::vector<kafka::ScramMechanism> mechanisms,
+                       bool with_certificate);
+    Result<void> write_certificate(const std::string& name);
+    Result<std::string> pending_password(const std::string& name);
+};
+
+}  // namespace ballast

@@ -1,0 +1,12 @@
+// The logs of the nodes and the events of the cluster, read through the coordinator.
+#pragma once
+
+#include <vector>
+
+#include "coordinator/api/routes.hpp"
+
+namespace ballast::coordinator {
+
+std::vector<ApiOperation> make_log_rows(ApiParts& parts);
+
+}  // namespace ballast::coordinator

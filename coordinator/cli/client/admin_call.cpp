@@ -1,0 +1,102 @@
+#include "coordinator/cli/client/admin_call.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/json.hpp"
+#include "common/http/envelope.hpp"
+#include "common/http/target.hpp"
+#include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/agents.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/helm_release.hpp"
+
+namespace ballast::cli {
+namespace {
+
+struct RoutedCall {
+    const AdminRoute* route = nullptr;
+    http::Request request;
+};
+
+Result<RoutedCall> route_call(const AdminCall& call) {
+    std::vector<http::Route> routes;
+    for (const auto& route : admin_routes()) {
+        routes.push_back(route.api.route);
+    }
+    const http::Router router(std::move(routes));
+    auto match = router.match(call.method, call.path, http::Role::operator_);
+    if (!match) {
+        return std::unexpected(http::to_error(match.error()));
+    }
+    const auto route = std::ranges::find_if(admin_routes(), [&](const AdminRoute& one) {
+        return one.api.route.method == call.method &&
+               one.api.route.pattern == match->route->pattern;
+    });
+    return RoutedCall{.route = &*route,
+                      .request = {.method = call.method,
+                                  .path = call.path,
+                                  .query = call.query,
+                                  .parameters = std::move(match->parameters),
+                                  .body = call.body.isNull() ? "" : to_json(call.body),
+                                  .peer = {.name = "operator", .role = http::Role::operator_}}};
+}
+
+// Only the router names the path in a NOT_FOUND; a handler names the topic, user or node.
+bool lacks_route(const Error& error, const std::string& path) {
+    return error.code == "METHOD_NOT_ALLOWED" ||
+           (error.code == "NOT_FOUND" && error.message.contains(path));
+}
+
+}  // namespace
+
+Result<AdminCluster> direct_cluster(const ClusterChoice& choice) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    TRY(auto nodes, read_nodes(folder));
+    TRY(auto agents, agents_of(folder));
+    auto name = nodes.empty() ? choice.name : nodes.front().cluster;
+    return AdminCluster{
+        .name = std::move(name),
+        .folder = folder,
+        .nodes = std::move(nodes),
+        .agents = std::move(agents),
+        .document = [choice, folder] { return latest_known_document(choice, folder); }};
+}
+
+Result<Json::Value> call_admin(const ClusterChoice& choice, const AdminCall& call) {
+    constexpr std::chrono::seconds kAnswerTravels{2};
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    TRY(const auto routed, route_call(call));
+    const auto& route = routed.route->api.route;
+    const bool only_reads = call.method == "GET" || route.only_reads;
+    // A frozen or unreachable coordinator must not hold up a command for the route's deadline.
+    const auto coordinator = find_coordinator(folder);
+    const auto alive = coordinator
+                           ? ask_coordinator(*coordinator, {.target = "/healthz"}, kAnswerTravels)
+                           : std::unexpected(coordinator.error());
+    if (alive) {
+        auto served = ask_coordinator(*coordinator,
+                                      {.method = call.method,
+                                       .target = http::make_target(call.path, call.query),
+                                       .body = routed.request.body,
+                                       .only_reads = only_reads},
+                                      route.deadline + kAnswerTravels);
+        if (served || !lacks_route(served.error(), call.path)) {
+            return served;
+        }
+    }
+    if (routed.route->needs_coordinator_state && runs_elsewhere(folder)) {
+        return alive ? fail(ErrorKind::refused,
+                            "the coordinator is older than this CLI and cannot do this; upgrade "
+                            "Ballast on its host and restart it",
+                            "COORDINATOR_OUTDATED")
+                     : std::unexpected(alive.error());
+    }
+    TRY(const auto cluster, direct_cluster(choice));
+    TRY_VOID(coordinator::check_query(routed.route->api.query, routed.request));
+    TRY(auto direct, call_route(*routed.route, cluster, routed.request));
+    return std::move(direct.body);
+}
+
+}  // namespace ballast::cli

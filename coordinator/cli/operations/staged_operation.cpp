@@ -1,0 +1,137 @@
+#include "coordinator/cli/operations/staged_operation.hpp"
+
+#include <fmt/format.h>
+
+#include "common/base/json.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/interrupt_wait.hpp"
+#include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/platform/local/coordinator_process.hpp"
+#include "coordinator/platform/local/program_folder.hpp"
+#include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/file_lock.hpp"
+#include "coordinator/state/helm_release.hpp"
+
+namespace ballast::cli {
+namespace {
+
+constexpr const char* kStagedPlanPath = "/v1/plan/operation";
+
+// Its journal lets the new one continue, and the nodes do not notice.
+Result<void> replace_outdated_coordinator(const ClusterChoice& choice) {
+    constexpr std::chrono::seconds kStops{10};
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    if (runs_elsewhere(folder)) {
+        return fail(ErrorKind::refused,
+                    "the coordinator is older than this CLI and cannot do this; upgrade Ballast on "
+                    "its host and restart it",
+                    "COORDINATOR_OUTDATED");
+    }
+    TRY(const auto lock, FileLock::take(folder.lock()));
+    const SystemClock clock;
+    SystemProcesses processes;
+    TRY_VOID(stop_init(folder.coordinator(), "the coordinator", processes, clock,
+                       clock.steady() + kStops));
+    TRY_VOID(start_coordinator(folder, program_folder(), processes));
+    return {};
+}
+
+Result<Json::Value> resume_or_begin(const Json::Value& request, const ClusterChoice& choice,
+                                    const Coordinator& coordinator, Terminal& terminal) {
+    auto earlier = unfinished_operation(request, choice);
+    if (earlier.isNull()) {
+        return begin_operation(coordinator, request, terminal);
+    }
+    const auto id = earlier["id"].asString();
+    terminal.write(fmt::format("continuing {}, which has the same goal\n", id));
+    return is_moving(earlier)
+               ? Result<Json::Value>(std::move(earlier))
+               : ask_coordinator(coordinator, {.method = "POST",
+                                               .target = "/v1/operations/" + id + "/resume",
+                                               .body = "{}"});
+}
+
+}  // namespace
+
+Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice& choice) {
+    constexpr std::chrono::seconds kPlans{60};
+    constexpr std::chrono::seconds kLearns{30};
+    TRY(const auto coordinator, coordinator_of(choice));
+    const auto ask_once = [&] {
+        return ask_coordinator(coordinator,
+                               {.method = "POST",
+                                .target = kStagedPlanPath,
+                                .body = to_json(request),
+                                .only_reads = true},
+                               kPlans);
+    };
+    auto plan = ask_once();
+    const bool is_outdated =
+        !plan && plan.error().code == "NOT_FOUND" && plan.error().message.contains(kStagedPlanPath);
+    if (is_outdated) {
+        TRY_VOID(replace_outdated_coordinator(choice));
+    }
+    const auto is_settled = [&] {
+        return plan ? std::as_const(*plan)["refusal"]["code"] != kNotKnown : !is_outdated;
+    };
+    if (!is_settled()) {
+        repeat_until(kLearns, [&] {
+            plan = ask_once();
+            return is_settled();
+        });
+    }
+    return plan;
+}
+
+Result<void> check_staged_plan(const Json::Value& plan) {
+    if (const auto other = plan["blocked_by"].asString(); !other.empty()) {
+        return fail(ErrorKind::refused,
+                    fmt::format("{0} has not ended; wait for it with `ballast operations watch "
+                                "{0}` or cancel it with `ballast operations cancel {0}`, then run "
+                                "this command again",
+                                other),
+                    "OPERATION_ACTIVE");
+    }
+    const auto& refusal = plan["refusal"];
+    if (refusal.isNull()) {
+        return {};
+    }
+    return fail(refusal["code"] == kNotKnown ? ErrorKind::unreachable : ErrorKind::refused,
+                refusal["message"].asString(), refusal["code"].asString());
+}
+
+Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice& choice) {
+    const auto answer = ask(choice, {.target = "/v1/operations"}).value_or(Json::Value());
+    for (const auto& operation : answer["operations"]) {
+        const auto& state = operation["state"];
+        if (operation["kind"] == request["kind"] && operation["reason"] == request["reason"] &&
+            state != "DONE" && state != "CANCELLED" && state != "CANCELLING") {
+            return operation;
+        }
+    }
+    return {};
+}
+
+int run_staged(const Json::Value& request, const ClusterChoice& choice, const Deadline& deadline,
+               Terminal& terminal, std::string_view until_stage) {
+    const auto coordinator = coordinator_of(choice);
+    const auto operation = coordinator ? resume_or_begin(request, choice, *coordinator, terminal)
+                                       : std::unexpected(coordinator.error());
+    if (!operation) {
+        return report_not_begun(operation.error(), terminal);
+    }
+    const auto has_reached_stage = [&](const Json::Value& latest) {
+        const auto& stages = latest["stages"];
+        return std::any_of(stages.begin(), stages.end(), [&](const Json::Value& stage) {
+            return stage["name"].asString() == until_stage && stage["operation"] != "";
+        });
+    };
+    const int code = show_operation(*coordinator, (*operation)["id"].asString(), OutputFormat::text,
+                                    Told::end, deadline, terminal, "DONE", has_reached_stage);
+    return code == kExitNo && terminal.failure().code == "NOT_SAFE" ? kExitRefused : code;
+}
+
+}  // namespace ballast::cli

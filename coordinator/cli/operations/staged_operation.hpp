@@ -1,0 +1,32 @@
+// Plans, starts and follows an operation that has stages.
+#pragma once
+
+#include <json/value.h>
+
+#include <string_view>
+
+#include "common/base/result.hpp"
+#include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
+#include "coordinator/cli/output/terminal.hpp"
+
+namespace ballast::cli {
+
+// POST /v1/plan/operation. A coordinator that has just started gets half a minute to learn the
+// cluster's state, and one on this host that is too old for the request is restarted first. A
+// refusal is part of the answer. Errors: as ask_coordinator(); refused (COORDINATOR_OUTDATED).
+Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice& choice);
+
+// Why that plan cannot start now: its refusal, or OPERATION_ACTIVE.
+Result<void> check_staged_plan(const Json::Value& plan);
+
+// The unfinished operation that an earlier request of the same kind and reason started, or null.
+Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice& choice);
+
+// Starts the operation, or resumes that unfinished one, and shows it until it ends. With
+// `until_stage` it returns as soon as that stage has started its child operation. The operation is
+// terminal.result()["operation"] afterwards. Returns the exit code.
+int run_staged(const Json::Value& request, const ClusterChoice& choice, const Deadline& deadline,
+               Terminal& terminal, std::string_view until_stage = {});
+
+}  // namespace ballast::cli

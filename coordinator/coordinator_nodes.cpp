@@ -1,0 +1,72 @@
+// The coordinator's list of nodes, and blocking work on them.
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "common/net/blocking.hpp"
+#include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/admin/agents.hpp"
+#include "coordinator/coordinator.hpp"
+
+namespace ballast::coordinator {
+
+std::vector<WatchedNode> Coordinator::watched_nodes() const {
+    std::vector<WatchedNode> nodes;
+    for (const auto& node : in_.identity.nodes) {
+        nodes.push_back(
+            {.name = node.name,
+             .role = node.role,
+             .id = node.id,
+             .address = node.address,
+             .agent = agent_api::make_http_agent({node.address, node.ports.control}, in_.agents),
+             .port = node.ports.control});
+    }
+    return nodes;
+}
+
+void Coordinator::reload_identity(const std::string& text) {
+    auto identity = parse_coordinator_identity(text);
+    if (!identity) {
+        log("coordinator.json has changed but cannot be used: " + identity.error().message);
+        return;
+    }
+    const auto& own = in_.identity;
+    if (identity->cluster != own.cluster || identity->address != own.address ||
+        identity->metrics_port != own.metrics_port || identity->pki != own.pki) {
+        end(0, "its address or ports have changed");
+        return;
+    }
+    in_.identity.nodes = std::move(identity->nodes);
+    keeper_.set_nodes(watched_nodes());
+    log(fmt::format("the list of nodes has changed; monitoring {} nodes", own.nodes.size()));
+}
+
+boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
+    const auto home = in_.tokens.parent_path();
+    AdminCluster cluster{.name = in_.identity.cluster,
+                         .folder = {home.parent_path()},
+                         .document = [this] { return in_.platform->document(); },
+                         .save_secrets = [this] { return in_.platform->save_secrets(); }};
+    for (const auto& node : in_.identity.nodes) {
+        cluster.nodes.push_back({.cluster = cluster.name,
+                                 .role = node.role,
+                                 .id = node.id,
+                                 .name = node.name,
+                                 .address = node.address,
+                                 .ports = node.ports});
+    }
+    const auto pki = home / in_.identity.pki;
+    co_return co_await run_blocking(workers_, [&]() -> Result<void> {
+        // The event loop replaces the certificates of its own TLS context at any time.
+        TRY(auto context,
+            tls::client_context(
+                {.ca = pki / "ca.crt", .certificate = pki / "node.crt", .key = pki / "node.key"}));
+        cluster.agents = agents_with(std::move(context));
+        if (auto event = work(cluster); !event.empty()) {
+            tell(event);
+        }
+        return {};
+    });
+}
+
+}  // namespace ballast::coordinator

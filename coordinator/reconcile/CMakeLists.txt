@@ -1,0 +1,7 @@
+file(GLOB stages CONFIGURE_DEPENDS *_stages.cpp)
+ballast_library(coordinator_reconcile SOURCES member_goals.cpp reconcile.cpp stage.cpp ${stages}
+  DEPS ballast_coordinator_operations ballast_coordinator_upkeep_rules)
+file(GLOB actions CONFIGURE_DEPENDS actions/*.cpp)
+ballast_library(coordinator_stage_actions IO SOURCES ${actions}
+  DEPS ballast_admin ballast_coordinator_reconcile)
+ballast_library(coordinator_reconciler IO SOURCES reconciler.cpp DEPS ballast_coordinator_api)

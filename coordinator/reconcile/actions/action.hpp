@@ -1,0 +1,65 @@
+// The I/O behind the stages. Everything here blocks and runs on a worker thread, never on the event
+// loop. Each remote call has a deadline of seconds, and each action is safe to repeat.
+#pragma once
+
+#include <json/value.h>
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/platform/node_platform.hpp"
+#include "coordinator/reconcile/stage.hpp"
+
+namespace ballast::coordinator {
+
+struct ActionContext {
+    const AdminCluster& cluster;
+    NodePlatform& platform;
+    const ClusterView& view;  // a copy from just before the call
+    document::Document document;
+    Instances instances;
+};
+// Errors: those of the platform.
+Result<ActionContext> make_action_context(const AdminCluster& cluster, NodePlatform& platform,
+                                          const ClusterView& view);
+
+struct ActionRow {
+    std::string_view name;
+    Result<ActionReport> (*run)(const ActionContext& context, const Operation& operation,
+                                const Action& action);
+};
+Result<ActionReport> run_action(const ActionContext& context, const Operation& operation,
+                                const Action& action);
+
+// What a request would do. It is also the answer of a dry run, so preparing changes nothing.
+struct PreparedGoal {
+    Goal goal;
+    Json::Value details = Json::objectValue;  // for the caller, also if it is refused
+    std::optional<Error> refusal = {};        // NOTHING_TO_DO if the cluster is as desired
+};
+// `request` has only the members of this kind of operation. Errors: invalid, and those of the
+// agents. An error of the kind `refused` is the same as a refusal without details.
+Result<PreparedGoal> prepare_goal(OperationKind kind, const ActionContext& context,
+                                  const Json::Value& request);
+
+// Each subject defines these in its own file.
+std::vector<ActionRow> member_actions();
+Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Value& request);
+Result<PreparedGoal> prepare_migration(const ActionContext& context, const Json::Value& request);
+
+std::vector<ActionRow> ensemble_actions();
+
+std::vector<ActionRow> finalize_actions();
+Result<PreparedGoal> prepare_finalize(const ActionContext& context, const Json::Value& request);
+
+std::vector<ActionRow> replace_actions();
+Result<PreparedGoal> prepare_replace(const ActionContext& context, const Json::Value& request);
+
+std::vector<ActionRow> rotation_actions();
+Result<PreparedGoal> prepare_certificate_rotation(const ActionContext& context,
+                                                  const Json::Value& request);
+Result<PreparedGoal> prepare_ca_rotation(const ActionContext& context, const Json::Value& request);
+
+}  // namespace ballast::coordinator

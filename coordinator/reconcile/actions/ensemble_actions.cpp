@@ -1,0 +1,128 @@
+// Changes the members of the ZooKeeper ensemble through the agents.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "common/agent_api/at_once.hpp"
+#include "common/agent_api/ensemble.hpp"
+#include "coordinator/agents/broker_settings.hpp"
+#include "coordinator/reconcile/actions/action.hpp"
+#include "coordinator/reconcile/member_stages.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+using zookeeper::Membership;
+
+// The codes of another change in progress, or of a server that has not copied all data yet.
+constexpr std::array<std::string_view, 5> kPassing{"RECONFIG_IN_PROGRESS", "NEW_CONFIG_NO_QUORUM",
+                                                   "BAD_VERSION", "CONNECTION_LOSS",
+                                                   "CONNECTION_CLOSED"};
+
+template <class Ask>
+Result<Membership> ask_server(const AdminCluster& cluster, int id, Ask ask) {
+    const auto server = std::ranges::find_if(cluster.nodes, [id](const NodeIdentity& node) {
+        return node.role == Role::zookeeper && node.id == id;
+    });
+    if (server == cluster.nodes.end()) {
+        return fail(ErrorKind::not_found, fmt::format("there is no node zookeeper-{}", id));
+    }
+    auto answer = agent_api::ask_each<Membership>(cluster.agents, {*server}, ask).front();
+    return answer ? answer : std::unexpected(in_context(answer.error(), server->name));
+}
+
+// A server that joins is asked itself. A removal goes to zookeeper-1, which always stays. The last
+// step confirms the members, which makes ZooKeeper refuse any earlier request that is still in
+// flight.
+Result<ActionReport> take_member_step(const AdminCluster& cluster, int count) {
+    constexpr std::chrono::seconds kAnswer{20};
+    constexpr zookeeper::MemberStep kConfirm{.id = 1, .votes = true, .confirms = true};
+    TRY(const auto members, ask_server(cluster, 1, [&](agent_api::Agent& agent, std::size_t) {
+            return agent_api::ask_members(agent, kAnswer);
+        }));
+    const auto step = zookeeper::next_member_step(members, count).value_or(kConfirm);
+    const auto changed =
+        ask_server(cluster, step.votes ? step.id : 1, [&](agent_api::Agent& agent, std::size_t) {
+            return agent_api::change_member(agent, step, members.version, kAnswer);
+        });
+    // An agent that may not change the members has no request in flight.
+    if (step.confirms && (changed || changed.error().code == "SUPER_UNKNOWN")) {
+        return ActionReport{};
+    }
+    if (!changed) {
+        return std::unexpected(changed.error());
+    }
+    return ActionReport{
+        .pending = fmt::format("it has {} voters", changed->voters()),
+        .notes = {fmt::format("zookeeper-{} {}; the ensemble has {} voters", step.id,
+                              step.votes ? "joined" : "left", changed->voters())}};
+}
+
+Result<ActionReport> step_ensemble(const ActionContext& context, const Operation& operation,
+                                   const Action& /*action*/) {
+    auto report = take_member_step(context.cluster, operation.staged->goal.replicas);
+    if (!report && std::ranges::count(kPassing, report.error().code) != 0) {
+        return ActionReport{.pending = report.error().message};
+    }
+    return report;
+}
+
+Result<ActionReport> tell_ensemble(const ActionContext& context, const Operation& operation,
+                                   const Action& /*action*/) {
+    auto nodes = context.cluster.nodes;
+    std::erase_if(nodes, [&](const NodeIdentity& node) {
+        return std::ranges::count(operation.staged->goal.leaving, node.name) != 0;
+    });
+    std::vector<ZooKeeperPeer> servers;
+    for (const auto& node : nodes) {
+        if (node.role == Role::zookeeper) {
+            servers.push_back({node.id, node.address});
+        }
+    }
+    const auto answers = agent_api::ask_each<void>(
+        context.cluster.agents, nodes, [&](agent_api::Agent& agent, std::size_t /*index*/) {
+            return agent_api::tell_peers(agent, {.zookeepers = servers}, agent_api::kCommandLimit);
+        });
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        if (!answers[i]) {
+            return answers[i].error().kind == ErrorKind::not_found
+                       ? fail(ErrorKind::refused,
+                              nodes[i].name + " needs a newer agent; run `ballast agent upgrade`")
+                       : std::unexpected(in_context(answers[i].error(), nodes[i].name));
+        }
+    }
+    return ActionReport{};
+}
+
+// A broker that knows only one of several servers would fail with that server.
+Result<ActionReport> find_dependent_brokers(const ActionContext& context,
+                                            const Operation& operation, const Action& /*action*/) {
+    auto brokers = context.cluster.nodes;
+    std::erase_if(brokers, [&](const NodeIdentity& node) {
+        return node.role != Role::kafka || operation.staged->goal.replicas == 1;
+    });
+    const auto settings = agent_api::ask_each<SettingInForce>(
+        context.cluster.agents, brokers, [&](agent_api::Agent& agent, std::size_t index) {
+            return read_setting(
+                {.agent = agent, .broker = brokers[index].id, .limit = agent_api::kCommandLimit},
+                "zookeeper.connect", {});
+        });
+    ActionReport report;
+    for (std::size_t i = 0; i < brokers.size(); ++i) {
+        if (!settings[i] || !settings[i]->value.value_or("").contains(',')) {
+            report.items.push_back(brokers[i].name);
+        }
+    }
+    return report;
+}
+
+}  // namespace
+
+std::vector<ActionRow> ensemble_actions() {
+    return {{kChangeEnsemble, step_ensemble},
+            {kAnnounceEnsemble, tell_ensemble},
+            {kFindDependentBrokers, find_dependent_brokers}};
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,212 @@
+// Adds, stops and removes nodes through the platform.
+#include <fmt/format.h>
+#include <json/json.h>
+
+#include <algorithm>
+
+#include "common/agent_api/at_once.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/document/members.hpp"
+#include "common/kafka/broker_registrations.hpp"
+#include "coordinator/operations/roll_options_json.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/reconcile/actions/action.hpp"
+#include "coordinator/reconcile/member_goals.hpp"
+#include "coordinator/reconcile/member_stages.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+MemberChange member_change(const ActionContext& context, const Goal& goal) {
+    return {.document = with_goal(context.document, goal),
+            .hosts = goal.hosts,
+            .cluster_id = context.view.kafka.cluster_id};
+}
+
+// A platform that is busy is asked again, for as long as the stage may take.
+Result<ActionReport> report_of(const Result<void>& done) {
+    if (done) {
+        return ActionReport{};
+    }
+    return done.error().code == kPlatformBusy
+               ? Result<ActionReport>(ActionReport{.pending = done.error().message})
+               : std::unexpected(done.error());
+}
+
+template <class Call>
+Result<void> for_each_node(const Action& action, Call call) {
+    for (const auto& name : action.nodes) {
+        if (auto done = call(name); !done) {
+            return std::unexpected(in_context(std::move(done).error(), name));
+        }
+    }
+    return {};
+}
+
+// Pending while the platform lists one of the nodes in that set.
+Result<ActionReport> until_gone(const ActionContext& context, const Action& action,
+                                std::set<std::string> Instances::* set) {
+    TRY(const auto instances, context.platform.observe());
+    const auto left = std::ranges::find_if(
+        action.nodes, [&](const std::string& name) { return (instances.*set).contains(name); });
+    return ActionReport{.pending = left == action.nodes.end() ? "" : *left + " is shutting down"};
+}
+
+Result<ActionReport> set_members(const ActionContext& context, const Operation& operation,
+                                 const Action& /*action*/) {
+    auto change = member_change(context, operation.staged->goal);
+    change.note = {
+        .at = to_rfc3339(context.view.wall),
+        .by = operation.by,
+        .reason = operation.reason.empty() ? operation.id : operation.id + ": " + operation.reason};
+    TRY(const auto lock, lock_state(context.cluster.folder));
+    return report_of(context.platform.set_members(change));
+}
+
+Result<ActionReport> ensure_nodes(const ActionContext& context, const Operation& /*operation*/,
+                                  const Action& action) {
+    return report_of(for_each_node(
+        action, [&](const std::string& name) { return context.platform.ensure_node(name); }));
+}
+
+Result<ActionReport> confirm_started(const ActionContext& context, const Operation& /*operation*/,
+                                     const Action& action) {
+    return report_of(context.platform.confirm_started(action.nodes));
+}
+
+Result<ActionReport> stop_nodes(const ActionContext& context, const Operation& /*operation*/,
+                                const Action& action) {
+    const auto asked = for_each_node(
+        action, [&](const std::string& name) { return context.platform.stop_node(name); });
+    return asked ? until_gone(context, action, &Instances::running) : report_of(asked);
+}
+
+Result<ActionReport> remove_nodes(const ActionContext& context, const Operation& operation,
+                                  const Action& action) {
+    const auto asked = for_each_node(action, [&](const std::string& name) {
+        return context.platform.remove_node(name, operation.staged->goal.purge);
+    });
+    return asked ? until_gone(context, action, &Instances::present) : report_of(asked);
+}
+
+// A node that misses the offer keeps its configuration, which differs only in the members.
+Result<ActionReport> offer_configuration(const ActionContext& context, const Operation& operation,
+                                         const Action& /*action*/) {
+    const auto& goal = operation.staged->goal;
+    const auto text = document::to_yaml(with_goal(context.document, goal));
+    auto nodes = context.cluster.nodes;
+    std::erase_if(nodes, [&](const NodeIdentity& node) {
+        return std::ranges::count(goal.leaving, node.name) != 0;
+    });
+    (void)agent_api::ask_each<void>(
+        context.cluster.agents, nodes, [&](agent_api::Agent& agent, std::size_t /*index*/) {
+            return agent_api::offer_document(agent, {}, text, agent_api::kCommandLimit);
+        });
+    return ActionReport{};
+}
+
+// The coordinator's upkeep would do this later, but a topic created meanwhile could use them.
+Result<ActionReport> unregister_brokers(const ActionContext& context,
+                                        const Operation& /*operation*/, const Action& action) {
+    ActionReport report;
+    for (const auto& name : action.nodes) {
+        const auto* const node = find_node(context.view, name);
+        if (node == nullptr) {
+            continue;
+        }
+        const auto unregistered =
+            ask_any_broker<bool>(broker_agents(context.cluster),
+                                 [node](kafka::Exchange& exchange, kafka::CallLimit limit) {
+                                     return kafka::unregister_broker(exchange, node->id, limit);
+                                 });
+        if (!unregistered) {
+            report.notes.push_back(fmt::format(
+                "{} is still registered in Kafka ({}); the coordinator keeps trying to unregister "
+                "it. If the agents are outdated, run `ballast agent upgrade`",
+                name, unregistered.error().message));
+        }
+    }
+    return report;
+}
+
+Result<std::map<std::string, std::string>> read_hosts(const Json::Value& request) {
+    std::map<std::string, std::string> hosts;
+    if (request.isMember("hosts")) {
+        TRY(const auto view, JsonView(request).object("hosts"));
+        for (const auto& node : request["hosts"].getMemberNames()) {
+            TRY(hosts[node], view.string(node.c_str()));
+        }
+    }
+    return hosts;
+}
+
+// The platform may refuse, and the caller still learns which nodes the change concerns.
+Result<PreparedGoal> checked_by_platform(const ActionContext& context, Goal goal) {
+    for (const auto& [node, host] : goal.hosts) {
+        if (std::ranges::count(goal.joining, node) == 0) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("/hosts/{}: is not a new node; the new nodes are: {}", node,
+                                    goal.joining.empty() ? "none" : join(goal.joining, ", ")));
+        }
+    }
+    const auto checked = context.platform.check_members(member_change(context, goal));
+    if (!checked && checked.error().kind != ErrorKind::refused) {
+        return std::unexpected(checked.error());
+    }
+    return PreparedGoal{.goal = std::move(goal),
+                        .refusal = checked ? std::nullopt : std::optional(checked.error())};
+}
+
+}  // namespace
+
+std::vector<ActionRow> member_actions() {
+    return {{kSetMembers, set_members},
+            {kEnsureNodes, ensure_nodes},
+            {kConfirmStarted, confirm_started},
+            {kStopNodes, stop_nodes},
+            {kRemoveNodes, remove_nodes},
+            {kOfferConfiguration, offer_configuration},
+            {kUnregisterBrokers, unregister_brokers}};
+}
+
+Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Value& request) {
+    constexpr int kMostReplicas = 1000;
+    const JsonView view(request);
+    TRY_VOID(view.only({"role", "replicas", "remove", "purge", "rebalance", "throttle", "hosts"}));
+    Goal asked;
+    TRY(const auto role, view.string("role"));
+    if (!parse_role(role)) {
+        return fail(ErrorKind::invalid, "/role: must be kafka, zookeeper or controller");
+    }
+    asked.role = *parse_role(role);
+    const auto replicas = integer_within(request["replicas"], 1, kMostReplicas);
+    if (!replicas) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("/replicas: must be an integer from 1 to {}", kMostReplicas));
+    }
+    asked.replicas = *replicas;
+    TRY(asked.leaving, view.strings("remove"));
+    TRY(asked.purge, view.boolean_or("purge", false));
+    TRY(asked.rebalance, view.boolean_or("rebalance", true));
+    TRY(asked.throttle, read_move_limit(request));
+    TRY(asked.hosts, read_hosts(request));
+    TRY(auto goal, scale_goal(std::move(asked), context.document, context.view, context.instances));
+    return checked_by_platform(context, std::move(goal));
+}
+
+Result<PreparedGoal> prepare_migration(const ActionContext& context, const Json::Value& request) {
+    const JsonView view(request);
+    TRY_VOID(view.only({"goal", "allow_unavailable", "hosts"}));
+    Goal asked;
+    TRY(asked.step, view.string("goal"));
+    TRY(asked.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    TRY(asked.hosts, read_hosts(request));
+    TRY(auto goal,
+        migration_goal(std::move(asked), context.document, context.view, context.instances));
+    const bool adds_members = goal.replicas > goal.replicas_before;
+    return adds_members ? checked_by_platform(context, std::move(goal))
+                        : PreparedGoal{.goal = std::move(goal)};
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,176 @@
+#include "coordinator/reconcile/member_goals.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "common/document/members.hpp"
+#include "common/document/migration.hpp"
+#include "coordinator/plan/ensemble.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/migration.hpp"
+#include "coordinator/reconcile/member_stages.hpp"
+#include "coordinator/upkeep/former_brokers.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+Result<void> check_quorum_may_scale(Role role, const document::Document& present) {
+    if (is_migrating(present)) {
+        return fail(ErrorKind::refused,
+                    "cannot scale ZooKeeper or the controllers during a migration to KRaft; run "
+                    "`ballast migrate finalize` or `ballast migrate revert` first");
+    }
+    if (replicas_of(present, role) > 0) {
+        return {};
+    }
+    return fail(ErrorKind::refused,
+                role == Role::zookeeper ? "cannot scale ZooKeeper: this cluster runs in KRaft mode"
+                : has_zookeeper(present)
+                    ? "cannot scale the controllers: this cluster uses ZooKeeper; "
+                      "`ballast migrate kraft` migrates it to KRaft"
+                    : "cannot scale the controllers: in KRaft combined mode, their "
+                      "number is fixed when the cluster is created");
+}
+
+Result<void> check_named_nodes(const std::vector<std::string>& named, const Goal& goal) {
+    if (!goal.leaving.empty() && !goal.joining.empty()) {
+        return fail(ErrorKind::refused,
+                    fmt::format("--remove names too many nodes: {} of the current {} must remain",
+                                goal.replicas, goal.replicas_before));
+    }
+    for (const auto& name : named) {
+        if (std::ranges::count(goal.leaving, name) == 0) {
+            return fail(
+                ErrorKind::refused,
+                goal.role == Role::kafka
+                    ? "--remove: there is no broker " + name
+                    : fmt::format("cannot remove {}: only the nodes with the highest IDs "
+                                  "can be removed (in this case: {})",
+                                  name, goal.leaving.empty() ? "none" : join(goal.leaving, ", ")));
+        }
+    }
+    return {};
+}
+
+Result<void> check_voters_stay(const Goal& goal, const document::Document& present,
+                               const ClusterView& view) {
+    if (goal.role != Role::kafka || goal.leaving.empty() || has_zookeeper(present) ||
+        present.controllers.replicas > 0) {
+        return {};
+    }
+    if (view.kafka.quorum.voters.empty()) {
+        return fail(ErrorKind::refused, "no broker reports the voters of the controller quorum",
+                    "NOT_KNOWN");
+    }
+    for (const auto& name : goal.leaving) {
+        const auto* const node = find_node(view, name);
+        if (node != nullptr && find_voter(view, node->id) != nullptr) {
+            return fail(ErrorKind::refused,
+                        fmt::format("cannot remove {}: it is one of the {} KRaft controllers, and "
+                                    "the quorum cannot be resized in combined mode",
+                                    name, view.kafka.quorum.voters.size()));
+        }
+    }
+    return {};
+}
+
+// An earlier scale-out has left them without replicas. An empty broker that runs may have been
+// drained on purpose, but with host bundles it may also have been installed only just now.
+std::vector<std::string> unfinished_brokers(const ClusterView& view, const Instances& instances) {
+    std::vector<std::string> names;
+    for (const auto* const node : nodes_of(view, Role::kafka)) {
+        if (has_fresh_metadata(view) && !instances.running.contains(node->name) &&
+            replicas_on(view.kafka.partitions, node->id).count == 0) {
+            names.push_back(node->name);
+        }
+    }
+    return names;
+}
+
+// Also former members whose removal an earlier version of Ballast did not finish.
+std::vector<std::string> all_of_role(Role role, const document::Document& present,
+                                     const Instances& instances) {
+    auto names = nodes_only_in(present, with_replicas(present, role, 0), role);
+    for (const auto& name : instances.present) {
+        if (name.starts_with(to_string(role)) && std::ranges::count(names, name) == 0) {
+            names.push_back(name);
+        }
+    }
+    return names;
+}
+
+Result<void> check_migration_plan(const MigrationPlan& plan) {
+    if (plan.refused.empty()) {
+        return {};
+    }
+    std::string message = "the migration cannot proceed, so nothing was changed:";
+    for (const auto& blocker : plan.refused) {
+        message += fmt::format("\n  {}: {}", blocker.code, blocker.message);
+    }
+    return fail(ErrorKind::refused, std::move(message),
+                std::ranges::all_of(plan.refused, &Blocker::unknown) ? "NOT_KNOWN" : "NOT_SAFE");
+}
+
+}  // namespace
+
+Result<Goal> scale_goal(Goal asked, const document::Document& present, const ClusterView& view,
+                        const Instances& instances) {
+    const auto role = asked.role;
+    if (role != Role::kafka) {
+        TRY_VOID(check_quorum_may_scale(role, present));
+    }
+    const auto named = asked.leaving;
+    const auto wanted = with_goal(present, asked);
+    // The reassignment plan judges a lower number of brokers.
+    if (role != Role::kafka || asked.replicas > present.kafka.replicas) {
+        if (const auto problems = document::check(wanted); !problems.empty()) {
+            return fail(ErrorKind::invalid, document::to_lines(problems));
+        }
+    }
+    auto goal = std::move(asked);
+    goal.replicas_before = replicas_of(present, role);
+    goal.joining = nodes_only_in(wanted, present, role);
+    goal.leaving = nodes_only_in(present, wanted, role);
+    TRY_VOID(check_named_nodes(named, goal));
+    TRY_VOID(check_voters_stay(goal, present, view));
+    if (role == Role::kafka && goal.replicas == goal.replicas_before) {
+        goal.joining = unfinished_brokers(view, instances);
+        if (goal.joining.empty()) {
+            return fail(ErrorKind::refused,
+                        fmt::format("the cluster already has {} brokers", goal.replicas),
+                        "NOTHING_TO_DO");
+        }
+    }
+    return goal;
+}
+
+Result<Goal> migration_goal(Goal asked, const document::Document& present, const ClusterView& view,
+                            const Instances& instances) {
+    constexpr int kNewControllers = 3;
+    const auto step = parse_migration_goal(asked.step);
+    if (!step) {
+        return fail(ErrorKind::invalid, "/goal: must be kraft, revert or finalize");
+    }
+    const auto plan = plan_migration(present, view, *step);
+    TRY_VOID(check_migration_plan(plan));
+    auto goal = std::move(asked);
+    goal.role = *step == MigrationGoal::finalize ? Role::zookeeper : Role::controller;
+    goal.replicas_before = replicas_of(present, goal.role);
+    if (*step != MigrationGoal::kraft) {
+        goal.leaving = all_of_role(goal.role, present, instances);
+        goal.purge = *step == MigrationGoal::revert;
+    } else if (!plan.phases.empty()) {
+        goal.replicas = is_migrating(present) ? goal.replicas_before : kNewControllers;
+        if (!is_migrating(present) || present.controllers.migration == document::kPrepared.name) {
+            goal.joining = all_of_role(Role::controller, with_goal(present, goal), {});
+        }
+    }
+    if (plan.phases.empty() && goal.leaving.empty()) {
+        return fail(ErrorKind::refused, why_no_phase_is_left(present, *step), "NOTHING_TO_DO");
+    }
+    return goal;
+}
+
+}  // namespace ballast::coordinator

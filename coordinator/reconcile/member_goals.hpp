@@ -1,0 +1,25 @@
+// Turns a request to scale or to migrate into a goal, or refuses it. Pure.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "common/document/document.hpp"
+#include "coordinator/model/cluster_view.hpp"
+#include "coordinator/model/instances.hpp"
+#include "coordinator/operations/staged.hpp"
+
+namespace ballast::coordinator {
+
+// `asked` has the role, the number of replicas and the options; its `leaving` names the brokers
+// that go before those with the highest IDs. Errors: invalid, refused (also NOTHING_TO_DO).
+Result<Goal> scale_goal(Goal asked, const document::Document& present, const ClusterView& view,
+                        const Instances& instances);
+
+// `asked` has the step (kraft, revert or finalize) and the options. Errors: invalid, refused (also
+// NOTHING_TO_DO, NOT_SAFE and NOT_KNOWN).
+Result<Goal> migration_goal(Goal asked, const document::Document& present, const ClusterView& view,
+                            const Instances& instances);
+
+}  // namespace ballast::coordinator

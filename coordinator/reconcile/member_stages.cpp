@@ -1,0 +1,262 @@
+#include "coordinator/reconcile/member_stages.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "common/base/text.hpp"
+#include "common/document/members.hpp"
+#include "coordinator/operations/kinds.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/reconcile/staged_kinds.hpp"
+#include "coordinator/upkeep/former_brokers.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+using Names = std::vector<std::string>;
+
+// A node that is held or has exited for this long will not start without help.
+constexpr std::chrono::seconds kStartFails{20};
+
+bool serves(const ClusterView& view, const std::string& name) {
+    const auto* const node = find_node(view, name);
+    return node != nullptr && is_fresh(view, node->heard) && node->state == "SERVING" &&
+           (node->role != Role::kafka || is_registered(view.kafka, node->id));
+}
+
+Names those_in(const std::set<std::string>& set, const Names& names) {
+    Names found;
+    std::ranges::copy_if(names, std::back_inserter(found),
+                         [&](const std::string& name) { return set.contains(name); });
+    return found;
+}
+
+bool has_goal_members(const StageInput& input) {
+    const auto& present = input.seen.document;
+    return ids_of(present, input.goal.role) ==
+           ids_of(with_goal(present, input.goal), input.goal.role);
+}
+
+Decision store_members(const StageInput& input) {
+    return perform(input, {.name = kSetMembers}, "storing the new list of nodes");
+}
+
+Decision start_nodes(const StageInput& input, const Names& names) {
+    return perform(input, {.name = kEnsureNodes, .nodes = names}, "starting " + join(names, ", "));
+}
+
+Decision offer_configuration(const StageInput& input) {
+    return perform(input, {.name = kOfferConfiguration},
+                   "sending the cluster configuration to the agents");
+}
+
+// Empty while the node may still start by itself.
+std::string start_failure(const StageInput& input, const std::string& name) {
+    const auto& seen = input.seen;
+    const auto* const started = input.memory.outcome_of(kEnsureNodes);
+    if (seen.now - (started == nullptr ? input.memory.began : started->last) < kStartFails) {
+        return {};
+    }
+    if (seen.instances.is_managed() && !seen.instances.running.contains(name)) {
+        return "it is not running";
+    }
+    const auto* const node = find_node(seen.view, name);
+    if (node == nullptr || !is_fresh(seen.view, node->heard)) {
+        return {};
+    }
+    if (node->intent == "stopped") {
+        return "it was stopped on request";
+    }
+    const bool is_held = node->state == "HELD" && node->code != "START_GUARD_BLIND" &&
+                         seen.wall - node->since >= kStartFails;
+    return is_held ? fmt::format("{}: {}", node->code, node->reason) : "";
+}
+
+Decision await_serving(const StageInput& input) {
+    const auto& view = input.seen.view;
+    Names missing;
+    for (const auto& name : input.goal.joining) {
+        if (serves(view, name)) {
+            continue;
+        }
+        if (const auto failure = start_failure(input, name); !failure.empty()) {
+            return Decision::halt(kNodeFailed, fmt::format("{} did not start: {}", name, failure));
+        }
+        missing.push_back(name);
+    }
+    if (missing.empty()) {
+        return Decision::done();
+    }
+    if (input.seen.instances.control != NodeControl::bundles) {
+        return Decision::wait("NODES_START",
+                              "these nodes do not serve yet: " + join(missing, ", "));
+    }
+    auto decision = Decision::wait(
+        "BUNDLES_NOT_INSTALLED",
+        fmt::format("run `ballast node install ARCHIVE` on the hosts of {} and of the coordinator",
+                    join(missing, ", ")));
+    decision.is_patient = true;
+    return decision;
+}
+
+Decision finish_removal(const StageInput& input) {
+    const auto& leaving = input.goal.leaving;
+    if (auto stored = store_members(input); !stored.is_done()) {
+        return stored;
+    }
+    if (auto removed = perform(input, {.name = kRemoveNodes, .nodes = leaving},
+                               "removing " + join(leaving, ", "));
+        !removed.is_done()) {
+        return removed;
+    }
+    if (std::ranges::any_of(leaving, [&](const std::string& name) {
+            return find_node(input.seen.view, name) != nullptr;
+        })) {
+        return Decision::wait("STAGE_RUNS", "the coordinator is loading the new list of nodes");
+    }
+    if (auto offered = offer_configuration(input); !offered.is_done()) {
+        return offered;
+    }
+    return Decision::done(
+        fmt::format("removed {}; the data {}", join(leaving, ", "),
+                    input.goal.purge ? "was deleted" : "is in `removed` in the cluster directory"));
+}
+
+bool has_entered(const StageInput& input, std::string_view stage) {
+    const auto* const record = input.operation.staged->find(stage);
+    return record != nullptr && record->attempts > 0;
+}
+
+}  // namespace
+
+document::Document with_goal(const document::Document& present, const Goal& goal) {
+    return with_replicas(present, goal.role, goal.replicas, goal.leaving);
+}
+
+bool all_serve(const ClusterView& view, const Names& names) {
+    return std::ranges::all_of(names, [&](const std::string& name) { return serves(view, name); });
+}
+
+Decision add_joining_nodes(const StageInput& input) {
+    const auto& joining = input.goal.joining;
+    if (joining.empty()) {
+        return Decision::skip();
+    }
+    if (input.seen.instances.is_managed()) {
+        if (auto stored = store_members(input); !stored.is_done()) {
+            return stored;
+        }
+        if (auto started = start_nodes(input, joining); !started.is_done()) {
+            return started;
+        }
+    }
+    if (auto serving = await_serving(input); !serving.is_done()) {
+        return serving;
+    }
+    if (auto confirmed = perform(input, {.name = kConfirmStarted, .nodes = joining},
+                                 "recording that the new nodes have started");
+        !confirmed.is_done()) {
+        return confirmed;
+    }
+    if (auto offered = offer_configuration(input); !offered.is_done()) {
+        return offered;
+    }
+    return Decision::done("the new nodes are serving: " + join(joining, ", "));
+}
+
+Decision stop_leaving_nodes(const StageInput& input) {
+    if (!input.seen.instances.is_managed()) {
+        return Decision::skip();
+    }
+    return perform(input, {.name = kStopNodes, .nodes = input.goal.leaving},
+                   "stopping " + join(input.goal.leaving, ", "));
+}
+
+Decision verify_brokers_empty(const StageInput& input) {
+    const auto& seen = input.seen;
+    if (!seen.instances.is_managed()) {
+        return Decision::skip();
+    }
+    if (const auto running = those_in(seen.instances.running, input.goal.leaving);
+        !running.empty()) {
+        return Decision::repeat(kStopStage, running.front() + " was started again");
+    }
+    if (!missing_facts(seen.view).empty() || seen.view.kafka.taken < input.memory.began) {
+        return Decision::wait("STAGE_RUNS", "reading Kafka's metadata");
+    }
+    for (const auto& name : input.goal.leaving) {
+        const auto* const node = find_node(seen.view, name);
+        if (node == nullptr) {
+            continue;
+        }
+        if (is_registered(seen.view.kafka, node->id)) {
+            return Decision::wait("STAGE_RUNS", "Kafka still lists " + name + " as a live broker");
+        }
+        if (const auto held = replicas_on(seen.view.kafka.partitions, node->id); held.count > 0) {
+            return Decision::repeat(
+                kDrainStage,
+                fmt::format("{} received replicas of {} after it was drained", name, words(held)));
+        }
+    }
+    return Decision::done();
+}
+
+Decision remove_leaving_nodes(const StageInput& input) {
+    const auto names = join(input.goal.leaving, ", ");
+    if (input.seen.instances.control == NodeControl::chart) {
+        return Decision::skip("the Helm chart removes these nodes: " + names);
+    }
+    if (input.seen.instances.control == NodeControl::bundles) {
+        auto offered = offer_configuration(input);
+        return offered.is_done() ? Decision::skip("host bundles remove these nodes: " + names)
+                                 : offered;
+    }
+    // A topic can get a replica on a fenced broker until the moment that it is unregistered.
+    if (input.goal.role == Role::kafka && !has_goal_members(input)) {
+        if (auto empty = verify_brokers_empty(input); !empty.is_done()) {
+            return empty;
+        }
+    }
+    return finish_removal(input);
+}
+
+Decision announce_ensemble(const StageInput& input) {
+    return perform(input, {.name = kAnnounceEnsemble},
+                   "sending the list of ZooKeeper servers to the agents");
+}
+
+Decision cancel_member_change(const StageInput& input) {
+    const auto& goal = input.goal;
+    const bool is_managed = input.seen.instances.is_managed();
+    const std::string_view again = "repeat the request to finish the change";
+    if (!goal.leaving.empty() && has_goal_members(input)) {
+        return is_managed ? finish_removal(input) : Decision::done();
+    }
+    if (!goal.leaving.empty()) {
+        auto started = is_managed && has_entered(input, kStopStage)
+                           ? start_nodes(input, goal.leaving)
+                           : Decision::done();
+        return started.is_done() ? Decision::done(fmt::format("no node was removed; {}", again))
+                                 : started;
+    }
+    if (goal.joining.empty()) {
+        return Decision::done(std::string(again));
+    }
+    if (!has_goal_members(input)) {
+        return Decision::done("no node was added");
+    }
+    if (is_managed && input.stage.name == input.operation.staged->stages.front().name) {
+        if (auto stored = store_members(input); !stored.is_done()) {
+            return stored;
+        }
+        if (auto started = start_nodes(input, goal.joining); !started.is_done()) {
+            return started;
+        }
+    }
+    return Decision::done(fmt::format("the new nodes remain in the cluster ({}); {}",
+                                      join(goal.joining, ", "), again));
+}
+
+}  // namespace ballast::coordinator

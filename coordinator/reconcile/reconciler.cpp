@@ -1,0 +1,186 @@
+#include "coordinator/reconcile/reconciler.hpp"
+
+#include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <map>
+#include <utility>
+
+#include "common/base/text.hpp"
+#include "common/cluster/roles.hpp"
+#include "common/http/envelope.hpp"
+#include "common/net/await.hpp"
+#include "coordinator/api/operation_routes.hpp"
+#include "coordinator/api/rebalance_routes.hpp"
+#include "coordinator/api/staged_routes.hpp"
+#include "coordinator/reconcile/member_stages.hpp"
+#include "coordinator/reconcile/reconcile.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+
+class Reconciler {
+  public:
+    Reconciler(ApiParts& parts, std::function<net::awaitable<void>()> refresh_notices)
+        : parts_(parts), refresh_notices_(std::move(refresh_notices)) {}
+
+    // True if an operation has advanced, so that its next step is due soon.
+    net::awaitable<bool> step_all() {
+        std::vector<std::string> ids;
+        for (const auto& operation : book().all()) {
+            if (operation.staged && !is_over(operation.state)) {
+                ids.push_back(operation.id);
+            }
+        }
+        std::erase_if(memories_,
+                      [&](const auto& entry) { return std::ranges::count(ids, entry.first) == 0; });
+        bool advanced = false;
+        for (const auto& id : ids) {
+            advanced = co_await step(id) || advanced;
+        }
+        co_return advanced;
+    }
+
+  private:
+    struct PlatformState {
+        document::Document document;
+        Instances instances;
+    };
+
+    ApiParts& parts_;
+    std::function<net::awaitable<void>()> refresh_notices_;
+    std::map<std::string, StageMemory> memories_;
+
+    const OperationBook& book() const { return parts_.operations.book(); }
+
+    net::awaitable<Result<PlatformState>> observe() {
+        Result<Instances> instances;
+        CO_TRY_VOID(co_await parts_.administer([&](const AdminCluster& /*cluster*/) {
+            instances = parts_.nodes->observe();
+            return std::string();
+        }));
+        CO_TRY(auto observed, std::move(instances));
+        CO_TRY(auto document, co_await parts_.document());
+        co_return PlatformState{std::move(document), std::move(observed)};
+    }
+
+    net::awaitable<bool> step(std::string id) {
+        const auto state = co_await observe();
+        auto& memory = memories_[id];
+        std::optional<Action> action;
+        Operation decided;
+        const auto changed = co_await parts_.operations.change(id, [&](Operation& operation) {
+            if (!state) {
+                report_unobservable(operation, state.error(), parts_.clock.wall());
+                return;
+            }
+            action = reconcile(operation, memory,
+                               {.view = *parts_.view(),
+                                .document = state->document,
+                                .instances = state->instances,
+                                .book = book(),
+                                .now = parts_.clock.steady(),
+                                .wall = parts_.clock.wall()});
+            decided = operation;
+        });
+        if (!changed || !action) {
+            co_return changed.value_or(false);
+        }
+        auto report = co_await act(decided, *action);
+        if (report && !report->notes.empty()) {
+            (void)co_await parts_.operations.change(id, [&](Operation& operation) {
+                for (const auto& note : report->notes) {
+                    operation.tell(parts_.clock.wall(), note);
+                }
+            });
+        }
+        const bool succeeded = report.has_value();
+        note_outcome(memory, *action, std::move(report), parts_.clock.steady());
+        co_return succeeded;
+    }
+
+    // No stage can run without the platform's state, but a cancel must still end.
+    void report_unobservable(Operation& operation, const Error& error, WallTime at) const {
+        const auto message = "the coordinator cannot read the state of the nodes: " + error.message;
+        if (operation.state == OperationState::cancelling &&
+            book().child_of(operation.id) == nullptr) {
+            apply(operation, OperationEvent::idle, at, "the cancel could not finish: " + message);
+        } else if (auto* const stage = operation.staged->current()) {
+            stage->code = "STAGE_FAILED";
+            stage->message = message;
+        }
+    }
+
+    net::awaitable<Result<ActionReport>> act(const Operation& operation, const Action& action) {
+        if (action.child) {
+            const auto begun = co_await begin_operation(parts_, *action.child, Asker::cluster);
+            co_return begun ? Result<ActionReport>()
+                            : std::unexpected(http::to_error(begun.error()));
+        }
+        if (action.name == kPauseChild || action.name == kCancelChild) {
+            const auto event =
+                action.name == kPauseChild ? OperationEvent::pause : OperationEvent::cancel;
+            CO_TRY_VOID(co_await parts_.operations.steer(operation.id, event, operation.by));
+            co_return ActionReport{};
+        }
+        if (action.name == kFindHeldReplicas) {
+            co_return co_await find_held_replicas(action.nodes);
+        }
+        if (action.name == kFindOutdatedDefaults) {
+            co_return co_await find_outdated_defaults();
+        }
+        Result<ActionReport> report;
+        CO_TRY_VOID(co_await with_action_context(parts_, [&](const ActionContext& context) {
+            report = run_action(context, operation, action);
+        }));
+        co_return report;
+    }
+
+    // By Kafka's metadata and by the brokers' disks.
+    net::awaitable<ActionReport> find_held_replicas(std::vector<std::string> brokers) {
+        const auto plan = co_await plan_rebalance_now(parts_, {.leave = std::move(brokers)});
+        if (plan.held.count > 0) {
+            co_return ActionReport{.pending = "the brokers still hold " + words(plan.held)};
+        }
+        co_return ActionReport{.pending = plan.refused.empty() ? "" : plan.refused.front().message};
+    }
+
+    net::awaitable<Result<ActionReport>> find_outdated_defaults() {
+        co_await parts_.catch_up();
+        co_await refresh_notices_();
+        CO_TRY(const auto document, co_await parts_.document());
+        const auto view = parts_.view();
+        if (!view->kafka.taken) {
+            co_return ActionReport{.pending = "Kafka's metadata has not been read yet"};
+        }
+        ActionReport report;
+        if (std::ranges::count(view->notices, "DEFAULTS_OUTDATED", &Notice::code) == 0) {
+            co_return report;
+        }
+        const auto revision = document::revision(document);
+        for (const auto& node : view->nodes) {
+            if (runs_kafka(node.role) && node.heard && node.config_revision != revision) {
+                report.items.push_back(node.name);
+            }
+        }
+        co_return report;
+    }
+};
+
+}  // namespace
+
+net::awaitable<void> run_reconciler(ApiParts& parts,
+                                    std::function<net::awaitable<void>()> refresh_notices) {
+    using namespace std::chrono_literals;
+    Reconciler reconciler(parts, std::move(refresh_notices));
+    net::steady_timer pause(co_await net::this_coro::executor);
+    for (;;) {
+        const bool advanced = co_await reconciler.step_all();
+        pause.expires_after(advanced ? 50ms : 250ms);
+        (void)co_await pause.async_wait(kAwait);
+    }
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,183 @@
+// Changes the number of brokers, dedicated controllers or ZooKeeper servers.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "common/document/migration.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/reconcile/member_stages.hpp"
+#include "coordinator/reconcile/staged_kinds.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+// From this number of brokers on, the default replication factors no longer change.
+constexpr int kFullReplication = 3;
+
+OperationRequest reassignment(const Goal& goal) {
+    OperationRequest request;
+    request.work.kind = OperationKind::rebalance;
+    request.rebalance.leave = goal.leaving;
+    request.moves.limit = goal.throttle;
+    return request;
+}
+
+Decision fill_new_brokers(const StageInput& input) {
+    return run_child(input, reassignment(input.goal));
+}
+
+// Brokers that this operation has stopped may have the only replica of a new topic. One that does
+// not come back is drained like any broker that is down.
+Decision restart_stopped_brokers(const StageInput& input) {
+    constexpr std::chrono::minutes kComesBack{2};
+    const auto& leaving = input.goal.leaving;
+    const auto& seen = input.seen;
+    if (input.child != nullptr || !seen.instances.is_managed() ||
+        input.operation.staged->find(kStopStage)->attempts == 0) {
+        return Decision::done();
+    }
+    const auto doing = "starting " + join(leaving, ", ");
+    if (auto started = perform(input, {.name = kEnsureNodes, .nodes = leaving}, doing);
+        !started.is_done()) {
+        return started;
+    }
+    return all_serve(seen.view, leaving) || seen.now - input.memory.began >= kComesBack
+               ? Decision::done()
+               : Decision::wait("NODES_START", doing);
+}
+
+// Kafka deletes a replica's files a moment after it has moved, and new partitions may arrive.
+Decision drain_brokers(const StageInput& input) {
+    constexpr std::chrono::seconds kDeleted{5};
+    if (auto restarted = restart_stopped_brokers(input); !restarted.is_done()) {
+        return restarted;
+    }
+    if (auto moved = run_child(input, reassignment(input.goal)); !moved.is_done()) {
+        return moved;
+    }
+    const auto* const held = input.memory.outcome_of(kFindHeldReplicas);
+    if (held != nullptr && held->report && !held->report->pending.empty() &&
+        held->last - held->first >= kDeleted) {
+        return Decision::repeat(kDrainStage, held->report->pending);
+    }
+    return perform(input, {.name = kFindHeldReplicas, .nodes = input.goal.leaving},
+                   "checking that the brokers are empty");
+}
+
+Decision unregister_brokers(const StageInput& input) {
+    if (has_zookeeper(input.seen.document) || !input.seen.instances.is_managed()) {
+        return Decision::skip();
+    }
+    // `ballast up` may have started them while the coordinator was down.
+    if (auto empty = verify_brokers_empty(input); !empty.is_done()) {
+        return empty;
+    }
+    return perform(input, {.name = kUnregisterBrokers, .nodes = input.goal.leaving},
+                   "unregistering the brokers");
+}
+
+// Restarts the nodes that the action finds, one at a time.
+Decision roll_found_nodes(const StageInput& input, std::string_view action,
+                          std::chrono::seconds patience) {
+    constexpr std::chrono::minutes kRestart{10};
+    OperationRequest roll;
+    if (input.child == nullptr) {
+        auto found = perform(input, {.name = action}, "finding the nodes that need a restart");
+        if (!found.is_done() || found.items.empty()) {
+            return found.is_done() ? Decision::skip() : found;
+        }
+        roll.work.options = {.nodes = std::move(found.items), .max_parallel = 1};
+        roll.progress_deadline = kRestart;
+    }
+    return run_child(input, std::move(roll), patience);
+}
+
+// A restart that would make a partition unavailable is left to the operator.
+Decision update_replication_defaults(const StageInput& input) {
+    if (!input.goal.leaving.empty() && !input.seen.instances.is_managed()) {
+        return Decision::skip();
+    }
+    auto decision = roll_found_nodes(input, kFindOutdatedDefaults, std::chrono::seconds{0});
+    return decision.verb == Decision::Verb::fail && input.child == nullptr
+               ? Decision::skip(
+                     "the nodes that have the old replication defaults were not restarted: " +
+                     decision.message)
+               : decision;
+}
+
+Decision restart_dependent_brokers(const StageInput& input) {
+    return roll_found_nodes(input, kFindDependentBrokers, std::chrono::seconds{15});
+}
+
+Decision change_ensemble(const StageInput& input) {
+    return perform(input, {.name = kChangeEnsemble}, "changing the ZooKeeper ensemble");
+}
+
+// All controllers are added, because an earlier attempt may have left any of them without a vote.
+Decision change_voters(const StageInput& input) {
+    constexpr std::chrono::minutes kCopiesMetadata{5};
+    OperationRequest request;
+    const bool adds = input.goal.leaving.empty();
+    request.work.kind = adds ? OperationKind::add_votes : OperationKind::remove_votes;
+    request.work.options = {.nodes = input.goal.leaving, .max_parallel = 1};
+    for (const auto* const node : nodes_of(input.seen.view, Role::controller)) {
+        if (adds) {
+            request.work.options.nodes.push_back(node->name);
+        }
+    }
+    request.progress_deadline = kCopiesMetadata;
+    return run_child(input, std::move(request));
+}
+
+constexpr Stage kAddNodes{"add", "start the new nodes", add_joining_nodes, true};
+constexpr Stage kStopLeaving{kStopStage, "stop the nodes", stop_leaving_nodes, true};
+constexpr Stage kRemoveLeaving{"remove", "remove the nodes", remove_leaving_nodes, true};
+constexpr Stage kDefaults{"defaults", "apply the replication defaults for this number of brokers",
+                          update_replication_defaults};
+constexpr Stage kEnsemble{"ensemble", "change the ensemble, one server at a time", change_ensemble};
+constexpr Stage kAnnounce{"announce", "tell the agents the new ensemble", announce_ensemble};
+constexpr Stage kVoters{"voters", "change the voters, one at a time", change_voters};
+
+std::vector<Stage> broker_stages(const Goal& goal) {
+    std::vector<Stage> stages{kAddNodes};
+    if (!goal.leaving.empty()) {
+        stages = {{kDrainStage, "reassign the replicas to the remaining brokers", drain_brokers},
+                  kStopLeaving,
+                  {"verify", "check again that the brokers are empty", verify_brokers_empty, true},
+                  {"unregister", "unregister the brokers", unregister_brokers, true},
+                  kRemoveLeaving};
+    }
+    // A request that finishes an earlier scale-out does not know how many brokers there were.
+    if (std::min(goal.replicas, goal.replicas_before) < kFullReplication ||
+        goal.replicas == goal.replicas_before) {
+        stages.push_back(kDefaults);
+    }
+    if (goal.leaving.empty() && goal.rebalance) {
+        stages.push_back({"rebalance", "move replicas to the new brokers", fill_new_brokers});
+    }
+    return stages;
+}
+
+}  // namespace
+
+std::vector<Stage> scale_stages(const Goal& goal) {
+    const bool shrinks = !goal.leaving.empty();
+    if (goal.role == Role::kafka) {
+        return broker_stages(goal);
+    }
+    if (goal.role == Role::controller) {
+        return shrinks ? std::vector{kVoters, kStopLeaving, kRemoveLeaving}
+                       : std::vector{kAddNodes, kVoters};
+    }
+    if (shrinks) {
+        return {kEnsemble, kStopLeaving, kRemoveLeaving, kAnnounce};
+    }
+    return {kAddNodes,
+            kEnsemble,
+            kAnnounce,
+            {"restart", "restart the brokers whose zookeeper.connect lists only one server",
+             restart_dependent_brokers}};
+}
+
+}  // namespace ballast::coordinator
