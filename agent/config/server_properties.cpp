@@ -10,6 +10,7 @@
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
+#include "common/document/broker_ids.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/config_values.hpp"
 #include "common/document/listeners.hpp"
@@ -154,6 +155,11 @@ void add_metadata(const document::Document& document, const NodeIdentity& identi
     }
     if (is_broker_of_zookeeper) {
         out["broker.id"] = std::to_string(identity.id);
+        // Kafka refuses a higher ID by default, because it generates IDs from there on.
+        constexpr int kDefaultMaxId = 1000;
+        if (identity.id > kDefaultMaxId) {
+            out["reserved.broker.max.id"] = std::to_string(document::kHighestBrokerId);
+        }
     } else {
         add_roles(identity, out);
     }

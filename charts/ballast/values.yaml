@@ -3,7 +3,7 @@
 
 kafka:
   version: 3.9.2               # Kafka 4, e.g. 4.4.0, runs in KRaft mode
-  replicas: 3
+  replicas: 3                  # 1 to 100: a pod's ordinal is its broker ID, and controllers start at 100
   racks: []                    # e.g. [a, b, c], assigned to the brokers round-robin
   rack: {topologyKey: ""}      # instead of racks: a Kubernetes node label, e.g. topology.kubernetes.io/zone
   config: {}                   # server.properties keys

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/document/broker_ids.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
 #include "common/document/owned_keys.hpp"
@@ -52,9 +53,9 @@ void check_version(const std::string& version, Findings& out) {
 }
 
 void check_sizes(int brokers, int servers, Findings& out) {
-    if (brokers < 1 || brokers > 99) {
+    if (brokers < 1 || brokers > kMostBrokers) {
         out.add("kafka.replicas", fmt::format("a cluster cannot have {} brokers", brokers),
-                "use 1 to 99; 3 is a good start");
+                fmt::format("use 1 to {}; 3 is a good start", kMostBrokers));
     }
     if (servers < 0 || servers > 9) {
         out.add("zookeeper.replicas", fmt::format("an ensemble cannot have {} servers", servers),

@@ -6,8 +6,10 @@
 
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
+#include "common/document/broker_ids.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/listeners.hpp"
+#include "common/document/members.hpp"
 #include "common/net/address.hpp"
 
 namespace ballast::document {
@@ -81,8 +83,8 @@ void check_authentication(const std::string& key, const Listener& listener, Find
 
 using Owners = std::map<std::string, int>;  // endpoint -> broker
 
-void check_advertised(const std::string& key, const Listener& listener, int brokers, Owners& owners,
-                      Findings& out) {
+void check_advertised(const std::string& key, const Listener& listener,
+                      const std::vector<int>& brokers, Owners& owners, Findings& out) {
     constexpr const char* kHint =
         "use the host:port at which clients reach each broker, like "
         "\"broker-{id}.example.com:{port}\" or \"node.example.com:32090+{id}\"";
@@ -97,7 +99,7 @@ void check_advertised(const std::string& key, const Listener& listener, int brok
         out.add(key, "this type of listener requires an advertised address", kHint);
         return;
     }
-    for (int id = 0; id < brokers; ++id) {
+    for (const int id : brokers) {
         const auto endpoint = advertised_endpoint(listener, {}, id);
         if (!endpoint) {
             out.add(key, fmt::format("for broker {}: {}", id, endpoint.error().message), kHint);
@@ -128,7 +130,10 @@ void check_listeners(const Kafka& kafka, Findings& out) {
                 fmt::format("use at most {}", kMost));
         return;
     }
-    const int brokers = std::clamp(kafka.replicas + static_cast<int>(kafka.removed.size()), 1, 99);
+    Document members;
+    members.kafka.replicas = std::clamp(kafka.replicas, 1, kMostBrokers);
+    members.kafka.removed = kafka.removed;
+    const auto brokers = ids_of(members, Role::kafka);
     Owners owners;
     for (std::size_t i = 0; i < kafka.listeners.size(); ++i) {
         const auto& listener = kafka.listeners[i];

@@ -3,9 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 #include "common/cluster/roles.hpp"
+#include "common/document/broker_ids.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/protocol_version.hpp"
@@ -13,10 +15,24 @@
 namespace ballast::document {
 namespace {
 
-constexpr int kBrokerIds = 99;
-
 std::string name_of_node(Role role, int id) {
     return fmt::format("{}-{}", to_string(role), id);
+}
+
+// Sorted. Entries that are not broker names are ignored here, and check_removed() reports them.
+std::vector<int> removed_broker_ids(const Kafka& kafka) {
+    constexpr std::string_view kPrefix = "kafka-";
+    std::vector<int> ids;
+    for (const auto& name : kafka.removed) {
+        const char* const end = name.data() + name.size();
+        int id = 0;
+        if (name.starts_with(kPrefix) && std::from_chars(name.data() + kPrefix.size(), end, id) ==
+                                             std::from_chars_result{.ptr = end, .ec = {}}) {
+            ids.push_back(id);
+        }
+    }
+    std::ranges::sort(ids);
+    return ids;
 }
 
 // Those below the last broker, in their order: an id behind it is free again.
@@ -25,7 +41,9 @@ std::vector<std::string> gaps_of(const Document& document) {
     int next = 0;
     for (const int id : ids_of(document, Role::kafka)) {
         for (; next < id; ++next) {
-            gaps.push_back(name_of_node(Role::kafka, next));
+            if (!is_controller_id(next)) {
+                gaps.push_back(name_of_node(Role::kafka, next));
+            }
         }
         ++next;
     }
@@ -52,9 +70,12 @@ int replicas_of(const Document& document, Role role) {
 }
 
 std::vector<int> ids_of(const Document& document, Role role) {
+    const auto removed = removed_broker_ids(document.kafka);
+    const int count = replicas_of(document, role);
     std::vector<int> ids;
-    for (int id = kRoles[role].first_id; std::ssize(ids) < replicas_of(document, role); ++id) {
-        if (std::ranges::count(document.kafka.removed, name_of_node(role, id)) == 0) {
+    for (int id = kRoles[role].first_id; std::ssize(ids) < count; ++id) {
+        if (role != Role::kafka ||
+            (!is_controller_id(id) && !std::ranges::binary_search(removed, id))) {
             ids.push_back(id);
         }
     }
@@ -97,9 +118,10 @@ Document with_members_of(const Document& current, Document document) {
 }
 
 std::vector<std::string> nodes_only_in(const Document& one, const Document& other, Role role) {
+    const auto others = ids_of(other, role);
     std::vector<std::string> names;
     for (const int id : ids_of(one, role)) {
-        if (!has_node(other, role, id)) {
+        if (!std::ranges::binary_search(others, id)) {
             names.push_back(name_of_node(role, id));
         }
     }
@@ -108,16 +130,16 @@ std::vector<std::string> nodes_only_in(const Document& one, const Document& othe
 
 void check_removed(const Document& document, Findings& out) {
     const auto& kafka = document.kafka;
-    if (kafka.removed.empty()) {
+    if (kafka.removed.empty() || kafka.replicas < 1 || kafka.replicas > kMostBrokers) {
         return;
     }
 
-    if (kafka.replicas + std::ssize(kafka.removed) > kBrokerIds) {
+    if (const int highest = ids_of(document, Role::kafka).back(); highest > kHighestBrokerId) {
         out.add("kafka.replicas",
-                fmt::format(
-                    "together with the removed brokers, the cluster needs more than {} broker IDs",
-                    kBrokerIds),
-                "use fewer brokers");
+                fmt::format("the last broker would have the ID {}, but the highest broker ID is {}",
+                            highest, kHighestBrokerId),
+                "use fewer brokers; the IDs of removed brokers are not reused while a broker "
+                "with a higher ID exists");
     } else if (kafka.removed != gaps_of(document)) {
         out.add("kafka.removed", "the list does not match the gaps in the broker IDs",
                 "remove it; `ballast scale kafka N --remove NODE` sets it");

@@ -64,7 +64,8 @@ constexpr std::array kSchema{
               "The Kafka version to run. It must be installed on each host. Kafka 3.7 and 3.8 run "
               "only with ZooKeeper, and Kafka 4 only in KRaft mode.",
               kKafkaNodes, into<read_string, BALLAST_MEMBER(kafka.version)>},
-    SchemaKey{"kafka.replicas", "integer", "`3`", "1 to 99", "The number of brokers.", kScale,
+    SchemaKey{"kafka.replicas", "integer", "`3`", "1 to 1000",
+              "The number of brokers. In Kubernetes, the limit is 100.", kScale,
               into<read_integer, BALLAST_MEMBER(kafka.replicas)>},
     SchemaKey{"kafka.removed", "list", "`[]`", "Node names, like `kafka-1`.",
               "The decommissioned brokers that left a gap in the broker IDs.", kManaged,

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <numeric>
 
+#include "common/document/broker_ids.hpp"
 #include "common/document/members.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -46,8 +46,13 @@ std::vector<std::int32_t> possible_broker_ids(const document::Document& document
     constexpr int kBeyond = 8;
     const auto members = ids_of(document, Role::kafka);
     const int highest = std::max(found, members.empty() ? 0 : members.back());
-    std::vector<std::int32_t> ids(static_cast<std::size_t>(highest + kBeyond) + 1);
-    std::iota(ids.begin(), ids.end(), 0);
+    std::vector<std::int32_t> ids;
+    for (int id = 0, beyond = 0; beyond < kBeyond; ++id) {
+        if (!document::is_controller_id(id)) {
+            ids.push_back(id);
+            beyond += id > highest ? 1 : 0;
+        }
+    }
     return ids;
 }
 
@@ -61,9 +66,10 @@ std::set<std::int32_t> brokers_to_unregister(const ClusterView& view,
         leader == quorum.voters.end()) {
         return ids;
     }
+    const auto members = ids_of(document, Role::kafka);
     for (const auto id : fenced) {
         const bool is_member =
-            has_node(document, Role::kafka, id) ||
+            std::ranges::binary_search(members, id) ||
             std::ranges::find(view.nodes, id, &NodeView::id) != view.nodes.end() ||
             std::ranges::find(quorum.voters, id, &kafka::QuorumReplica::id) != quorum.voters.end();
         if (!is_member && !is_registered(view.kafka, id) &&

@@ -5,7 +5,7 @@
 
 namespace ballast::cli {
 
-constexpr std::int64_t kMaxBrokers = 99;  // as the document's
+constexpr std::int64_t kMaxBrokers = 1000;  // as the document's
 constexpr std::int64_t kMaxRevision = 1'000'000;
 constexpr std::string_view kNoCoordinator =
     "the coordinator is unreachable, or the cluster state is unknown";

@@ -59,7 +59,12 @@ Error taken_by(int block, const BlockClaim& claim) {
 
 std::string node_address(int block, Role role, int id) {
     constexpr ByRole<int> kSubnets{.kafka = 2, .zookeeper = 1, .controller = 4};
-    return fmt::format("127.{}.{}.{}", block, kSubnets[role], id - kRoles[role].first_id + 1);
+    // Brokers from ID 250 on continue in the subnets after that of the controllers.
+    constexpr int kPerSubnet = 250;
+    const int index = id - kRoles[role].first_id;
+    const int subnet =
+        index < kPerSubnet ? kSubnets[role] : kSubnets.controller + index / kPerSubnet;
+    return fmt::format("127.{}.{}.{}", block, subnet, index % kPerSubnet + 1);
 }
 
 std::string archive_address(int block, Role role) {

@@ -35,6 +35,10 @@ class Claims : public ::testing::Test {
 
 TEST(NodeAddress, CountsBrokersFromOneInTheLastPart) {
     EXPECT_EQ(node_address(10, Role::kafka, 0), "127.10.2.1");
+    EXPECT_EQ(node_address(10, Role::kafka, 249), "127.10.2.250");
+    EXPECT_EQ(node_address(10, Role::kafka, 250), "127.10.5.1");
+    EXPECT_EQ(node_address(10, Role::kafka, 9999), "127.10.43.250");
+    EXPECT_EQ(node_address(10, Role::controller, 100), "127.10.4.1");
     EXPECT_EQ(node_address(11, Role::zookeeper, 3), "127.11.1.3");
     EXPECT_EQ(archive_address(10, Role::kafka), "127.10.3.1");
     EXPECT_NE(archive_address(10, Role::kafka), archive_address(10, Role::zookeeper));

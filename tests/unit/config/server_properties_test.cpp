@@ -21,6 +21,16 @@ std::map<std::string, std::string> rendered(const std::string& body, int id = 0,
                                                      test::example_paths(), replication));
 }
 
+TEST(ServerProperties, AllowABrokerIdAbove1000WithZooKeeper) {
+    const auto of_broker = [](int id) {
+        auto node = test::example_node(Role::kafka, 1);
+        node.id = id;
+        return parse_properties(render_server_properties({}, node, test::example_paths()));
+    };
+    EXPECT_FALSE(of_broker(1000).contains("reserved.broker.max.id"));
+    EXPECT_EQ(of_broker(1001).at("reserved.broker.max.id"), "9999");
+}
+
 TEST(ServerProperties, OfTheExample) {
     const auto document = test::parsed(
         "kafka:\n  racks: [a, b, c]\n  config: {num.partitions: 6}\n  storage: {dirs: [data]}\n");

@@ -71,6 +71,9 @@ TEST(UpkeepFormerBrokers, AreSearchedBeyondTheHighestOneFound) {
     const UpkeepRemoval removal;
     EXPECT_EQ(possible_broker_ids(removal.document, 0).back(), 10);
     EXPECT_EQ(possible_broker_ids(removal.document, 10).back(), 18);
+    const auto across_controllers = possible_broker_ids(removal.document, 99);
+    EXPECT_EQ(across_controllers.back(), 117);
+    EXPECT_THAT(across_controllers, ::testing::Not(::testing::Contains(100)));
 }
 
 }  // namespace
