@@ -89,6 +89,18 @@ std::vector<std::string> unfinished_brokers(const ClusterView& view, const Insta
     return names;
 }
 
+std::string why_nothing_to_scale(const ClusterView& view, int replicas) {
+    const auto empty = unfinished_brokers(view, {});
+    const bool rebalance_helps = !empty.empty() && std::ssize(empty) < replicas;
+    return fmt::format(
+        "the cluster already has {} brokers; {}", replicas,
+        rebalance_helps
+            ? fmt::format(
+                  "there are no replicas on {}; to move some there, run `ballast rebalance`",
+                  join(empty, ", "))
+            : "there is nothing to do");
+}
+
 // Also former members whose removal an earlier version of Ballast did not finish.
 std::vector<std::string> all_of_role(Role role, const document::Document& present,
                                      const Instances& instances) {
@@ -138,8 +150,7 @@ Result<Goal> scale_goal(Goal asked, const document::Document& present, const Clu
     if (role == Role::kafka && goal.replicas == goal.replicas_before) {
         goal.joining = unfinished_brokers(view, instances);
         if (goal.joining.empty()) {
-            return fail(ErrorKind::refused,
-                        fmt::format("the cluster already has {} brokers", goal.replicas),
+            return fail(ErrorKind::refused, why_nothing_to_scale(view, goal.replicas),
                         "NOTHING_TO_DO");
         }
     }

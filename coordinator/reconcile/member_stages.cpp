@@ -52,16 +52,15 @@ Decision offer_configuration(const StageInput& input) {
                    "sending the cluster configuration to the agents");
 }
 
+bool had_time_to_start(const StageInput& input) {
+    const auto* const started = input.memory.outcome_of(kEnsureNodes);
+    return input.seen.now - (started == nullptr ? input.memory.began : started->last) >=
+           kStartFails;
+}
+
 // Empty while the node may still start by itself.
 std::string start_failure(const StageInput& input, const std::string& name) {
     const auto& seen = input.seen;
-    const auto* const started = input.memory.outcome_of(kEnsureNodes);
-    if (seen.now - (started == nullptr ? input.memory.began : started->last) < kStartFails) {
-        return {};
-    }
-    if (seen.instances.is_managed() && !seen.instances.running.contains(name)) {
-        return "it is not running";
-    }
     const auto* const node = find_node(seen.view, name);
     if (node == nullptr || !is_fresh(seen.view, node->heard)) {
         return {};
@@ -76,20 +75,28 @@ std::string start_failure(const StageInput& input, const std::string& name) {
 
 Decision await_serving(const StageInput& input) {
     const auto& view = input.seen.view;
+    const auto& instances = input.seen.instances;
     Names missing;
     for (const auto& name : input.goal.joining) {
         if (serves(view, name)) {
             continue;
         }
+        missing.push_back(name);
+        if (!had_time_to_start(input)) {
+            continue;
+        }
+        // `ballast down` stops the nodes before it stops the coordinator.
+        if (instances.is_managed() && !instances.running.contains(name)) {
+            return Decision::repeat(input.stage.name, name + " has stopped before it served");
+        }
         if (const auto failure = start_failure(input, name); !failure.empty()) {
             return Decision::halt(kNodeFailed, fmt::format("{} did not start: {}", name, failure));
         }
-        missing.push_back(name);
     }
     if (missing.empty()) {
         return Decision::done();
     }
-    if (input.seen.instances.control != NodeControl::bundles) {
+    if (instances.control != NodeControl::bundles) {
         return Decision::wait("NODES_START",
                               "these nodes do not serve yet: " + join(missing, ", "));
     }

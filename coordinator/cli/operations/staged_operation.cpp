@@ -115,6 +115,23 @@ Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice
     return {};
 }
 
+Result<Json::Value> plan_or_continue(const Json::Value& request, const ClusterChoice& choice,
+                                     bool dry_run) {
+    const auto earlier = dry_run ? Json::Value() : unfinished_operation(request, choice);
+    TRY(auto plan, plan_staged(request, choice));
+    if (!earlier.isNull()) {
+        TRY(const auto operation,
+            ask(choice, {.target = "/v1/operations/" + earlier["id"].asString()}));
+        plan["goal"] = operation["goal"];
+        plan["stages"] = operation["stages"];
+        plan["refusal"] = Json::Value();
+    }
+    if (dry_run || !earlier.isNull()) {
+        plan["blocked_by"] = Json::Value();
+    }
+    return plan;
+}
+
 int run_staged(const Json::Value& request, const ClusterChoice& choice, const Deadline& deadline,
                Terminal& terminal, std::string_view until_stage) {
     const auto coordinator = coordinator_of(choice);

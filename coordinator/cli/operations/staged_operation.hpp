@@ -23,6 +23,11 @@ Result<void> check_staged_plan(const Json::Value& plan);
 // The unfinished operation that an earlier request of the same kind and reason started, or null.
 Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice& choice);
 
+// plan_staged(), but if that unfinished operation exists, the plan has its goal and stages, and no
+// refusal. No operation blocks a dry run.
+Result<Json::Value> plan_or_continue(const Json::Value& request, const ClusterChoice& choice,
+                                     bool dry_run);
+
 // Starts the operation, or resumes that unfinished one, and shows it until it ends. With
 // `until_stage` it returns as soon as that stage has started its child operation. The operation is
 // terminal.result()["operation"] afterwards. Returns the exit code.

@@ -10,8 +10,9 @@
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/frame/command_table.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
+#include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
-#include "coordinator/cli/scaling/scale_command.hpp"
 
 namespace ballast::cli {
 
@@ -38,13 +39,5 @@ int begin_rebalance(Json::Value request, bool wait, const Deadline& deadline,
                     const ClusterChoice& choice, Terminal& terminal);
 // `scale` and `rebalance` have the members of their last operation at the top of their result.
 void flatten_operation_result(Terminal& terminal);
-
-// The members of a plan in which these brokers hold nothing.
-Json::Value request_without(const std::vector<std::string>& brokers);
-// New brokers take their part of all replicas; the exit code.
-int fill_brokers(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal);
-// Until these hold nothing, by metadata and on their disks; likewise.
-int empty_brokers(const std::vector<std::string>& brokers, const ScaleOptions& options,
-                  const ClusterChoice& choice, Terminal& terminal);
 
 }  // namespace ballast::cli

@@ -1,5 +1,4 @@
-// migrate kraft, migrate revert, migrate finalize. The phases are an operation of the coordinator;
-// what is left for here: nodes that come and go, and the person's yes.
+// migrate kraft, migrate revert, migrate finalize. The coordinator runs each as one operation.
 #include <fmt/format.h>
 #include <json/json.h>
 
@@ -10,11 +9,11 @@
 #include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/frame/interrupt_wait.hpp"
-#include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/scaling/node_count.hpp"
+#include "coordinator/cli/scaling/host_bundles.hpp"
 #include "coordinator/inventory/inventory_changes.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
@@ -24,7 +23,6 @@
 namespace ballast::cli {
 namespace {
 
-constexpr int kNewControllers = 3;
 constexpr std::chrono::seconds kMigrationFacts{30};
 
 struct MigrateOptions {
@@ -32,8 +30,7 @@ struct MigrateOptions {
     bool dry_run = false;
     bool yes = false;
     bool allow_unavailable = false;
-    std::filesystem::path hosts;     // as in ScaleOptions
-    std::filesystem::path archives;  // likewise
+    Placement placement;
     Deadline deadline = {};
 };
 
@@ -44,46 +41,49 @@ struct Migration {
     ClusterFolder folder;
     document::Document document;
 
-    NodeCount nodes(Role role, int count, bool purge = false) const {
-        return {role, count, purge, options.hosts, options.archives, {}, options.deadline};
-    }
-    std::string reason() const { return "ballast migrate " + options.goal; }
-
-    Result<Json::Value> ask_steps() const;
-    std::string operation_under_way() const;
+    Result<Json::Value> request() const;
+    std::string helm_upgrade(const Json::Value& goal) const;
     Result<std::string> comparison() const;
     void tell_comparison() const;
-    int prepare() const;
-    int run_phases() const;
-    int finish() const;
+    Result<void> tell_steps() const;
+    int confirm() const;
+    int run() const;
+    int finish(const Json::Value& plan) const;
 };
 
-Result<Json::Value> Migration::ask_steps() const {
-    Result<Json::Value> answer;
-    repeat_until(kMigrationFacts, [&] {
-        answer = ask(choice, {.target = "/v1/migration"});
-        return !answer || !(*answer)[options.goal]["unknown"].asBool();
-    });
-    TRY(const auto plans, std::move(answer));
-    const auto& plan = plans[options.goal];
-    if (plan["refused"].empty()) {
-        return plan["steps"];
-    }
-    std::string words = "the migration cannot proceed, so nothing was changed:";
-    for (const auto& blocker : plan["refused"]) {
-        words += "\n  " + blocker.asString();
-    }
-    return fail(plan["unknown"].asBool() ? ErrorKind::unreachable : ErrorKind::refused, words);
+Result<Json::Value> Migration::request() const {
+    Json::Value request;
+    request["kind"] = "kraft-migration";
+    request["goal"] = options.goal;
+    request["reason"] = "ballast migrate " + options.goal;
+    request["allow_unavailable"] = options.allow_unavailable;
+    TRY_VOID(put_placement(options.placement, request));
+    return request;
 }
 
-// Of the same command, before it was broken off; empty: none.
-std::string Migration::operation_under_way() const {
-    const auto answer = ask(choice, {.target = "/v1/operations"}).value_or(Json::Value());
-    const auto& newest = answer["operations"][0];
-    const bool is_over = newest["state"] == "DONE" || newest["state"] == "CANCELLED";
-    return newest["kind"] == "migrate" && newest["reason"] == reason() && !is_over
-               ? newest["id"].asString()
-               : "";
+// Empty where the cluster is not in Kubernetes.
+std::string Migration::helm_upgrade(const Json::Value& goal) const {
+    const auto release = read_release(folder).value_or(std::nullopt);
+    return release
+               ? fmt::format(
+                     "helm upgrade {} CHART -n {} --reset-then-reuse-values --set {}.replicas={}",
+                     release->name, release->name_space,
+                     goal["role"] == "controller" ? "controllers" : goal["role"].asString(),
+                     goal["replicas"].asInt())
+               : std::string();
+}
+
+Result<void> Migration::tell_steps() const {
+    TRY(const auto plans, ask(choice, {.target = "/v1/migration"}));
+    const auto& steps = plans[options.goal]["steps"];
+    terminal.result()["steps"] = steps;
+    for (const auto& step : steps) {
+        terminal.write(fmt::format("step: {}\n", step.asString()));
+    }
+    if (steps.empty()) {
+        terminal.write("no migration step remains, so no node has to restart\n");
+    }
+    return {};
 }
 
 // What ZooKeeper had before the copy, against what brokers have from the controllers.
@@ -120,91 +120,97 @@ void Migration::tell_comparison() const {
         "\n");
 }
 
-int Migration::prepare() const {
-    const auto& phase = document.controllers.migration;
-    if (options.goal == "kraft" && !is_migrating(document)) {
-        const auto idle = check_members_may_change(Role::controller, choice);
-        return idle ? add_nodes(nodes(Role::controller, kNewControllers), folder, terminal)
-                    : report_error(terminal, idle.error());
-    }
-    if (options.goal == "revert") {
-        // Those that an earlier Ballast had moved have forgotten its servers.
-        const auto told = tell_zookeepers(folder);
-        return told ? kExitDone : report_error(terminal, told.error());
-    }
-    if (options.goal == "finalize" && phase != document::kFinalized.name) {
-        tell_comparison();
-        if (!options.yes &&
-            !terminal.confirm("This stops ZooKeeper. The migration cannot be reverted afterwards.",
-                              document.name)) {
-            return report_error(
-                terminal,
-                {ErrorKind::refused, "finalizing was not confirmed, so nothing was changed", {}},
-                "type the cluster name at the prompt, or add --yes");
-        }
-    }
-    return kExitDone;
-}
-
-int Migration::run_phases() const {
-    const auto coordinator = coordinator_of(choice);
-    if (const auto id = operation_under_way(); coordinator && !id.empty() && !options.dry_run) {
-        return show_operation(*coordinator, id, OutputFormat::text, Told::end,
-                              options.deadline.followed_by(kRunAgain), terminal);
-    }
-    const auto steps = ask_steps();
-    if (!steps) {
-        return report_error(terminal, steps.error());
-    }
-    terminal.result()["steps"] = *steps;
-    for (const auto& step : *steps) {
-        terminal.write(fmt::format("step: {}\n", step.asString()));
-    }
-    if (steps->empty() || options.dry_run) {
-        terminal.write(steps->empty() ? "no migration step remains, so no node has to restart\n"
-                                      : "");
+int Migration::confirm() const {
+    if (options.goal != "finalize" || !has_zookeeper(document) ||
+        document.controllers.migration == document::kFinalized.name) {
         return kExitDone;
     }
-    if (const int code = prepare(); code != kExitDone) {
-        return code;
+    tell_comparison();
+    if (!options.yes &&
+        !terminal.confirm("This stops ZooKeeper. The migration cannot be reverted afterwards.",
+                          document.name)) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused, "finalizing was not confirmed, so nothing was changed", {}},
+            "type the cluster name at the prompt, or add --yes");
     }
-    Json::Value request;
-    request["kind"] = "migrate";
-    request["goal"] = options.goal;
-    request["reason"] = reason();
-    request["allow_unavailable"] = options.allow_unavailable;
-    return run_operation(request, choice, options.deadline.followed_by(kRunAgain), terminal);
+    return kExitDone;
 }
 
-int Migration::finish() const {
-    if (options.goal == "revert") {
-        terminal.write("the cluster keeps its metadata in ZooKeeper\n");
-        return is_migrating(document)
-                   ? remove_nodes(nodes(Role::controller, 0, true), folder, terminal)
-                   : kExitDone;
+int Migration::run() const {
+    const auto asked = request();
+    const auto plan =
+        asked ? plan_or_continue(*asked, choice, options.dry_run) : std::unexpected(asked.error());
+    const auto placed =
+        plan ? check_placement(options.placement, *plan) : std::unexpected(plan.error());
+    if (!placed) {
+        return report_error(terminal, placed.error());
     }
-    if (options.goal == "finalize" || document.controllers.migration == document::kFinalized.name) {
-        terminal.write("the cluster runs in KRaft mode and no longer needs ZooKeeper\n");
-        const bool has_servers =
-            has_zookeeper(document) || std::filesystem::exists(folder.node("zookeeper-1").root);
-        return has_servers && options.goal == "finalize"
-                   ? remove_nodes(nodes(Role::zookeeper, 0), folder, terminal)
-                   : kExitDone;
+    // A refusal of the migration itself says more than the operation in the way.
+    const auto& refusal = (*plan)["refusal"];
+    const bool is_unsafe = refusal["code"] == "NOT_SAFE";
+    const auto may_start = is_unsafe ? fail(ErrorKind::refused, refusal["message"].asString())
+                                     : check_staged_plan(*plan);
+    const auto code = may_start ? "" : may_start.error().code;
+    const bool needs_pods = code == "KEPT_BY_CHART";
+    if (!may_start && code != "NOTHING_TO_DO" && !(needs_pods && options.dry_run)) {
+        return needs_pods
+                   ? report_error(terminal,
+                                  {ErrorKind::refused,
+                                   "in Kubernetes, the Helm chart adds the pods; upgrade the "
+                                   "release, then run this command again when the pods are "
+                                   "ready",
+                                   {}},
+                                  helm_upgrade((*plan)["goal"]))
+                   : report_not_begun(may_start.error(), terminal);
     }
-    if (is_on_machines(folder)) {
-        terminal.write(
-            "from now on, use these host bundles to reinstall a host with an empty disk:\n");
-        if (const auto written =
-                write_archives(nodes(Role::controller, kNewControllers), folder, terminal);
-            !written) {
-            return report_error(terminal, written.error());
+    if (const auto told = tell_steps(); !told) {
+        return report_error(terminal, told.error());
+    }
+    if (options.dry_run || !may_start) {
+        return options.dry_run ? kExitDone : finish(*plan);
+    }
+    if (const int confirmed = confirm(); confirmed != kExitDone) {
+        return confirmed;
+    }
+    if (const auto written = is_migrating(document)
+                                 ? Result<void>()
+                                 : write_bundles_to_add(*plan, options.placement, folder, terminal);
+        !written) {
+        return report_error(terminal, written.error());
+    }
+    const int ended =
+        run_staged(*asked, choice,
+                   options.deadline.followed_by(needs_bundles(*plan) ? kRunAgain : ""), terminal);
+    return ended == kExitDone ? finish(*plan) : ended;
+}
+
+int Migration::finish(const Json::Value& plan) const {
+    if (options.goal == "kraft" && document.controllers.migration != document::kFinalized.name) {
+        if (needs_bundles(plan)) {
+            terminal.write(
+                "from now on, use these host bundles to reinstall a host with an empty disk:\n");
+            if (const auto written = write_bundles({}, options.placement, folder, terminal);
+                !written) {
+                return report_error(terminal, written.error());
+            }
         }
+        tell_comparison();
+        terminal.write(
+            "ZooKeeper still receives every metadata change. You can revert the migration until "
+            "you run:\n  ballast migrate finalize\n");
+        return kExitDone;
     }
-    tell_comparison();
-    terminal.write(
-        "ZooKeeper still receives every metadata change. You can revert the migration until you "
-        "run:\n  ballast migrate finalize\n");
-    return kExitDone;
+    terminal.write(options.goal == "revert"
+                       ? "the cluster keeps its metadata in ZooKeeper\n"
+                       : "the cluster runs in KRaft mode and no longer needs ZooKeeper\n");
+    const auto& goal = plan["goal"];
+    if (const auto helm = helm_upgrade(goal); !helm.empty() && !goal["leaving"].empty()) {
+        terminal.write(fmt::format("the {} pods are no longer needed; to remove them, run: {}\n",
+                                   goal["role"].asString(), helm));
+    }
+    const auto written = write_bundles_to_remove(plan, options.placement, folder, terminal);
+    return written ? kExitDone : report_error(terminal, written.error());
 }
 
 int run_migrate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -213,8 +219,7 @@ int run_migrate(const Reader& read, const ClusterChoice& choice, Terminal& termi
                                  .dry_run = read.flag("dry-run"),
                                  .yes = goal == "finalize" && read.flag("yes"),
                                  .allow_unavailable = read.flag("allow-unavailable"),
-                                 .hosts = read.text("hosts").value_or(""),
-                                 .archives = read.text("archives").value_or(""),
+                                 .placement = read_placement(read),
                                  .deadline = read_deadline(read)};
     start_operation_result(options.dry_run, terminal);
     terminal.result()["goal"] = options.goal;
@@ -228,9 +233,7 @@ int run_migrate(const Reader& read, const ClusterChoice& choice, Terminal& termi
         terminal.write("the cluster already runs in KRaft mode; there is nothing to migrate\n");
         return kExitDone;
     }
-    const Migration migration{options, choice, terminal, *folder, *document};
-    const int code = migration.run_phases();
-    return code != kExitDone || options.dry_run ? code : migration.finish();
+    return Migration{options, choice, terminal, *folder, *document}.run();
 }
 
 const std::vector<ExitCodeSpec> kMigrateCodes{
@@ -238,7 +241,7 @@ const std::vector<ExitCodeSpec> kMigrateCodes{
     {1, "a step failed or was interrupted; run the command again to resume"},
     {3, "an agent or the coordinator did not answer"},
     {4, "the request was refused or not confirmed, or the migration is already finalized"},
-    {5, "--timeout expired or a node did not start in time; run the command again to resume"}};
+    {5, "--timeout expired; the operation continues"}};
 
 std::vector<OptionSpec> migrate_options(std::vector<OptionSpec> options = {}) {
     options.insert(
@@ -255,7 +258,8 @@ std::vector<OptionSpec> migrate_options(std::vector<OptionSpec> options = {}) {
           .help = "For a cluster on several hosts: an updated hosts.yaml"},
          {.name = "archives",
           .value = value(ValueKind::folder, "DIR"),
-          .help = "For a cluster on several hosts: the directory for the host bundles"}});
+          .help = "For a cluster on several hosts: the directory for the host bundles"},
+         on_host_option()});
     return options;
 }
 

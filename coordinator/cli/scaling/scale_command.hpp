@@ -1,7 +1,6 @@
 // What `apply` and `diff` ask of `scale`, where a number of nodes is all that differs.
 #pragma once
 
-#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -10,6 +9,7 @@
 #include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/cli/scaling/host_bundles.hpp"
 
 namespace ballast::cli {
 
@@ -20,9 +20,7 @@ struct ScaleOptions {
     std::vector<std::string> remove;  // who shall go; none: the last ones
     bool purge = false;               // with what they have on their disks
     bool rebalance = true;            // new ones take their part
-    // Of a cluster on machines of its own.
-    std::filesystem::path hosts;     // empty: as they are
-    std::filesystem::path archives;  // where these go; empty: here
+    Placement placement = {};
     bool dry_run = false;
     bool wait = false;
     OutputFormat output = OutputFormat::text;

@@ -4,16 +4,12 @@
 #include <optional>
 
 #include "coordinator/cli/client/cluster_choice.hpp"
-#include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
-#include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
 
-// After scaling to `brokers`: restarts the nodes that have the old defaults, if that is safe, and
-// prints what is left for the user to do. Returns the exit code.
-int update_defaults(int brokers, const ClusterFolder& folder, const Deadline& deadline,
-                    Terminal& terminal);
+// Prints what is left for the user to do after the number of brokers has changed the defaults.
+void print_defaults_advice(const ClusterChoice& choice, Terminal& terminal);
 
 // The document's default replication factor while Kafka would still apply an outdated one. Empty
 // otherwise, and if the coordinator does not answer at once.

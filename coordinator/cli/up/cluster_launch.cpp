@@ -128,15 +128,9 @@ Result<void> ClusterStart::await_coordinator() {
 }
 
 Result<void> ClusterStart::stop_coordinator() {
-    // Growing restarts the coordinator of nodes that go on running.
-    const bool is_needed =
-        options_.grows && std::ranges::any_of(plan_.nodes, [](const NodePlan& node) {
-            return node.action == NodeAction::adopt;
-        });
-    return started_coordinator_ && !is_needed
-               ? stop_init(place_.folder.coordinator(), "the coordinator", processes_, clock_,
-                           clock_.steady() + kCoordinatorLimit)
-               : Result<void>();
+    return started_coordinator_ ? stop_init(place_.folder.coordinator(), "the coordinator",
+                                            processes_, clock_, clock_.steady() + kCoordinatorLimit)
+                                : Result<void>();
 }
 
 }  // namespace ballast::cli

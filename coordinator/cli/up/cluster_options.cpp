@@ -5,7 +5,7 @@
 
 #include "common/net/address.hpp"
 #include "coordinator/cli/up/cluster_start.hpp"
-#include "coordinator/cli/up/machine.hpp"
+#include "coordinator/platform/local/machine.hpp"
 
 namespace ballast::cli {
 

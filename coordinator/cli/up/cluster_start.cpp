@@ -10,7 +10,6 @@
 #include "common/base/files.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/kafka/uuid.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/config/revision_text.hpp"
 #include "coordinator/cli/up/facts.hpp"
@@ -95,27 +94,6 @@ std::vector<NodeIdentity> ClusterStart::layout(const LayoutInput& input) const {
     return lay_out_nodes(wanted_, input);
 }
 
-// As it was begun; more brokers are no more controllers.
-Result<QuorumLayout> ClusterStart::lay_out_quorum(const std::vector<NodeIdentity>& present) const {
-    if (document::has_zookeeper(wanted_) && wanted_.controllers.replicas == 0) {
-        return QuorumLayout{};
-    }
-    QuorumLayout layout{.controllers = first_controllers(wanted_.kafka.replicas)};
-    for (const auto& node : present) {
-        if (node.quorum.is_used()) {
-            layout.cluster_id = node.quorum.cluster_id;
-            layout.controllers = static_cast<int>(node.quorum.controllers.size());
-        }
-        layout.are_born = layout.are_born || (node.role == Role::controller && !node.birth);
-    }
-    if (layout.cluster_id.empty() && document::has_zookeeper(wanted_)) {
-        TRY(layout.cluster_id, keep_cluster_id(place_.folder));  // controllers take ZooKeeper's
-    } else if (layout.cluster_id.empty()) {
-        layout.cluster_id = kafka::Uuid::random().text();
-    }
-    return layout;
-}
-
 Result<int> ClusterStart::claim_addresses() {
     // Claims may be lost with the machine's temporary files; clusters know their addresses.
     std::set<int> recorded;
@@ -158,7 +136,7 @@ Result<void> ClusterStart::decide() {
     if (!is_new_) {
         TRY(present, read_nodes(place_.folder));
     }
-    TRY(quorum_, lay_out_quorum(present));
+    TRY(quorum_, quorum_layout(place_.folder, wanted_, present));
     TRY(record_.block, claim_addresses());
     nodes_ = layout({.block = record_.block, .quorum = quorum_});
 
@@ -178,7 +156,7 @@ Result<void> ClusterStart::decide() {
         names.push_back(node.name);
     }
     facts.has_ca = std::filesystem::exists(place_.folder.ca_certificate());
-    plan_ = plan_start(facts, wanted_, names, options_.grows);
+    plan_ = plan_start(facts, wanted_, names);
     return read_variables();
 }
 

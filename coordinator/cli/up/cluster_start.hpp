@@ -10,17 +10,17 @@
 
 #include "common/base/clock.hpp"
 #include "coordinator/admin/agents.hpp"
-#include "coordinator/cli/up/machine.hpp"
-#include "coordinator/cli/up/option_checks.hpp"
 #include "coordinator/cli/up/options.hpp"
-#include "coordinator/cli/up/preflight.hpp"
 #include "coordinator/cli/up/readiness_wait.hpp"
 #include "coordinator/cli/up/start_plan.hpp"
 #include "coordinator/cli/up/variable_changes.hpp"
 #include "coordinator/cli/up/wanted_cluster.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/platform/local/addresses.hpp"
+#include "coordinator/platform/local/machine.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
+#include "coordinator/platform/local/option_checks.hpp"
+#include "coordinator/platform/local/preflight.hpp"
 #include "coordinator/platform/local/processes.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -133,7 +133,6 @@ class ClusterStart {
         return action_of(node.name) == NodeAction::start;
     }
     std::vector<NodeIdentity> layout(const LayoutInput& input) const;
-    Result<QuorumLayout> lay_out_quorum(const std::vector<NodeIdentity>& present) const;
     std::vector<PlannedNode> planned_nodes() const;
     Result<int> claim_addresses();
     Result<void> read_variables();

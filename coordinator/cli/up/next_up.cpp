@@ -7,9 +7,9 @@
 #include "common/agent_api/at_once.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/output/display_width.hpp"
-#include "coordinator/cli/up/preflight.hpp"
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
+#include "coordinator/platform/local/preflight.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {

@@ -21,8 +21,6 @@ struct UpOptions {
     std::filesystem::path dir;          // empty: the default folder of the name
     std::filesystem::path kafka_home;   // empty: see find_kafka_home()
     std::filesystem::path java_home;    // empty: see find_java()
-    bool grows = false;                 // new nodes join those that run
-    bool only_new_nodes = false;        // report only the nodes that this run starts
     bool archive = true;                // make class-data archives where they are missing
     bool allow_unavailable = false;     // of JVMs without a ballast-init: restart them all the same
     std::chrono::milliseconds timeout = std::chrono::minutes(10);

@@ -129,16 +129,6 @@ void update_lines(Watchers& all) {
     }
 }
 
-std::vector<LiveLine> visible_lines(const Watchers& all) {
-    std::vector<LiveLine> lines;
-    for (std::size_t i = 0; i < all.nodes.size(); ++i) {
-        if (all.nodes[i].started || !all.input.show_only_started) {
-            lines.push_back(all.lines[i]);
-        }
-    }
-    return lines;
-}
-
 }  // namespace
 
 asio::awaitable<WaitResult> wait_until_ready(WaitInput input, std::vector<WaitedNode> nodes) {
@@ -163,7 +153,7 @@ asio::awaitable<WaitResult> wait_until_ready(WaitInput input, std::vector<Waited
             all->input.on_born();
         }
         update_lines(*all);
-        area.show(visible_lines(*all));
+        area.show(all->lines);
         if (all->input.broken_off()) {
             break;
         }

@@ -37,8 +37,7 @@ struct WaitInput {
     SteadyTime begin;  // times are shown since then
     SteadyTime deadline;
     std::function<bool()> broken_off;
-    std::function<void()> on_born;   // once, when a majority of the ZooKeeper servers serves
-    bool show_only_started = false;  // nodes that were already running are awaited without a line
+    std::function<void()> on_born;  // once, when a majority of the ZooKeeper servers serves
 };
 
 // Asks each agent about ten times a second, all at once, and shows a line per node. Leaves the

@@ -11,20 +11,7 @@ bool is_up(const NodeFacts& node) {
     return node.init.state != InitFact::State::none || node.orphan || node.report;
 }
 
-// Nothing but more nodes: those that run need not know.
-bool only_grows(const document::Document& present, const document::Document& wanted) {
-    auto grown = present;
-    grown.kafka.replicas = std::max(present.kafka.replicas, wanted.kafka.replicas);
-    grown.zookeeper.replicas = std::max(present.zookeeper.replicas, wanted.zookeeper.replicas);
-    grown.controllers = std::max(present.controllers.replicas, wanted.controllers.replicas) ==
-                                wanted.controllers.replicas
-                            ? wanted.controllers
-                            : present.controllers;
-    return document::differences(grown, wanted).empty();
-}
-
-void plan_document(const ClusterFacts& facts, const document::Document& wanted, bool grows,
-                   StartPlan& plan) {
+void plan_document(const ClusterFacts& facts, const document::Document& wanted, StartPlan& plan) {
     if (!facts.document) {
         return;
     }
@@ -33,10 +20,6 @@ void plan_document(const ClusterFacts& facts, const document::Document& wanted, 
         return;
     }
     const auto running = std::ranges::find_if(facts.nodes, is_up);
-    if (grows && only_grows(*facts.document, wanted)) {
-        plan.differences = differences;
-        return;
-    }
     if (running != facts.nodes.end()) {
         plan.blockers.push_back(
             fmt::format("the cluster is running with a different configuration ({} is up): use "
@@ -92,7 +75,7 @@ NodePlan plan_node(const std::string& name, const NodeFacts* facts) {
 }  // namespace
 
 StartPlan plan_start(const ClusterFacts& facts, const document::Document& wanted,
-                     const std::vector<std::string>& wanted_nodes, bool grows) {
+                     const std::vector<std::string>& wanted_nodes) {
     StartPlan plan;
     if (facts.record && facts.record->purging) {
         plan.blockers.push_back(
@@ -100,7 +83,7 @@ StartPlan plan_start(const ClusterFacts& facts, const document::Document& wanted
             "run this command again");
         return plan;
     }
-    plan_document(facts, wanted, grows, plan);
+    plan_document(facts, wanted, plan);
     if (!facts.has_ca) {
         plan_missing_ca(facts, plan);
     }

@@ -51,6 +51,6 @@ struct StartPlan {
 
 // `wanted_nodes`: the names that the wanted document asks for, in the order to start them.
 StartPlan plan_start(const ClusterFacts& facts, const document::Document& wanted,
-                     const std::vector<std::string>& wanted_nodes, bool grows = false);
+                     const std::vector<std::string>& wanted_nodes);
 
 }  // namespace ballast::cli

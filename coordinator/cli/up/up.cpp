@@ -58,9 +58,6 @@ class Up {
     Json::Value node_results_{Json::arrayValue};
 
     int fail_with(const Error& error) { return print_error(terminal_, error); }
-    // For what concerns the whole cluster, which `only_new_nodes` leaves out.
-    void announce(std::string_view text);
-    void record(const char* member, Json::Value value);
     void phase(std::string_view subject, std::string_view state, SteadyTime since);
     bool broken_off() { return interrupts_->count() > 0; }
     int leave_early();
@@ -80,22 +77,10 @@ class Up {
     void explain(const NodeWatch& node);
 };
 
-void Up::announce(std::string_view text) {
-    if (!options_.only_new_nodes) {
-        terminal_.write(text);
-    }
-}
-
-void Up::record(const char* member, Json::Value value) {
-    if (!options_.only_new_nodes) {
-        terminal_.result()[member] = std::move(value);
-    }
-}
-
 void Up::phase(std::string_view subject, std::string_view state, SteadyTime since) {
-    announce(progress_line(terminal_, subject, Colour::green, state,
-                           seconds_text(clock_.steady() - since)) +
-             "\n");
+    terminal_.write(progress_line(terminal_, subject, Colour::green, state,
+                                  seconds_text(clock_.steady() - since)) +
+                    "\n");
 }
 
 int Up::leave_early() {
@@ -112,9 +97,9 @@ int Up::decide() {
     const auto counted = [](int count, std::string_view what) {
         return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
     };
-    record("name", start_.name());
-    record("dir", start_.folder().root.string());
-    announce(fmt::format(
+    terminal_.result()["name"] = start_.name();
+    terminal_.result()["dir"] = start_.folder().root.string();
+    terminal_.write(fmt::format(
         "cluster {} in {}: {}{}, Kafka {}{}\n", terminal_.paint(Colour::bold, start_.name()),
         start_.folder().root.string(),
         has_zookeeper(document) ? counted(document.zookeeper.replicas, "ZooKeeper server") + ", "
@@ -147,9 +132,9 @@ int Up::decide() {
         return fail_with(change.error());
     }
     if (!change->differences.empty()) {
-        announce("  changes to the cluster configuration:\n");
+        terminal_.write("  changes to the cluster configuration:\n");
         for (const auto& difference : change->differences) {
-            announce("    " + with_risks(difference) + "\n");
+            terminal_.write("    " + with_risks(difference) + "\n");
         }
     }
     for (const auto& note : start_.plan().notes) {
@@ -270,8 +255,7 @@ WaitResult Up::wait_for(std::vector<WaitedNode> nodes) {
                             if (const auto born = start_.record_birth(); !born) {
                                 print_warning(terminal_, born.error().message);
                             }
-                        },
-                    .show_only_started = options_.only_new_nodes};
+                        }};
     boost::asio::co_spawn(start_.io(), wait_until_ready(std::move(input), std::move(nodes)),
                           [&](const std::exception_ptr& thrown, WaitResult finished) {
                               if (thrown) {
@@ -285,7 +269,7 @@ WaitResult Up::wait_for(std::vector<WaitedNode> nodes) {
         for (const auto& node : result.nodes) {
             node_results_.append(to_result(node));
         }
-        record("nodes", node_results_);
+        terminal_.result()["nodes"] = node_results_;
     }
     return result;
 }
@@ -390,26 +374,28 @@ void Up::hear_coordinator() {
     const auto verdict =
         await_verdict(*coordinator, clock_, since + kFirstVerdict, [this] { return broken_off(); });
     const bool is_well = verdict == "OK";
-    record("health", verdict);
-    announce(progress_line(terminal_, "health", is_well ? Colour::green : Colour::yellow, verdict,
-                           is_well ? seconds_text(clock_.steady() - since)
-                                   : fmt::format("run `ballast health{}` for details",
-                                                 name_option(start_.name()))) +
-             "\n");
+    terminal_.result()["health"] = verdict;
+    terminal_.write(progress_line(terminal_, "health", is_well ? Colour::green : Colour::yellow,
+                                  verdict,
+                                  is_well ? seconds_text(clock_.steady() - since)
+                                          : fmt::format("run `ballast health{}` for details",
+                                                        name_option(start_.name()))) +
+                    "\n");
 }
 
 int Up::finish(const WaitResult& result) {
     const auto took = seconds_text(clock_.steady() - begin_);
     if (result.verdict == Verdict::ready) {
         (void)keep_cluster_id(start_.folder());  // a purge finds it later, too
-        record("bootstrap", bootstrap_of(start_.nodes()));
-        record("external_bootstrap", outside_bootstrap(start_.nodes(), start_.document()));
-        record("health", "UNKNOWN");
+        terminal_.result()["bootstrap"] = bootstrap_of(start_.nodes());
+        terminal_.result()["external_bootstrap"] =
+            outside_bootstrap(start_.nodes(), start_.document());
+        terminal_.result()["health"] = "UNKNOWN";
         if (has_coordinator_) {
             hear_coordinator();
         }
-        announce(fmt::format("{} in {}\n", terminal_.paint(Colour::green, "ready"), took));
-        announce(next_steps_after_up(start_.name(), start_.nodes(), start_.document()));
+        terminal_.write(fmt::format("{} in {}\n", terminal_.paint(Colour::green, "ready"), took));
+        terminal_.write(next_steps_after_up(start_.name(), start_.nodes(), start_.document()));
         return kExitDone;
     }
     for (const auto& node : result.nodes) {
@@ -463,7 +449,7 @@ int Up::run() {
         const bool has_stopped = std::ranges::any_of(start_.plan().nodes, [](const NodePlan& node) {
             return node.action == NodeAction::leave_stopped;
         });
-        announce(
+        terminal_.write(
             has_stopped
                 ? "  nothing to start: `up` does not start nodes that were stopped on request\n"
                 : "  all nodes are already running\n");

@@ -112,15 +112,12 @@ Result<WantedDocument> apply_flags(const UpOptions& options, const std::string& 
     apply(document.zookeeper.replicas, options.zookeepers, "--zookeepers", "zookeeper.replicas");
     apply(document.controllers.replicas, options.controllers, "--controllers",
           "controllers.replicas");
-    if (is_migrating(document) && !is_migrating(base) && !options.grows) {
+    if (is_migrating(document) && !is_migrating(base)) {
         return fail(ErrorKind::invalid,
                     "--controllers applies only to KRaft clusters (for example with --kafka 4); to "
                     "migrate a ZooKeeper cluster, run `ballast migrate kraft`");
     }
     document.name = name;
-    if (is_migrating(document) && !is_migrating(base)) {
-        document.controllers.migration = document::kPrepared.name;
-    }
     if (options.listen) {
         TRY_VOID(add_outside_listener(*options.listen, document));
     }

@@ -14,7 +14,9 @@
 #include "common/base/files.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
+#include "common/kafka/uuid.hpp"
 #include "coordinator/platform/local/addresses.hpp"
+#include "coordinator/state/cluster_id.hpp"
 
 namespace ballast {
 namespace {
@@ -37,6 +39,28 @@ std::string node_name(Role role, int id) {
 int first_controllers(int brokers) {
     constexpr int kControllers = 3;
     return brokers < kControllers ? 1 : kControllers;
+}
+
+// As it was begun; more brokers are no more controllers.
+Result<QuorumLayout> quorum_layout(const ClusterFolder& folder, const document::Document& wanted,
+                                   const std::vector<NodeIdentity>& present) {
+    if (document::has_zookeeper(wanted) && wanted.controllers.replicas == 0) {
+        return QuorumLayout{};
+    }
+    QuorumLayout layout{.controllers = first_controllers(wanted.kafka.replicas)};
+    for (const auto& node : present) {
+        if (node.quorum.is_used()) {
+            layout.cluster_id = node.quorum.cluster_id;
+            layout.controllers = static_cast<int>(node.quorum.controllers.size());
+        }
+        layout.are_born = layout.are_born || (node.role == Role::controller && !node.birth);
+    }
+    if (layout.cluster_id.empty() && document::has_zookeeper(wanted)) {
+        TRY(layout.cluster_id, keep_cluster_id(folder));  // controllers take ZooKeeper's
+    } else if (layout.cluster_id.empty()) {
+        layout.cluster_id = kafka::Uuid::random().text();
+    }
+    return layout;
 }
 
 std::vector<NodeIdentity> lay_out_nodes(const document::Document& document,

@@ -8,6 +8,7 @@
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "common/document/document.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast {
 
@@ -20,6 +21,9 @@ struct QuorumLayout {
 };
 // Of a cluster that begins: three bear the loss of one, two do not.
 int first_controllers(int brokers);
+// The quorum that the present nodes know, or a new one. Errors: as keep_cluster_id().
+Result<QuorumLayout> quorum_layout(const ClusterFolder& folder, const document::Document& wanted,
+                                   const std::vector<NodeIdentity>& present);
 
 struct LayoutInput {
     int block = 0;

@@ -79,7 +79,8 @@ class Reassignments : public ::testing::Test {
     static pid_t coordinator() {
         const auto init =
             parse_json(read_file(cluster_->folder() / "coordinator/run/init.json").value());
-        const auto child = run_command({"pgrep", "-P", init.value()["pid"].asString()});
+        const auto child =
+            run_command({"pgrep", "-P", init.value()["pid"].asString(), "ballast-coord"});
         return static_cast<pid_t>(parse_integer(trim(child.out)).value_or(0));
     }
     static std::string post_operation(const std::string& body) {

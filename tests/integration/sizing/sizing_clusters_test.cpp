@@ -15,6 +15,7 @@ namespace ballast::test {
 namespace {
 
 using ::testing::AllOf;
+using ::testing::ContainsRegex;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
@@ -99,13 +100,11 @@ void sizing_change_min_isr(const SizingCluster& cluster) {
 
 void sizing_interrupt_scale(const SizingCluster& cluster) {
     const auto scale = start_command(cluster.command_line("scale", {"kafka", "3"}));
-    // The coordinator is restarted for the new nodes once they are started.
     ASSERT_TRUE(
         eventually([&] { return cluster.ballast("top").out.contains("kafka-2"); }, Seconds{200}));
     send_signal(scale, SIGINT);
     EXPECT_EQ(wait_command(scale, Seconds{200}), 1);
-    EXPECT_THAT(cluster.ballast("top").out, HasSubstr("kafka-2")) << "the coordinator answers";
-    EXPECT_FALSE(cluster.all_ready());
+    EXPECT_THAT(cluster.run("operations", {"list"}), ContainsRegex("scale-[0-9]+ +RUNNING"));
 }
 
 // A frozen ballast-init delays the stop of kafka-2, so that a topic can be created after the
@@ -142,7 +141,8 @@ TEST(SizingKRaft, OwnsMinIsrAndScalesOutAndIn) {
     ASSERT_TRUE(cluster.create_topic("old", {"--partitions", "1"}));
     ASSERT_NO_FATAL_FAILURE(sizing_interrupt_scale(cluster));
     EXPECT_THAT(cluster.run("scale", {"kafka", "3", "--wait"}),
-                AllOf(HasSubstr("ballast roll --node kafka-0"), HasSubstr("block writes to old")));
+                AllOf(HasSubstr("continuing scale-"), HasSubstr("ballast roll --node kafka-0"),
+                      HasSubstr("block writes to old")));
     EXPECT_TRUE(cluster.all_ready());
     EXPECT_EQ(cluster.min_isr("kafka-2"), "1");
     ASSERT_TRUE(cluster.create_topic("new", {"--partitions", "1"}));
@@ -203,8 +203,8 @@ TEST(SizingZooKeeper, ScaleToTheSameNumberLeavesAnEmptyBrokerEmpty) {
     ASSERT_TRUE(cluster.start(1));
     ASSERT_TRUE(cluster.create_topic("old", {"--partitions", "4"}));
     cluster.run("scale", {"kafka", "2", "--no-rebalance"});
-    EXPECT_THAT(cluster.run("scale", {"kafka", "2"}), Not(HasSubstr("resuming")));
-    EXPECT_THAT(cluster.run("operations", {"list", "-o", "json"}), Not(HasSubstr("rebalance")));
+    EXPECT_THAT(cluster.run("scale", {"kafka", "2"}), HasSubstr("already has 2 brokers"));
+    EXPECT_THAT(cluster.run("operations", {"list", "-o", "json"}), Not(HasSubstr("rebalance-")));
 }
 
 }  // namespace

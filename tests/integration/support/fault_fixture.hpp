@@ -35,7 +35,9 @@ class FaultFixture : public ::testing::Test {
     static const TestCluster& cluster() { return owner()->cluster(); }
     static pid_t coordinator() {
         const auto init = read_json(cluster().folder() / "coordinator/run/init.json");
-        return std::atoi(run_command({"pgrep", "-P", init["pid"].asString()}).out.c_str());
+        // Its init also adopts the nodes that a killed coordinator had started.
+        return std::atoi(
+            run_command({"pgrep", "-P", init["pid"].asString(), "ballast-coord"}).out.c_str());
     }
 
   private:

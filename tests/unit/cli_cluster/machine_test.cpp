@@ -1,4 +1,4 @@
-#include "coordinator/cli/up/machine.hpp"
+#include "coordinator/platform/local/machine.hpp"
 
 #include <arpa/inet.h>
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-#include "coordinator/cli/up/option_checks.hpp"
+#include "coordinator/platform/local/option_checks.hpp"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>

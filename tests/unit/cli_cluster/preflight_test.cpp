@@ -1,4 +1,4 @@
-#include "coordinator/cli/up/preflight.hpp"
+#include "coordinator/platform/local/preflight.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

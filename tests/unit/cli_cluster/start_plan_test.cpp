@@ -43,15 +43,12 @@ std::vector<NodeAction> actions(const StartPlan& plan) {
     return result;
 }
 
-TEST(StartPlan, OnlyMoreNodesMayComeToThoseThatRun) {
+TEST(StartPlan, AddsNoNodesToARunningCluster) {
     const auto facts = facts_of({running("zookeeper-1"), running("kafka-0")});
     auto wanted = small_document();
     wanted.zookeeper.replicas = 3;
     const std::vector<std::string> names{"zookeeper-1", "zookeeper-2", "zookeeper-3", "kafka-0"};
-    EXPECT_THAT(plan_start(facts, wanted, names, true).blockers, IsEmpty());
-    EXPECT_THAT(plan_start(facts, wanted, names, false).blockers, Contains(HasSubstr("apply")));
-    wanted.kafka.config["num.io.threads"] = "4";
-    EXPECT_THAT(plan_start(facts, wanted, names, true).blockers, Contains(HasSubstr("apply")));
+    EXPECT_THAT(plan_start(facts, wanted, names).blockers, Contains(HasSubstr("apply")));
 }
 
 TEST(StartPlan, NeverReplacesTheCaSilently) {

@@ -94,6 +94,27 @@ TEST_F(Keeper, PutsAViewTogether) {
     EXPECT_EQ(view.zookeeper[2].mode, "follower");
 }
 
+TEST_F(Keeper, TakesOtherNodesWithoutForgettingThoseThatStay) {
+    start(3, 3);
+    ASSERT_TRUE(eventually(whole));
+    auto* const staying = keeper_->agent("kafka-0");
+    auto* const leaving = keeper_->agent("kafka-1");
+    std::vector<WatchedNode> nodes;
+    for (const int id : {0, 2, 3}) {
+        nodes.push_back(watched(Role::kafka, id));
+    }
+    nodes.push_back(watched(Role::zookeeper, 1));
+    kafka_.racks[3] = "a";
+    keeper_->set_nodes(std::move(nodes));
+    ASSERT_TRUE(eventually([](const ClusterView& view) { return view.nodes.size() == 4; }));
+    EXPECT_TRUE(keeper_->view().nodes[0].heard);
+    ASSERT_TRUE(eventually(whole));
+    EXPECT_EQ(keeper_->view().nodes[2].name, "kafka-3");
+    EXPECT_EQ(keeper_->view().zookeeper.size(), 1U);
+    EXPECT_EQ(keeper_->agent("kafka-0"), staying);
+    EXPECT_EQ(keeper_->agent("kafka-1"), leaving) << "a call to it may still be in progress";
+}
+
 TEST_F(Keeper, KeepsItFresh) {
     start(3, 1);
     ASSERT_TRUE(eventually(whole));

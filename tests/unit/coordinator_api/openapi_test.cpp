@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "common/base/text.hpp"
 #include "coordinator/web/assets.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 #include "tests/unit/coordinator_api/schema.hpp"
@@ -44,7 +45,7 @@ TEST_F(OpenApi, HasEachRouteOfTheApiAndNoOther) {
     std::set<std::string> documented;
     for (const auto& path : document["paths"].getMemberNames()) {
         for (const auto& method : document["paths"][path].getMemberNames()) {
-            documented.insert((method == "get" ? "GET " : "POST ") + path);
+            documented.insert(to_upper(method) + " " + path);
         }
     }
     // For a browser, not for programs.
@@ -150,7 +151,7 @@ TEST_F(OpenApi, ABodyThatIsNoObjectIsRefused) {
 
 TEST_F(OpenApi, HasEachKindOfOperation) {
     const auto& kinds = document["components"]["schemas"]["OperationKind"]["enum"];
-    for (int kind = 0; kind <= static_cast<int>(OperationKind::disks); ++kind) {
+    for (int kind = 0; kind <= static_cast<int>(OperationKind::rotate_ca); ++kind) {
         const Json::Value name(std::string(to_string(static_cast<OperationKind>(kind))));
         EXPECT_NE(std::find(kinds.begin(), kinds.end(), name), kinds.end()) << name;
     }
@@ -373,11 +374,11 @@ TEST_F(OpenApi, EachDocumentedParameterIsCheckedAndNoOtherTaken) {
         for (const auto& parameter : documented) {
             const auto type = parameter["schema"]["type"].asString();
             if (type == "boolean" || type == "integer") {
-                const auto refused = api.get(path, {{parameter["name"].asString(), "x"}});
+                const auto refused = api.get_as_operator(path, {{parameter["name"].asString(), "x"}});
                 EXPECT_EQ(refused.status, 400) << path;
             }
             if (parameter["required"].asBool()) {
-                EXPECT_EQ(api.get(path).status, 400) << path;
+                EXPECT_EQ(api.get_as_operator(path).status, 400) << path;
             }
         }
     }

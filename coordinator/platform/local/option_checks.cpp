@@ -1,4 +1,4 @@
-#include "coordinator/cli/up/option_checks.hpp"
+#include "coordinator/platform/local/option_checks.hpp"
 
 #include <fmt/format.h>
 
@@ -12,7 +12,7 @@
 #include "common/jvm_options/blind_options.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 constexpr const char* kJmxPort = "JMX_PORT";
@@ -180,4 +180,4 @@ std::vector<Finding> judge_open_and_blind(const std::vector<NodeOptions>& nodes)
     return findings;
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

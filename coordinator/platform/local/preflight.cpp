@@ -1,4 +1,4 @@
-#include "coordinator/cli/up/preflight.hpp"
+#include "coordinator/platform/local/preflight.hpp"
 
 #include <fmt/format.h>
 
@@ -12,7 +12,7 @@
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/platform/local/path_rules.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 constexpr std::int64_t kMebibyte = 1LL << 20;
@@ -227,4 +227,4 @@ std::vector<ListenPort> ports_of(const NodeIdentity& node) {
     return all;
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

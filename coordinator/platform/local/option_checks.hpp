@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "common/jvm_options/option_ports.hpp"
-#include "coordinator/cli/up/preflight.hpp"
+#include "coordinator/platform/local/preflight.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 struct NodeOptions {
     std::string node;
@@ -29,4 +29,4 @@ std::vector<Finding> judge_option_ports(const std::vector<NodeOptions>& nodes,
 // Options that hide from Ballast what it looks at, and JMX_PORT, which lets everybody in.
 std::vector<Finding> judge_open_and_blind(const std::vector<NodeOptions>& nodes);
 
-}  // namespace ballast::cli
+}  // namespace ballast

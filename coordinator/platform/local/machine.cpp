@@ -1,4 +1,4 @@
-#include "coordinator/cli/up/machine.hpp"
+#include "coordinator/platform/local/machine.hpp"
 
 #include <arpa/inet.h>
 #include <fmt/format.h>
@@ -16,7 +16,7 @@
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 // The number after `key` in a file of "key 123 kB" or "key 123" lines.
@@ -233,4 +233,4 @@ std::vector<SegmentCount> count_segments(const std::vector<PlannedNode>& nodes) 
     return counts;
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/cli/up/preflight.hpp"
+#include "coordinator/platform/local/preflight.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 struct PlannedNode {
     std::string name;
@@ -40,4 +40,4 @@ std::string bind_error(const std::string& address, std::uint16_t port);
 // "java (process 12)" for the listener on this address and port, as far as /proc lets us see.
 std::string port_holder(const std::string& address, std::uint16_t port);
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -17,7 +17,7 @@
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/platform/local/log_directory.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 // A folder that nodes will write to.
 struct DiskFact {
@@ -90,4 +90,4 @@ std::vector<Finding> judge_coordinator(const std::vector<BusyPort>& busy);
 // Of a node's JVM and agent.
 std::vector<ListenPort> ports_of(const NodeIdentity& node);
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,0 +1,42 @@
+// Hosts that have not joined the coordinator add and remove nodes by installing bundles.
+#pragma once
+
+#include <json/value.h>
+
+#include <filesystem>
+
+#include "common/base/result.hpp"
+#include "coordinator/cli/frame/argument_reader.hpp"
+#include "coordinator/cli/frame/command_table.hpp"
+#include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+
+namespace ballast::cli {
+
+// Where new nodes go.
+struct Placement {
+    std::filesystem::path hosts;     // hosts.yaml for bundles; empty: as it is
+    std::filesystem::path archives;  // the directory for bundles; empty: the current one
+    std::vector<std::string> on;     // NODE=HOST, for hosts that have joined
+};
+OptionSpec on_host_option();
+Placement read_placement(const Reader& read);
+
+// Adds `on` to a request. Errors: invalid, not_found (the hosts file).
+Result<void> put_placement(const Placement& placement, Json::Value& request);
+
+// Errors: refused, if the plan's cluster would ignore an option of the placement.
+Result<void> check_placement(const Placement& placement, const Json::Value& plan);
+bool needs_bundles(const Json::Value& plan);
+
+// Writes and lists the bundles for the members of a plan's goal, or for the present members if
+// the goal is null. Errors: as prepare_machines().
+Result<void> write_bundles(const Json::Value& goal, const Placement& placement,
+                           const ClusterFolder& folder, Terminal& terminal);
+// Both do nothing unless the plan needs bundles and adds, or removes, nodes.
+Result<void> write_bundles_to_add(const Json::Value& plan, const Placement& placement,
+                                  const ClusterFolder& folder, Terminal& terminal);
+Result<void> write_bundles_to_remove(const Json::Value& plan, const Placement& placement,
+                                     const ClusterFolder& folder, Terminal& terminal);
+
+}  // namespace ballast::cli

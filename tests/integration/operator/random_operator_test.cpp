@@ -1,0 +1,192 @@
+// Seeded sequences of commands, killed terminals and killed processes on real JVMs. The seeds run
+// one after the other on the same cluster; BALLAST_SEEDS="3 7" chooses them.
+#include <gmock/gmock.h>
+#include <signal.h>
+
+#include <random>
+
+#include "common/base/text.hpp"
+#include "tests/integration/operator/operator_fixture.hpp"
+
+namespace ballast::test {
+namespace {
+
+using ::testing::HasSubstr;
+using ::testing::Not;
+using Words = std::vector<std::string>;
+
+constexpr int kCommandsPerSeed = 8;
+
+class RandomOperator : public OperatorFixture<RandomOperator> {
+  protected:
+    static void SetUpTestSuite() { start_with("random"); }
+
+    int pick(int count) { return static_cast<int>(random_() % static_cast<unsigned>(count)); }
+
+    // Any command may be refused. None may crash or hang.
+    static Outcome attempt(const Words& words) {
+        auto outcome = cluster().ballast(words.front(), {words.begin() + 1, words.end()});
+        fmt::print("  {} -> {} {}\n", join(words, " "), outcome.exit_code,
+                   outcome.err.substr(0, outcome.err.find('\n')));
+        EXPECT_FALSE(outcome.timed_out);
+        EXPECT_LE(outcome.exit_code, 5) << outcome.err;
+        return outcome;
+    }
+
+    // The terminal is killed once the operation has made a random amount of progress.
+    void start_and_kill(const Words& words) {
+        const auto before = operation()["id"];
+        const auto entries = static_cast<Json::ArrayIndex>(1 + pick(6));
+        const auto terminal =
+            start_command(cluster().command_line(words.front(), {words.begin() + 1, words.end()}));
+        int code = -1;
+        eventually(
+            [&] {
+                const auto latest = operation();
+                code = wait_command(terminal, Seconds{0});
+                return code != -1 ||
+                       (latest["id"] != before && latest["history"].size() >= entries);
+            },
+            Seconds{20});
+        if (code == -1) {
+            send_signal(terminal, SIGKILL);
+            wait_command(terminal, Seconds{10});
+        }
+        fmt::print("  {} -> {}\n", join(words, " "), code == -1 ? "killed" : std::to_string(code));
+        EXPECT_LE(code, 5);
+    }
+
+    Words next_change() {
+        switch (pick(8)) {
+            case 0:
+                return {"apply", "--set",
+                        fmt::format("kafka.config.num.io.threads={}", 8 + pick(4)), "--wait"};
+            case 1:
+                return {"apply", "--set",
+                        fmt::format("kafka.config.queued.max.requests={}", 500 + pick(4)),
+                        "--wait"};
+            case 2:
+                return {"scale", uses_zookeeper() ? "zookeeper" : "controllers",
+                        pick(2) == 0 ? "1" : "3"};
+            case 3:
+                return {"rebalance", "--leave", "kafka-3", "--wait"};
+            case 4:
+                return {"rebalance", "--wait"};
+            case 5:
+                return {"certificates", "rotate", "--wait"};
+            default:
+                return {"scale", "kafka", brokers() == 3 ? "4" : "3", "--wait"};
+        }
+    }
+
+    void disturb() {
+        switch (pick(9)) {
+            case 0:
+            case 1:
+                attempt({"operations", "cancel"});
+                break;
+            case 2:
+                attempt({"operations", "pause"});
+                break;
+            case 3:
+                attempt({"operations", "resume"});
+                break;
+            case 4:
+                attempt({"operations", "rollback", operation()["id"].asString(), "--yes"});
+                break;
+            case 5:
+                attempt({"down"});
+                attempt({"up"});
+                break;
+            case 6:
+                fmt::print("  a broker is killed\n");
+                send_signal(cluster().node(fmt::format("kafka-{}", pick(3)))["pid"].asInt(),
+                            SIGKILL);
+                break;
+            default:
+                fmt::print("  the coordinator is killed\n");
+                send_signal(coordinator(), SIGKILL);
+                EXPECT_TRUE(eventually([] { return cluster().ballast("top").exit_code == 0; }));
+        }
+    }
+
+    static long brokers() {
+        const auto nodes = cluster().status()["nodes"];
+        return std::ranges::count_if(
+            nodes, [](const Json::Value& node) { return node["role"] == "kafka"; });
+    }
+
+    // What an operator does afterwards: resume what waits, and finish what was cancelled halfway.
+    static void let_operations_end() {
+        EXPECT_TRUE(eventually(
+            [] {
+                const auto list = cluster().ballast("operations", {"list", "-o", "json"});
+                const auto all = parse_json(list.out).value_or(Json::Value())["operations"];
+                for (const auto& one : all) {
+                    if (one["state"] == "PAUSED" || one["state"] == "HALTED") {
+                        attempt({"operations", "resume", one["id"].asString()});
+                        return false;
+                    }
+                }
+                return list.exit_code == 0 && std::ranges::all_of(all, has_ended);
+            },
+            Seconds{400}))
+            << cluster().ballast("operations", {"explain"}).out;
+    }
+
+    static void finish_cancelled_changes() {
+        const auto nodes = cluster().status()["nodes"];
+        const auto voters = nodes.size() - static_cast<std::size_t>(brokers());
+        EXPECT_TRUE(eventually([&] {
+            return attempt({"scale", uses_zookeeper() ? "zookeeper" : "controllers",
+                            std::to_string(voters)})
+                       .exit_code == 0;
+        }));
+        if (cluster().ballast("health").out.contains("NODE_CONFIG_DIFFERS")) {
+            const auto file = cluster().folder() / "cluster.yaml";
+            EXPECT_TRUE(eventually(
+                [&] { return attempt({"apply", file, "--wait", "--yes"}).exit_code == 0; },
+                Seconds{120}));
+        }
+    }
+
+    static void expect_settled() {
+        expect_healthy();
+        EXPECT_TRUE(cluster().all_ready());
+        const auto diff = cluster().ballast("diff", {cluster().folder() / "cluster.yaml"});
+        EXPECT_EQ(diff.exit_code, 0) << diff.out << diff.err;
+        EXPECT_TRUE(eventually([] { return cluster().ballast("drift").exit_code == 0; }));
+        EXPECT_THAT(cluster().ballast("export").out, Not(HasSubstr("throttled")));
+    }
+
+    std::mt19937 random_;  // NOLINT(cert-msc32-c,cert-msc51-cpp): each seed sets it
+};
+
+TEST_F(RandomOperator, LeavesASettledClusterAndLosesNoRecord) {
+    const char* const chosen = std::getenv("BALLAST_SEEDS");
+    for (const auto seed : split(chosen == nullptr ? "1 2 3 4 5 6 7 8 9 10" : chosen, ' ')) {
+        SCOPED_TRACE(fmt::format("seed {}", seed));
+        fmt::print("seed {}\n", seed);
+        random_.seed(static_cast<unsigned>(parse_integer(seed).value_or(0)));
+        const auto clients = start_judge(40);
+        ASSERT_TRUE(clients);
+        clients->disturb();
+        for (int command = 0; command < kCommandsPerSeed; command += 2) {
+            start_and_kill(next_change());
+            disturb();
+            std::fflush(stdout);
+        }
+        let_operations_end();
+        finish_cancelled_changes();
+        expect_settled();
+        const auto report = clients->finish();
+        ASSERT_TRUE(report) << report.error().message;
+        EXPECT_GT(report->acknowledged, 0U);
+        EXPECT_EQ(report->lost, 0U);
+        EXPECT_TRUE(report->unread.empty());
+        ASSERT_FALSE(HasFailure()) << cluster().ballast("events").out;
+    }
+}
+
+}  // namespace
+}  // namespace ballast::test

@@ -1,0 +1,224 @@
+#include <gmock/gmock.h>
+#include <json/json.h>
+
+#include "common/base/json.hpp"
+#include "common/document/members.hpp"
+#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/reconcile/member_goals.hpp"
+#include "coordinator/reconcile/member_stages.hpp"
+#include "coordinator/reconcile/reconcile.hpp"
+#include "tests/unit/plan/clusters.hpp"
+
+namespace ballast::coordinator::test {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using namespace std::chrono_literals;
+
+const std::vector<TopicOf> kOrders{{"orders", 1, {{{0, 1}, {0, 1}}}}};
+
+// Four brokers and one ZooKeeper server, of which kafka-2 and kafka-3 hold no replica.
+class ScaleStages : public ::testing::Test {
+  protected:
+    ScaleStages() {
+        document.kafka.replicas = 4;
+        document.zookeeper.replicas = 1;
+        for (const auto& one : view.nodes) {
+            instances.present.insert(one.name);
+            instances.running.insert(one.name);
+        }
+    }
+
+    Result<Goal> goal_for(int replicas, std::vector<std::string> named = {}) const {
+        return scale_goal({.replicas = replicas, .leaving = std::move(named)}, document, view,
+                          instances);
+    }
+
+    std::expected<OperationBook::Begun, Refusal> begin_scale(int replicas) {
+        OperationRequest request;
+        request.work.kind = OperationKind::scale;
+        request.staged = plan_stages(OperationKind::scale, goal_for(replicas).value());
+        auto begun = book.begin(request, view, {});
+        if (begun) {
+            id = begun->operation->id;
+        }
+        return begun;
+    }
+
+    const Operation& operation() const { return *book.find(id); }
+
+    // The operation goes through its journal format before each step.
+    std::optional<Action> step() {
+        view.now += 1s;
+        view.kafka.taken = view.now;
+        for (auto& one : view.nodes) {
+            one.heard = view.now;
+        }
+        auto& stored = *book.find_to_change(id);
+        const auto reread = read_operation(to_json(to_json_value(stored)));
+        EXPECT_EQ(reread.value(), stored);
+        return reconcile(stored, memory, {view, document, instances, book, view.now, {}});
+    }
+
+    Result<ActionReport> carry_out(const Action& action) {
+        if (action.name == kStartChild) {
+            return fail(ErrorKind::refused, "no replica has to move", "NOTHING_TO_DO");
+        }
+        if (action.name == kSetMembers) {
+            document = with_goal(document, operation().staged->goal);
+            std::erase_if(view.nodes, [&](const NodeView& one) {
+                return !has_node(document, one.role, one.id);
+            });
+        }
+        for (const auto& name : action.nodes) {
+            if (action.name == kStopNodes) {
+                instances.running.erase(name);
+                take_down(view, name);
+            } else if (action.name == kEnsureNodes) {
+                instances.running.insert(name);
+            }
+        }
+        return ActionReport{};
+    }
+
+    // Returns the actions until the operation stops acting or enters that stage.
+    std::vector<std::string_view> run_until(std::string_view stage = {}) {
+        std::vector<std::string_view> actions;
+        for (int steps = 0; steps < 2000 && acts(operation().state); ++steps) {
+            if (operation().staged->current()->name == stage) {
+                break;
+            }
+            if (const auto action = step()) {
+                actions.push_back(action->name);
+                note_outcome(memory, *action, carry_out(*action), view.now);
+            }
+        }
+        return actions;
+    }
+
+    void start_child() {
+        auto action = step();
+        ASSERT_TRUE(action && action->child);
+        action->child->work.kind = OperationKind::settings;  // any kind without stages will do
+        action->child->work.options.nodes = {"kafka-0"};
+        ASSERT_TRUE(book.begin(*action->child, view, {}));
+    }
+
+    ClusterView view = cluster_of(4, 1, kOrders);
+    document::Document document;
+    Instances instances;
+    OperationBook book;
+    StageMemory memory;
+    std::string id;
+};
+
+TEST_F(ScaleStages, ADecommissionDrainsAndStopsBeforeItChangesTheMembers) {
+    ASSERT_TRUE(begin_scale(3));
+    EXPECT_THAT(run_until(), ElementsAre(kStartChild, kFindHeldReplicas, kStopNodes, kSetMembers,
+                                         kRemoveNodes, kOfferConfiguration));
+    EXPECT_EQ(operation().state, OperationState::done);
+    EXPECT_EQ(document.kafka.replicas, 3);
+}
+
+TEST_F(ScaleStages, AReplicaThatArrivesAfterTheStopSendsTheBrokerBackToDraining) {
+    ASSERT_TRUE(begin_scale(3));
+    run_until("remove");
+    view.kafka.partitions = cluster_of(4, 1, {{"late", 1, {{{3}, {}}}}}).kafka.partitions;
+    EXPECT_FALSE(step());
+    EXPECT_EQ(operation().staged->current()->name, "drain");
+    EXPECT_EQ(step().value().name, kEnsureNodes);
+
+    run_until();
+    EXPECT_EQ(operation().state, OperationState::cancelled);
+    EXPECT_EQ(operation().code, "TOO_MANY_ATTEMPTS");
+    EXPECT_EQ(document.kafka.replicas, 4);
+    EXPECT_TRUE(instances.running.contains("kafka-3"));
+}
+
+TEST_F(ScaleStages, ABrokerThatWasStartedMeanwhileIsStoppedAgainBeforeItsRemoval) {
+    ASSERT_TRUE(begin_scale(3));
+    run_until("remove");
+    instances.running.insert("kafka-3");
+    memory = {};
+    EXPECT_EQ(run_until().front(), kStopNodes);
+    EXPECT_EQ(operation().state, OperationState::done);
+}
+
+TEST_F(ScaleStages, CancellingAPausedDecommissionStartsItsBrokersAgain) {
+    ASSERT_TRUE(begin_scale(3));
+    run_until("verify");
+    ASSERT_TRUE(book.steer(id, OperationEvent::pause, "alice", {}));
+    run_until();
+    ASSERT_EQ(operation().state, OperationState::paused);
+    ASSERT_TRUE(book.steer(id, OperationEvent::cancel, "alice", {}));
+    EXPECT_THAT(run_until(), ElementsAre(kEnsureNodes));
+    EXPECT_EQ(operation().state, OperationState::cancelled);
+    EXPECT_THAT(operation().message, HasSubstr("by alice; no node was removed"));
+}
+
+TEST_F(ScaleStages, ANewBrokerThatNeverServesHaltsTheOperation) {
+    ASSERT_TRUE(begin_scale(5));
+    EXPECT_THAT(run_until(), ElementsAre(kSetMembers, kEnsureNodes));
+    EXPECT_EQ(operation().state, OperationState::halted);
+    EXPECT_THAT(operation().message, HasSubstr("do not serve yet: kafka-4"));
+}
+
+TEST_F(ScaleStages, WithHostBundlesItWaitsWithoutADeadlineAndChangesNothing) {
+    instances = {.control = NodeControl::bundles};
+    ASSERT_TRUE(begin_scale(5));
+    EXPECT_THAT(run_until(), ElementsAre());
+    EXPECT_EQ(operation().state, OperationState::running);
+    EXPECT_EQ(operation().staged->current()->code, "BUNDLES_NOT_INSTALLED");
+}
+
+TEST_F(ScaleStages, AnOperationAndItsChildAreSteeredTogether) {
+    ASSERT_TRUE(begin_scale(3));
+    ASSERT_NO_FATAL_FAILURE(start_child());
+    auto& child = *book.worker();
+    apply(child, OperationEvent::lost, {}, "kafka-0 did not come back");
+    EXPECT_FALSE(step());
+    EXPECT_EQ(operation().state, OperationState::halted);
+    EXPECT_EQ(operation().message, "kafka-0 did not come back");
+
+    ASSERT_TRUE(book.steer(id, OperationEvent::resume, "alice", {}));
+    EXPECT_EQ(child.state, OperationState::running);
+    ASSERT_TRUE(book.steer(child.id, OperationEvent::cancel, "alice", {}));
+    EXPECT_EQ(operation().state, OperationState::cancelling);
+    apply(child, OperationEvent::complete, {}, {});
+    EXPECT_THAT(run_until(), ElementsAre());
+    EXPECT_EQ(operation().state, OperationState::cancelled);
+}
+
+TEST_F(ScaleStages, NoOtherOperationStartsBetweenTwoStagesEvenWithSupersede) {
+    ASSERT_TRUE(begin_scale(3));
+    OperationRequest roll;
+    roll.supersede = true;
+    const auto refused = book.begin(roll, view, {});
+    ASSERT_FALSE(refused);
+    EXPECT_EQ(refused.error().operation, id);
+    EXPECT_FALSE(begin_scale(5));
+}
+
+TEST_F(ScaleStages, OnlyAScaleOutStartsBesideARebalance) {
+    book = OperationBook({{.number = 1, .id = "rebalance-1", .work = {OperationKind::rebalance}}});
+    EXPECT_FALSE(begin_scale(3));
+    EXPECT_TRUE(begin_scale(5));
+}
+
+TEST_F(ScaleStages, RefusesGoalsThatCannotBeReached) {
+    EXPECT_EQ(goal_for(4).error().code, "NOTHING_TO_DO");
+    EXPECT_THAT(goal_for(4).error().message, HasSubstr("no replicas on kafka-2, kafka-3"));
+    EXPECT_THAT(goal_for(3, {"kafka-9"}).error().message, HasSubstr("no broker kafka-9"));
+    EXPECT_THAT(goal_for(3, {"kafka-0", "kafka-1"}).error().message, HasSubstr("too many"));
+    EXPECT_THAT(goal_for(3, {"kafka-1"})->leaving, ElementsAre("kafka-1"));
+
+    view = quorum_of(4, 3, kOrders);
+    document.zookeeper.replicas = 0;
+    EXPECT_THAT(goal_for(2).error().message, HasSubstr("one of the 3 KRaft controllers"));
+    view.kafka.quorum = {};
+    EXPECT_EQ(goal_for(3).error().code, "NOT_KNOWN");
+}
+
+}  // namespace
+}  // namespace ballast::coordinator::test
