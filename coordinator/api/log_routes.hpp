@@ -1,4 +1,4 @@
-// The logs of the nodes and the events of the cluster, read through the coordinator.
+// The logs and events of a node, streamed from its agent through the coordinator.
 #pragma once
 
 #include <vector>

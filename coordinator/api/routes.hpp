@@ -4,11 +4,13 @@
 #include <boost/asio/awaitable.hpp>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "common/base/clock.hpp"
 #include "common/document/document.hpp"
+#include "common/http/client.hpp"
 #include "common/http/router.hpp"
 #include "common/http/server.hpp"
 #include "common/kafka/features.hpp"
@@ -78,6 +80,9 @@ struct ApiParts {
     // those of reading the coordinator's certificate.
     std::function<boost::asio::awaitable<Result<void>>(AdminWork)> administer = {};
     NodePlatform* nodes = nullptr;  // only for use within AdminWork
+    // For a streaming connection to the agent of a member. Empty if there is no such member.
+    std::function<std::optional<http::Endpoint>(const std::string& node)> agent_endpoint = {};
+    tls::Context agent_context = {};
 };
 
 // The API alone, for its document and its tests.

@@ -1,6 +1,7 @@
 // Where a node's log, or its events, are read from: its agent, or its files.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <optional>
 #include <stop_token>
@@ -11,6 +12,10 @@
 #include "common/cluster/node_identity.hpp"
 
 namespace ballast {
+
+// Each log stream holds one of the coordinator's connections, and most must stay free for others.
+constexpr int kMostLogStreams = 12;
+constexpr int kMostLogTail = 100'000;  // the agent's limit
 
 struct LogQuery {
     std::string since;  // a duration or RFC 3339; empty: from the start
@@ -42,5 +47,8 @@ class LineSplitter {
   private:
     std::string partial_;
 };
+
+// Waits between two reads. Returns false if a stop was requested.
+bool pause_for(std::chrono::milliseconds time, const std::stop_token& stop);
 
 }  // namespace ballast

@@ -1,13 +1,8 @@
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/io_context.hpp>
-
-#include "coordinator/admin/agents.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/jvm/broker_loggers.hpp"
 #include "coordinator/cli/jvm/log_level_words.hpp"
 #include "coordinator/cli/jvm/logger_output.hpp"
 #include "coordinator/cli/jvm/optional_arguments.hpp"
@@ -17,57 +12,16 @@
 namespace ballast::cli {
 namespace {
 
-namespace net = boost::asio;
-
-// All loggers, or the one that is named and those below it.
-void add_rows(const std::string& node, const std::string& logger, const Loggers& loggers,
-              std::vector<LoggerRow>& rows) {
-    for (const auto& [name, level] : loggers) {
-        if (logger.empty() || name == logger || name.starts_with(logger + ".")) {
-            rows.push_back({.node = node, .logger = name, .level = level, .before = {}});
-        }
+AdminCall log_level_call(const std::string& node, const LogLevelOrder& order) {
+    AdminCall call{.path = fmt::format("/v1/nodes/{}/log-levels", node)};
+    if (order.level) {
+        call.method = "POST";
+        call.body["logger"] = order.logger;
+        call.body["level"] = *order.level;
+    } else if (!order.logger.empty()) {
+        call.query["logger"] = order.logger;
     }
-}
-
-net::awaitable<Result<void>> ask_one(const NodeIdentity& node, const LogLevelOrder& order,
-                                     agent_api::Agent& agent, std::vector<LoggerRow>& rows) {
-    CO_TRY(const auto before, co_await read_loggers(agent, node.id));
-    if (!order.level) {
-        add_rows(node.name, order.logger, before, rows);
-        co_return Result<void>{};
-    }
-    const auto meant = loggers_meant(before, order.logger);
-    if (meant.empty()) {
-        co_return fail(ErrorKind::not_found,
-                       fmt::format("{} has no logger '{}' and no logger below that name; run "
-                                   "`ballast log-level {}` to list its loggers",
-                                   node.name, order.logger, node.name));
-    }
-    const auto level = *order.level == "DEFAULT" ? std::nullopt : order.level;
-    CO_TRY_VOID(co_await set_loggers(agent, node.id, meant, level));
-    CO_TRY(auto after, co_await read_loggers(agent, node.id));
-    for (const auto& logger : meant) {
-        rows.push_back({.node = node.name,
-                        .logger = logger,
-                        .level = after[logger],
-                        .before = before.at(logger)});
-    }
-    co_return Result<void>{};
-}
-
-Result<std::vector<NodeIdentity>> brokers_of(const ChosenNodes& chosen,
-                                             const LogLevelOrder& order) {
-    auto nodes = chosen.nodes;
-    std::erase_if(nodes, [](const NodeIdentity& node) { return node.role != Role::kafka; });
-    if (nodes.empty()) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} is not a broker, and only brokers can change log levels at run "
-                                "time; set `logging:` in the cluster configuration instead, then "
-                                "stop the cluster and start it with `ballast up --file`",
-                                order.node),
-                    "WRONG_ROLE");
-    }
-    return nodes;
+    return call;
 }
 
 // Node by node: the first that fails ends it, and the rows say which were changed before.
@@ -76,17 +30,17 @@ Result<void> carry_out(const ClusterChoice& choice, const LogLevelOrder& order,
     TRY(const auto chosen,
         find_nodes(choice, order.node.empty() ? std::vector<std::string>()
                                               : std::vector<std::string>{order.node}));
-    TRY(const auto agents, agents_of(chosen.folder));
-    TRY(const auto brokers, brokers_of(chosen, order));
-    for (const auto& node : brokers) {
-        net::io_context io;  // outlives the connections that the agent's client keeps
-        const auto agent = agents(node);
-        Result<void> done = fail(ErrorKind::internal, "the log level request did not complete");
-        net::co_spawn(
-            io, ask_one(node, order, *agent, rows),
-            [&done](const std::exception_ptr&, Result<void> result) { done = std::move(result); });
-        io.run();
-        TRY_VOID(done);
+    for (const auto& node : chosen.nodes) {
+        if (order.node.empty() && node.role != Role::kafka) {
+            continue;
+        }
+        TRY(const auto answer, call_admin(choice, log_level_call(node.name, order)));
+        for (const auto& logger : answer["loggers"]) {
+            rows.push_back({.node = node.name,
+                            .logger = logger["logger"].asString(),
+                            .level = logger["level"].asString(),
+                            .before = logger["before"].asString()});
+        }
     }
     return {};
 }

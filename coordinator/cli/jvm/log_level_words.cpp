@@ -1,24 +1,13 @@
 #include "coordinator/cli/jvm/log_level_words.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
-#include <algorithm>
-#include <array>
 #include <span>
-#include <string_view>
 
-#include "common/base/text.hpp"
+#include "coordinator/admin/support/broker_loggers.hpp"
 #include "coordinator/cli/frame/values.hpp"
 
 namespace ballast::cli {
-namespace {
-
-// As Kafka's LogLevelConfig, and the word for none of them.
-constexpr std::array<std::string_view, 7> kLevels{"TRACE", "DEBUG", "INFO",   "WARN",
-                                                  "ERROR", "FATAL", "DEFAULT"};
-
-}  // namespace
 
 Result<LogLevelOrder> read_log_level_words(const std::vector<std::string>& words) {
     LogLevelOrder order;
@@ -32,12 +21,7 @@ Result<LogLevelOrder> read_log_level_words(const std::vector<std::string>& words
         left = left.subspan(1);
     }
     if (!left.empty()) {
-        order.level = to_upper(left.front());
-        if (std::ranges::find(kLevels, *order.level) == kLevels.end()) {
-            return fail(ErrorKind::invalid,
-                        fmt::format("'{}' is not a log level; the levels are {}", left.front(),
-                                    fmt::join(kLevels, ", ")));
-        }
+        TRY(order.level, check_logger_level(left.front()));
         left = left.subspan(1);
     }
     if (!left.empty()) {

@@ -3,19 +3,22 @@
 #include <utility>
 
 #include "coordinator/admin/support/agent_log_source.hpp"
+#include "coordinator/admin/support/event_file_source.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/logs/event_file_source.hpp"
+#include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/logs/event_line.hpp"
 #include "coordinator/cli/logs/line_pattern.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 namespace {
 
-// The coordinator's events are read where it writes them, also while they are followed.
+// Without the coordinator, its events are read from its files, also while they are followed.
 class EventSource final : public LogSource {
   public:
     EventSource(LogSource& agents, LogSource& files) : agents_(agents), files_(files) {}
@@ -31,6 +34,21 @@ class EventSource final : public LogSource {
     LogSource& files_;
 };
 
+// The coordinator's files are on another host, so without a warning its events would just be
+// absent.
+void warn_of_missing_events(const Result<Coordinator>& coordinator, Terminal& terminal) {
+    const auto served = CoordinatorLogSource(coordinator, "events", nullptr)
+                            .read({.name = kCoordinatorEvents}, {.since = "1s"},
+                                  [](std::string_view) { return true; }, {});
+    if (!served) {
+        print_warning(terminal,
+                      "the coordinator's own events are missing: " +
+                          (served.error().code == "NOT_FOUND"
+                               ? "it is older than this CLI; run `ballast events` on its host"
+                               : served.error().message));
+    }
+}
+
 int run_events(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto pattern = LinePattern::make(read.text("grep").value_or(""));
     if (!pattern) {
@@ -42,8 +60,13 @@ int run_events(const Reader& read, const ClusterChoice& choice, Terminal& termin
     }
     const auto& folder = chosen->folder;
     auto nodes = chosen->nodes;
-    if (read.all_arguments().empty() && std::filesystem::exists(folder.coordinator().log())) {
+    const auto coordinator = find_coordinator(folder);
+    const bool has_files = std::filesystem::exists(folder.coordinator().log());
+    if (read.all_arguments().empty() && (coordinator || has_files)) {
         nodes.push_back({.name = kCoordinatorEvents});
+        if (!has_files && runs_elsewhere(folder)) {
+            warn_of_missing_events(coordinator, terminal);
+        }
     }
     const auto agent = make_agent_log_source(folder, "/v1/events");
     if (!agent) {
@@ -51,7 +74,8 @@ int run_events(const Reader& read, const ClusterChoice& choice, Terminal& termin
     }
     const SystemClock clock;
     EventFileSource files(folder, clock);
-    EventSource source(**agent, files);
+    EventSource direct(**agent, files);
+    CoordinatorLogSource source(coordinator, "events", &direct);
     std::size_t width = 0;
     for (const NodeIdentity& node : nodes) {
         width = std::max(width, display_width(node.name));
@@ -83,7 +107,8 @@ CommandSpec events_spec() {
             .summary = "Show node events in chronological order",
             .text =
                 "Prints one line for each state change, action and refused request, with its code "
-                "and who requested it. Without node names, it shows all nodes. If an agent is not "
+                "and who requested it. Without node names, it shows all nodes and the coordinator. "
+                "If an agent is not "
                 "responding, the events are read from the node's files instead.",
             .arguments = {any_nodes()},
             .options = {since(),

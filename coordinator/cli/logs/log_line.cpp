@@ -1,11 +1,8 @@
 #include "coordinator/cli/logs/log_line.hpp"
 
 #include <fmt/format.h>
-#include <json/value.h>
 
-#include "common/base/json.hpp"
 #include "common/base/text.hpp"
-#include "common/document/secrets.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 
@@ -22,40 +19,7 @@ Colour level_colour(std::string_view level) {
     return level == "DEBUG" || level == "TRACE" ? Colour::dim : Colour::plain;
 }
 
-// Line by line, since Kafka logs its whole configuration as one message.
-std::string log_text_without_secrets(const std::string& text) {
-    if (text.contains("PRIVATE KEY-----")) {
-        return document::without_secret(text);
-    }
-    std::vector<std::string> lines;
-    for (const auto line : split(text, '\n')) {
-        lines.push_back(document::without_secret(std::string(line)));
-    }
-    return join(lines, "\n");
-}
-
 }  // namespace
-
-Result<LogLine> parse_log_line(std::string_view json) {
-    TRY(const Json::Value value, parse_json(json));
-    const JsonView view(value);
-    LogLine line;
-    TRY(line.ts, view.string("ts"));
-    TRY(line.level, view.string_or("level", "INFO"));
-    TRY(line.logger, view.string_or("logger", ""));
-    TRY(line.message, view.string_or("message", ""));
-    TRY(line.stack, view.string_or("stack", ""));
-    line.message = log_text_without_secrets(line.message);
-    line.stack = log_text_without_secrets(line.stack);
-    if (view.has("fields")) {
-        TRY(const JsonView fields, view.object("fields"));
-        TRY(line.kind, fields.string_or("kind", ""));
-        TRY(line.state, fields.string_or("state", ""));
-        TRY(line.code, fields.string_or("code", ""));
-        TRY(line.by, fields.string_or("by", ""));
-    }
-    return line;
-}
 
 std::string log_text(const LogLine& line, const LogPrefix& prefix, const Terminal& terminal) {
     std::string mark;

@@ -1,4 +1,4 @@
-// One entry of a node's log or events as the agent's API gives it, and its form on standard output.
+// The form of a log entry on standard output.
 #pragma once
 
 #include <cstddef>
@@ -7,25 +7,10 @@
 #include <string_view>
 
 #include "common/base/result.hpp"
+#include "coordinator/admin/support/log_entry.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
-
-struct LogLine {
-    std::string ts;  // RFC 3339 in UTC with milliseconds: compares as text
-    std::string level;
-    std::string logger;
-    std::string message;
-    std::string stack;  // may be empty
-    // Of an event; empty in a log.
-    std::string kind;  // transition, action, refusal, command, warning, agent
-    std::string state;
-    std::string code;
-    std::string by;
-};
-
-// One line of `application/x-ndjson`. Errors: invalid.
-Result<LogLine> parse_log_line(std::string_view json);
 
 // How a node's lines are marked where several are printed.
 struct LogPrefix {

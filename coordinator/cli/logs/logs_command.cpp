@@ -7,18 +7,17 @@
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/logs/offline_log_source.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
-#include "coordinator/cli/up/option_checks.hpp"
+#include "coordinator/platform/local/option_checks.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 namespace {
-
-constexpr std::int64_t kMaxTail = 100'000;  // as the agent's
 
 constexpr std::array kNodeColours{Colour::cyan, Colour::green, Colour::magenta, Colour::blue,
                                   Colour::yellow};
@@ -62,6 +61,7 @@ int run_logs(const Reader& read, const ClusterChoice& choice, Terminal& terminal
     if (!agent) {
         return report_error(terminal, agent.error());
     }
+    CoordinatorLogSource source(find_coordinator(folder), "logs", agent->get());
     std::unique_ptr<LogSource> offline;
     const bool has_files = !runs_elsewhere(folder);  // else they are there
     if (const auto program = sibling_program("ballast-agent"); program && has_files) {
@@ -75,7 +75,7 @@ int run_logs(const Reader& read, const ClusterChoice& choice, Terminal& terminal
     tell_hidden_logs(*chosen, terminal);
     const auto prefixes = prefixes_of(nodes);
     const bool is_json = read.output() == OutputFormat::json;
-    const auto results = stream_logs(nodes, query, {.agent = **agent, .offline = offline.get()},
+    const auto results = stream_logs(nodes, query, {.agent = source, .offline = offline.get()},
                                      terminal, [&](std::size_t node, const LogLine& line) {
                                          const LogPrefix& prefix = prefixes[node];
                                          terminal.write(is_json ? log_json(line, prefix.node)
@@ -102,7 +102,7 @@ CommandSpec logs_spec() {
                         level(),
                         {.letter = 'n',
                          .name = "tail",
-                         .value = integer("N", 0, kMaxTail),
+                         .value = integer("N", 0, kMostLogTail),
                          .help = "Show only the last N entries of each node"},
                         output({"text", "json"})},
             .examples = {{"ballast logs --since 5m --level WARN",

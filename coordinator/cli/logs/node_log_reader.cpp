@@ -1,7 +1,5 @@
 #include "coordinator/cli/logs/node_log_reader.hpp"
 
-#include <condition_variable>
-#include <mutex>
 #include <utility>
 
 namespace ballast::cli {
@@ -18,14 +16,6 @@ bool no_answer(const Error& error) {
 }
 
 }  // namespace
-
-bool pause_for(std::chrono::milliseconds time, const std::stop_token& stop) {
-    std::mutex mutex;
-    std::condition_variable_any wake;
-    std::unique_lock lock(mutex);
-    wake.wait_for(lock, stop, time, [] { return false; });
-    return !stop.stop_requested();
-}
 
 Result<void> NodeLogReader::read_from(LogSource& source, bool follow, const std::stop_token& stop) {
     LogQuery asked = query_;

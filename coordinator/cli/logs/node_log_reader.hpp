@@ -50,7 +50,4 @@ class NodeLogReader {
     Result<void> follow(const std::stop_token& stop);
 };
 
-// Really waits.
-bool pause_for(std::chrono::milliseconds time, const std::stop_token& stop);
-
 }  // namespace ballast::cli

@@ -7,9 +7,9 @@
 #include "common/base/units.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/support/agent_log_source.hpp"
+#include "coordinator/admin/support/broker_loggers.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
-#include "coordinator/cli/jvm/broker_loggers.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/security/acl_uses.hpp"
 

@@ -1,89 +1,53 @@
-#include <fmt/format.h>
-
-#include "common/base/text.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/support/agent_log_source.hpp"
+#include "coordinator/admin/support/collect_cluster.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
+#include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/support/collect_cluster.hpp"
 
 namespace ballast::cli {
 namespace {
-
-// "demo-kafka-0-20260131T090000Z"
-std::string stem_of(const std::string& subject, WallTime now) {
-    std::string time = to_rfc3339(now);
-    std::erase_if(time, [](char c) { return c == '-' || c == ':'; });
-    return fmt::format("{}-{}", subject, time);
-}
-
-struct WrittenBundle {
-    std::filesystem::path file;
-    std::vector<std::string> unreachable;
-};
 
 Result<Json::Value> get_from_coordinator(const ClusterFolder& folder, const std::string& path) {
     TRY(const auto coordinator, find_coordinator(folder));
     return ask_coordinator(coordinator, {.target = path});
 }
 
-// If `file` is empty, the bundle is named after the cluster, the node and the time.
+// The CLI collects the bundle itself: it sees the files of its own host, it works while the
+// coordinator is down, and it is not bound by the size limits of the coordinator's route.
 Result<WrittenBundle> collect(const ChosenNodes& chosen, bool whole_cluster,
                               const std::filesystem::path& file) {
-    if (chosen.nodes.empty()) {
-        return fail(ErrorKind::not_found,
-                    "the cluster has no nodes yet; run `ballast up` to create them");
-    }
-    const SystemClock clock;
-    const NodeIdentity& first = chosen.nodes.front();
-    const std::string stem =
-        stem_of(whole_cluster ? first.cluster : first.cluster + "-" + first.name, clock.wall());
-    WrittenBundle written{.file = file.empty() ? std::filesystem::path(stem + ".tar.gz") : file,
-                          .unreachable = {}};
     TRY(const auto agents, agents_of(chosen.folder));
     TRY(const auto log, make_agent_log_source(chosen.folder, "/v1/logs"));
     TRY(const auto events, make_agent_log_source(chosen.folder, "/v1/events"));
-    TRY(auto writer, ArchiveWriter::create(written.file, stem));
-    Bundle bundle(std::move(writer), SecretMask(read_cluster_secrets(chosen.folder, chosen.nodes)),
-                  clock);
-    SystemProcesses processes;
+    CoordinatorLogSource coordinator_events(find_coordinator(chosen.folder), "events", nullptr);
+    const AskCoordinator ask_about_cluster = [&](const std::string& path) {
+        return get_from_coordinator(chosen.folder, path);
+    };
     InterruptWait interrupts;
     bool broken_off = false;
     const auto pause = [&](std::chrono::milliseconds time) {
         broken_off = broken_off || interrupts.wait(time);
         return broken_off;
     };
-    std::vector<SupportSources> nodes;
-    for (const auto& node : chosen.nodes) {
-        nodes.push_back({.folder = chosen.folder.node(node.name),
-                         .node = node,
-                         .agents = agents,
-                         .log = *log,
-                         .processes = processes,
-                         .clock = clock,
-                         .pause = pause,
-                         .events = events.get()});
-    }
-    if (whole_cluster) {
-        written.unreachable = collect_cluster_support(
-            chosen.folder,
-            [&](const std::string& path) { return get_from_coordinator(chosen.folder, path); },
-            nodes, bundle);
-    } else if (!collect_support(nodes.front(), bundle)) {
-        written.unreachable.push_back(first.name);
-    }
-    if (pause(std::chrono::milliseconds(0))) {
-        return fail(ErrorKind::io, "the command was interrupted, so no support bundle was written");
-    }
-    TRY_VOID(bundle.finish(fmt::format(
-        "Support bundle for {}the cluster {}, collected by ballast at {}{}",
-        whole_cluster ? "" : first.name + " of ", first.cluster, to_rfc3339(clock.wall()),
-        written.unreachable.empty() ? "" : "\nUnreachable: " + join(written.unreachable, ", "))));
-    return written;
+    return write_support_bundle(
+        {.folder = chosen.folder,
+         .nodes = chosen.nodes,
+         .secrets = read_cluster_secrets(chosen.folder, chosen.nodes),
+         .ask = whole_cluster ? ask_about_cluster : AskCoordinator(),
+         .agents = agents,
+         .logs = *log,
+         .events = *events,
+         .coordinator_events = &coordinator_events,
+         .pause = pause,
+         .stopped = {ErrorKind::io,
+                     "the command was interrupted, so no support bundle was written",
+                     {}},
+         .file = file});
 }
 
 int run_support(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

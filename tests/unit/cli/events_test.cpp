@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "coordinator/cli/logs/event_file_source.hpp"
+#include "coordinator/admin/support/event_file_source.hpp"
 #include "coordinator/cli/logs/event_line.hpp"
 #include "coordinator/cli/logs/line_pattern.hpp"
 #include "tests/unit/cli/fake_agents.hpp"

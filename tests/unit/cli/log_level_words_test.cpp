@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "coordinator/cli/jvm/broker_loggers.hpp"
+#include "coordinator/admin/support/broker_loggers.hpp"
 #include "coordinator/cli/jvm/logger_output.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 

@@ -11,10 +11,10 @@
 #include <functional>
 
 #include "common/base/files.hpp"
-#include "coordinator/cli/support/bundle.hpp"
-#include "coordinator/cli/support/collect.hpp"
-#include "coordinator/cli/support/collect_cluster.hpp"
-#include "coordinator/cli/support/thread_dump.hpp"
+#include "coordinator/admin/support/bundle.hpp"
+#include "coordinator/admin/support/collect.hpp"
+#include "coordinator/admin/support/collect_cluster.hpp"
+#include "coordinator/admin/support/thread_dump.hpp"
 #include "coordinator/state/archive_writer.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 

@@ -10,19 +10,22 @@
 #include "coordinator/admin/support/secret_mask.hpp"
 #include "coordinator/state/archive_writer.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 // Nothing reaches the archive but through the mask. The clock outlives it.
 class Bundle {
   public:
     static constexpr std::size_t kTail = std::size_t{50} << 20U;
 
-    Bundle(ArchiveWriter writer, SecretMask mask, const Clock& clock)
-        : writer_(std::move(writer)), mask_(std::move(mask)), clock_(clock) {}
+    Bundle(ArchiveWriter writer, SecretMask mask, const Clock& clock, std::size_t tail = kTail)
+        : writer_(std::move(writer)), mask_(std::move(mask)), clock_(clock), tail_(tail) {}
+
+    // How many bytes of each file are kept, a multiple of 1 MiB.
+    std::size_t tail() const { return tail_; }
 
     void add(const std::string& name, TextKind kind, std::string_view text,
              const std::string& note = {});
-    // The last kTail bytes of a file, from a line's beginning; a file that cannot be read or is no
+    // The last tail() bytes of a file, from a line's beginning; a file that cannot be read or is no
     // text is missing.
     void add_file(const std::string& name, TextKind kind, const std::filesystem::path& file);
     void missing(const std::string& name, const std::string& why);
@@ -36,6 +39,7 @@ class Bundle {
     ArchiveWriter writer_;
     SecretMask mask_;
     const Clock& clock_;
+    std::size_t tail_;
     std::string directory_;
     std::string there_;
     std::string missing_;
@@ -44,4 +48,4 @@ class Bundle {
     void write(const std::string& name, std::string_view content);
 };
 
-}  // namespace ballast::cli
+}  // namespace ballast

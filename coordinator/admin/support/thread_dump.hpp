@@ -11,7 +11,7 @@
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/admin/support/log_source.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 struct ThreadDumpPorts {
     const agent_api::Agents& agents;
@@ -25,4 +25,4 @@ struct ThreadDumpPorts {
 // (no dump came), io (what the agent says, broken off).
 Result<std::string> take_thread_dump(const ThreadDumpPorts& ports, const NodeIdentity& node);
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -12,10 +12,13 @@
 #include "common/agent_api/agent.hpp"
 #include "common/base/result.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 // Level by logger: those that the broker has made so far; "root" is above all.
 using Loggers = std::map<std::string, std::string>;
+
+// The level in upper case. DEFAULT means the level of the parent logger. Errors: invalid.
+Result<std::string> check_logger_level(const std::string& word);
 
 // Both outlive their calls. Errors: as agent_api::relay(), refused (code is Kafka's).
 boost::asio::awaitable<Result<Loggers>> read_loggers(agent_api::Agent& agent, std::int32_t broker);
@@ -28,4 +31,4 @@ boost::asio::awaitable<Result<void>> set_loggers(agent_api::Agent& agent, std::i
 // "kafka.controller.KafkaController"), since a broker changes only those that it has made. Pure.
 std::vector<std::string> loggers_meant(const Loggers& loggers, const std::string& name);
 
-}  // namespace ballast::cli
+}  // namespace ballast

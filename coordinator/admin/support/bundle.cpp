@@ -1,4 +1,4 @@
-#include "coordinator/cli/support/bundle.hpp"
+#include "coordinator/admin/support/bundle.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 
 #include "common/base/files.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 struct Tail {
@@ -60,13 +60,14 @@ void Bundle::add(const std::string& name, TextKind kind, std::string_view text,
 }
 
 void Bundle::add_file(const std::string& name, TextKind kind, const std::filesystem::path& file) {
-    const auto tail = read_tail(file, kTail);
+    const auto tail = read_tail(file, tail_);
     if (!tail) {
         missing(name, tail.error().message);
     } else if (tail->text.contains('\0')) {
         missing(name, file.string() + " is not a text file");
     } else {
-        add(name, kind, tail->text, tail->cut ? "truncated to its last 50 MiB" : "");
+        add(name, kind, tail->text,
+            tail->cut ? fmt::format("truncated to its last {} MiB", tail_ >> 20U) : "");
     }
 }
 
@@ -87,4 +88,4 @@ Result<void> Bundle::finish(const std::string& title) {
     return writer_.finish();
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

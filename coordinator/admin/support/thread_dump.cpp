@@ -1,11 +1,11 @@
-#include "coordinator/cli/support/thread_dump.hpp"
+#include "coordinator/admin/support/thread_dump.hpp"
 
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
-#include "coordinator/cli/logs/log_line.hpp"
+#include "coordinator/admin/support/log_entry.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 constexpr std::chrono::seconds kLimit{10};
@@ -70,4 +70,4 @@ Result<std::string> take_thread_dump(const ThreadDumpPorts& ports, const NodeIde
     return before + "[truncated: the thread dump did not complete within 10 s]\n";
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,9 +1,11 @@
-#include <algorithm>
-#include <utility>
-
 #include "coordinator/admin/support/log_source.hpp"
 
-namespace ballast::cli {
+#include <algorithm>
+#include <condition_variable>
+#include <mutex>
+#include <utility>
+
+namespace ballast {
 
 bool LineSplitter::feed(std::string_view bytes, const LogSource::OnLine& on_line) {
     // An entry of 256 KiB, each byte escaped as \u00XX, and its other members.
@@ -27,4 +29,12 @@ bool LineSplitter::feed(std::string_view bytes, const LogSource::OnLine& on_line
     return true;
 }
 
-}  // namespace ballast::cli
+bool pause_for(std::chrono::milliseconds time, const std::stop_token& stop) {
+    std::mutex mutex;
+    std::condition_variable_any wake;
+    std::unique_lock lock(mutex);
+    wake.wait_for(lock, stop, time, [] { return false; });
+    return !stop.stop_requested();
+}
+
+}  // namespace ballast

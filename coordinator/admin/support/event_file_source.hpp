@@ -5,7 +5,7 @@
 #include "coordinator/admin/support/log_source.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 // In place of a node's name: what the coordinator did.
 constexpr const char* kCoordinatorEvents = "coordinator";
@@ -26,4 +26,4 @@ class EventFileSource final : public LogSource {
     const Clock& clock_;
 };
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,18 +1,19 @@
-#include "coordinator/cli/support/collect.hpp"
+#include "coordinator/admin/support/collect.hpp"
 
 #include <fmt/format.h>
 #include <sys/utsname.h>
 
 #include <algorithm>
+#include <deque>
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
 #include "coordinator/admin/support/rotated_files.hpp"
-#include "coordinator/cli/support/thread_dump.hpp"
+#include "coordinator/admin/support/thread_dump.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 constexpr std::size_t kMostSecrets = 1000;
@@ -52,25 +53,6 @@ void add_state(const SupportSources& in, Bundle& bundle, bool& answers) {
     }
 }
 
-// For a node whose files are on another host. The entries are JSON lines.
-void add_log_from_agent(LogSource& source, const NodeIdentity& node, const std::string& name,
-                        Bundle& bundle) {
-    constexpr int kEntries = 20'000;
-    std::string text;
-    const auto read = source.read(node, {.since = {}, .grep = {}, .level = {}, .tail = kEntries},
-                                  [&](std::string_view line) {
-                                      text.append(line).push_back('\n');
-                                      return text.size() < Bundle::kTail;
-                                  },
-                                  {});
-    if (read) {
-        bundle.add(name, TextKind::log, text,
-                   fmt::format("read through the agent, at most {} entries", kEntries));
-    } else {
-        bundle.missing(name, read.error().message);
-    }
-}
-
 void add_logs(const SupportSources& in, bool agent_answers, Bundle& bundle) {
     const auto folder = in.folder.log();
     const std::string role(to_string(in.node.role));
@@ -78,7 +60,7 @@ void add_logs(const SupportSources& in, bool agent_answers, Bundle& bundle) {
         const auto files = rotated_files(folder, name);
         auto* const source = name == "events.log" ? in.events : &in.log;
         if (files.empty() && agent_answers && source != nullptr) {
-            add_log_from_agent(*source, in.node, "log/" + name, bundle);
+            add_remote_log(*source, in.node, "log/" + name, in.entries, bundle);
         } else if (files.empty()) {
             bundle.missing("log/" + name, "there is no such file in " + folder.string());
         }
@@ -174,6 +156,31 @@ void add_processes(const SupportSources& in, Bundle& bundle) {
 
 }  // namespace
 
+void add_remote_log(LogSource& source, const NodeIdentity& node, const std::string& name,
+                    int entries, Bundle& bundle) {
+    std::deque<std::string> newest;
+    std::size_t size = 0;
+    const auto keep = [&](std::string_view line) {
+        size += newest.emplace_back(line).size() + 1;
+        for (; size > bundle.tail(); newest.pop_front()) {
+            size -= newest.front().size() + 1;
+        }
+        return true;
+    };
+    if (const auto read = source.read(node, {.tail = entries}, keep, {}); !read) {
+        bundle.missing(name, read.error().message);
+        return;
+    }
+    std::string text;
+    text.reserve(size);
+    for (; !newest.empty(); newest.pop_front()) {
+        text.append(newest.front()).push_back('\n');
+    }
+    bundle.add(name, TextKind::log, text,
+               fmt::format("read over the network, at most {} entries and {} MiB", entries,
+                           bundle.tail() >> 20U));
+}
+
 bool collect_support(const SupportSources& sources, Bundle& bundle) {
     bool answers = false;
     add_state(sources, bundle, answers);
@@ -216,4 +223,4 @@ std::vector<std::string> read_secrets(const std::filesystem::path& folder) {
     return secrets;
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

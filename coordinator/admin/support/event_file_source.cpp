@@ -1,6 +1,7 @@
-#include "coordinator/cli/logs/event_file_source.hpp"
+#include "coordinator/admin/support/event_file_source.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -12,15 +13,13 @@
 #include <optional>
 
 #include "common/base/files.hpp"
+#include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "coordinator/admin/support/log_entry.hpp"
 #include "coordinator/admin/support/rotated_files.hpp"
-#include "coordinator/cli/logs/log_line.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
-
-constexpr std::array<std::string_view, 6> kLevels{"TRACE", "DEBUG", "INFO",
-                                                  "WARN",  "ERROR", "FATAL"};
 
 struct Wanted {
     std::string since;  // as entries have it: compares as text
@@ -28,13 +27,17 @@ struct Wanted {
 };
 
 std::ptrdiff_t rank(std::string_view level) {
-    return std::ranges::find(kLevels, level) - kLevels.begin();
+    return std::ranges::find(kLogLevels, level) - kLogLevels.begin();
 }
 
 Result<Wanted> wanted(const LogQuery& query, WallTime now) {
     Wanted out;
     if (!query.level.empty()) {
-        out.level = rank(query.level);
+        out.level = rank(to_upper(query.level));
+    }
+    if (out.level == std::ssize(kLogLevels)) {
+        return fail(ErrorKind::invalid, fmt::format("'{}' is not a log level; the levels are {}",
+                                                    query.level, fmt::join(kLogLevels, ", ")));
     }
     if (query.since.ends_with('Z')) {
         TRY(const WallTime time, parse_rfc3339(query.since));
@@ -53,6 +56,12 @@ class Filter {
         : wanted_(std::move(wanted)), on_line_(on_line) {}
 
     bool operator()(std::string_view text) {
+        // `ballast events -f` asks every second, so old entries are skipped without parsing them.
+        constexpr std::string_view kTimeKey = R"("ts":")";
+        if (const auto at = text.rfind(kTimeKey);
+            at != std::string_view::npos && text.substr(at + kTimeKey.size()) < wanted_.since) {
+            return true;
+        }
         const auto line = parse_log_line(text);
         const bool skip = line && (line->ts < wanted_.since || rank(line->level) < wanted_.level);
         return skip || on_line_(text);
@@ -117,4 +126,4 @@ Result<void> EventFileSource::read(const NodeIdentity& node, const LogQuery& que
     return {};
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

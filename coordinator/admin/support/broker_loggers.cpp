@@ -1,17 +1,24 @@
-#include "coordinator/cli/jvm/broker_loggers.hpp"
+#include "coordinator/admin/support/broker_loggers.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
+#include "coordinator/admin/support/log_entry.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 namespace net = boost::asio;
 using kafka::ApiKey;
 
 namespace {
 
-constexpr kafka::CallLimit kLimit{.time = std::chrono::seconds{10}};
+constexpr kafka::CallLimit kLoggerLimit{.time = std::chrono::seconds{10}};
 
 kafka::ConfigResource loggers_of(std::int32_t broker) {
     return {kafka::ResourceType::broker_logger, std::to_string(broker)};
@@ -27,15 +34,25 @@ Result<void> check(std::int16_t error, const std::string& message) {
 
 }  // namespace
 
+Result<std::string> check_logger_level(const std::string& word) {
+    auto level = to_upper(word);
+    if (level != "DEFAULT" && std::ranges::find(kLogLevels, level) == kLogLevels.end()) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("'{}' is not a log level; the levels are {}, DEFAULT", word,
+                                fmt::join(kLogLevels, ", ")));
+    }
+    return level;
+}
+
 net::awaitable<Result<Loggers>> read_loggers(agent_api::Agent& agent, std::int32_t broker) {
     coordinator::RelayChannel channel(agent, coordinator::RelayChannel::Use::reads);
     kafka::Exchange exchange(channel, "ballast");
-    CO_TRY_VOID(co_await exchange.negotiate(kLimit));
+    CO_TRY_VOID(co_await exchange.negotiate(kLoggerLimit));
     const kafka::DescribeConfigs request{
         .resources = {{.resource = loggers_of(broker), .keys = std::nullopt}}};
     CO_TRY(const auto answer,
            co_await exchange.ask(ApiKey::describe_configs, kafka::encode_describe_configs(request),
-                                 kafka::decode_describe_configs, kLimit));
+                                 kafka::decode_describe_configs, kLoggerLimit));
     Loggers loggers;
     for (const auto& resource : answer) {
         CO_TRY_VOID(check(resource.error, resource.message));
@@ -51,7 +68,7 @@ net::awaitable<Result<void>> set_loggers(agent_api::Agent& agent, std::int32_t b
                                          const std::optional<std::string>& level) {
     coordinator::RelayChannel channel(agent, coordinator::RelayChannel::Use::changes);
     kafka::Exchange exchange(channel, "ballast");
-    CO_TRY_VOID(co_await exchange.negotiate(kLimit));
+    CO_TRY_VOID(co_await exchange.negotiate(kLoggerLimit));
     using enum kafka::ConfigOperation;
     kafka::IncrementalAlterConfigs request{
         .resources = {{.resource = loggers_of(broker), .changes = {}}}};
@@ -62,7 +79,7 @@ net::awaitable<Result<void>> set_loggers(agent_api::Agent& agent, std::int32_t b
     CO_TRY(const auto results,
            co_await exchange.ask(ApiKey::incremental_alter_configs,
                                  kafka::encode_incremental_alter_configs(request),
-                                 kafka::decode_incremental_alter_configs, kLimit));
+                                 kafka::decode_incremental_alter_configs, kLoggerLimit));
     for (const auto& result : results) {
         CO_TRY_VOID(check(result.error, result.message));
     }
@@ -82,4 +99,4 @@ std::vector<std::string> loggers_meant(const Loggers& loggers, const std::string
     return below;
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

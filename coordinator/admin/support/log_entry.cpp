@@ -1,0 +1,60 @@
+#include "coordinator/admin/support/log_entry.hpp"
+
+#include <json/value.h>
+
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/document/secrets.hpp"
+
+namespace ballast {
+namespace {
+
+// Line by line, since Kafka logs its whole configuration as one message.
+std::string log_text_without_secrets(const std::string& text) {
+    if (text.contains("PRIVATE KEY-----")) {
+        return document::without_secret(text);
+    }
+    std::vector<std::string> lines;
+    for (const auto line : split(text, '\n')) {
+        lines.push_back(document::without_secret(std::string(line)));
+    }
+    return join(lines, "\n");
+}
+
+}  // namespace
+
+Result<LogLine> parse_log_line(std::string_view json) {
+    TRY(const Json::Value value, parse_json(json));
+    const JsonView view(value);
+    LogLine line;
+    TRY(line.ts, view.string("ts"));
+    TRY(line.level, view.string_or("level", "INFO"));
+    TRY(line.logger, view.string_or("logger", ""));
+    TRY(line.message, view.string_or("message", ""));
+    TRY(line.stack, view.string_or("stack", ""));
+    line.message = log_text_without_secrets(line.message);
+    line.stack = log_text_without_secrets(line.stack);
+    if (view.has("fields")) {
+        TRY(const JsonView fields, view.object("fields"));
+        TRY(line.kind, fields.string_or("kind", ""));
+        TRY(line.state, fields.string_or("state", ""));
+        TRY(line.code, fields.string_or("code", ""));
+        TRY(line.by, fields.string_or("by", ""));
+    }
+    return line;
+}
+
+std::string masked_log_line(std::string_view json) {
+    auto entry = parse_json(json, {.bytes = json.size()});
+    if (!entry || !entry->isObject()) {
+        return {};
+    }
+    for (const char* key : {"message", "stack"}) {
+        if (const auto text = entry->get(key, Json::Value()); text.isString()) {
+            (*entry)[key] = log_text_without_secrets(text.asString());
+        }
+    }
+    return to_json(*entry) + '\n';
+}
+
+}  // namespace ballast

@@ -1,0 +1,57 @@
+#include "coordinator/cli/logs/coordinator_log_source.hpp"
+
+#include <fmt/format.h>
+
+#include "common/agent_api/at_once.hpp"
+#include "coordinator/admin/support/agent_log_source.hpp"
+#include "coordinator/admin/support/event_file_source.hpp"
+
+namespace ballast::cli {
+
+Result<void> CoordinatorLogSource::read_through_coordinator(const std::string& target,
+                                                            const OnLine& on_line,
+                                                            const std::stop_token& stop) const {
+    if (!coordinator_) {
+        return std::unexpected(coordinator_.error());
+    }
+    // This detects a frozen coordinator, and checks who listens on its port before the token is
+    // sent.
+    TRY_VOID(ask_coordinator(*coordinator_, {.target = "/healthz"}, agent_api::kAnswerLimit));
+    return read_log_stream(
+        {.endpoint = coordinator_->endpoint,
+         .context = coordinator_->context,
+         .request = {.target = target,
+                     .headers = {{"Authorization", "Bearer " + coordinator_->token}}}},
+        on_line, stop);
+}
+
+Result<void> CoordinatorLogSource::read(const NodeIdentity& node, const LogQuery& query,
+                                        const OnLine& on_line, std::stop_token stop) {
+    bool has_begun = false;
+    const OnLine pass_on = [&](std::string_view line) {
+        has_begun = true;
+        return on_line(line);
+    };
+    Result<void> result = fail(ErrorKind::refused, "too many logs are being read at once");
+    if (node.name == kCoordinatorEvents) {
+        LogQuery once = query;
+        once.follow = false;
+        result =
+            read_through_coordinator(log_target("/v1/coordinator/events", once), pass_on, stop);
+    } else {
+        // A large cluster must not flood the coordinator with connections that it would refuse.
+        if (++streams_ <= kMostLogStreams) {
+            result = read_through_coordinator(
+                log_target(fmt::format("/v1/nodes/{}/{}", node.name, subject_), query), pass_on,
+                stop);
+        }
+        --streams_;
+    }
+    // After the first line, only the caller knows where to resume.
+    if (result || has_begun || direct_ == nullptr || result.error().code == "INVALID") {
+        return result;
+    }
+    return direct_->read(node, query, on_line, std::move(stop));
+}
+
+}  // namespace ballast::cli
