@@ -13,18 +13,12 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "coordinator/admin/tokens/named_tokens.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
 constexpr std::size_t kFileLimit = std::size_t{64} << 10U;
-constexpr std::size_t kLeastLength = 20;  // 80 bits and more of base64
-constexpr std::size_t kMostLength = 512;
-
-bool is_token_character(char c) {
-    return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-           std::string_view("-._~+/=").contains(c);
-}
 
 Result<Token> make_token(std::string name, std::string_view role, std::string_view token,
                          const std::string& where) {
@@ -35,12 +29,11 @@ Result<Token> make_token(std::string name, std::string_view role, std::string_vi
             fmt::format("{}: '{}' is not a role; the roles are viewer, operator and coordinator",
                         where, role));
     }
-    if (token.size() < kLeastLength || token.size() > kMostLength ||
-        !std::ranges::all_of(token, is_token_character)) {
+    if (!is_token_text(token)) {
         return fail(
             ErrorKind::invalid,
             fmt::format("{}: a token must be {} to {} letters, digits or the characters -._~+/=",
-                        where, kLeastLength, kMostLength));
+                        where, kShortestToken, kLongestToken));
     }
     return Token{.name = std::move(name), .role = parsed, .digest = sha256_hex(token)};
 }
@@ -83,6 +76,15 @@ Result<std::vector<Token>> parse_document(std::string_view text) {
     return tokens;
 }
 
+Result<std::vector<Token>> parse_named_file(std::string_view text) {
+    TRY(const auto named, parse_named_tokens(text));
+    std::vector<Token> tokens;
+    for (const auto& token : named) {
+        tokens.push_back({.name = token.name, .role = token.role, .digest = token.digest});
+    }
+    return tokens;
+}
+
 bool same(const timespec& one, const timespec& other) {
     return one.tv_sec == other.tv_sec && one.tv_nsec == other.tv_nsec;
 }
@@ -110,71 +112,85 @@ bool TokenFile::Stamp::operator==(const Stamp& other) const {
            size == other.size && same(modified, other.modified) && same(changed, other.changed);
 }
 
-TokenFile::TokenFile(std::filesystem::path file) : file_(std::move(file)) {}
+TokenFile::TokenFile(const std::filesystem::path& file)
+    : sources_{Source{.file = file},
+               Source{.file = named_tokens_file({file.parent_path().parent_path()}),
+                      .is_named = true}} {}
 
 std::optional<Token> TokenFile::find(std::string_view token) {
     return find_digest(sha256_hex(token));
 }
 
 std::optional<Token> TokenFile::find_digest(std::string_view digest) {
-    refresh();
     std::optional<Token> found;
-    for (const auto& known : tokens_) {
-        if (known.digest.size() == digest.size() &&
-            CRYPTO_memcmp(known.digest.data(), digest.data(), digest.size()) == 0) {
-            found = known;
+    for (auto& source : sources_) {
+        source.refresh();
+        for (const auto& known : source.tokens) {
+            if (known.digest.size() == digest.size() &&
+                CRYPTO_memcmp(known.digest.data(), digest.data(), digest.size()) == 0) {
+                found = known;
+            }
         }
     }
     return found;
 }
 
 std::string TokenFile::problem() {
-    refresh();
-    return problem_;
+    std::vector<std::string> problems;
+    for (auto& source : sources_) {
+        source.refresh();
+        if (!source.problem.empty()) {
+            problems.push_back(source.problem);
+        }
+    }
+    return join(problems, "; ");
 }
 
-void TokenFile::refresh() {
+void TokenFile::Source::refresh() {
     struct stat status{};
-    if (::stat(file_.c_str(), &status) != 0) {
-        problem_ = system_error("cannot access " + file_.string(), errno).message;
-        tokens_.clear();
-        stamp_.reset();
+    if (::stat(file.c_str(), &status) != 0) {
+        const int error = errno;
+        problem = is_named && error == ENOENT
+                      ? std::string()
+                      : system_error("cannot access " + file.string(), error).message;
+        tokens.clear();
+        stamp.reset();
         return;
     }
-    const Stamp stamp{.device = status.st_dev,
-                      .inode = status.st_ino,
-                      .mode = status.st_mode,
-                      .size = status.st_size,
-                      .modified = status.st_mtim,
-                      .changed = status.st_ctim};
-    if (stamp_ == stamp) {
+    const Stamp current{.device = status.st_dev,
+                        .inode = status.st_ino,
+                        .mode = status.st_mode,
+                        .size = status.st_size,
+                        .modified = status.st_mtim,
+                        .changed = status.st_ctim};
+    if (stamp == current) {
         return;
     }
-    stamp_ = stamp;
-    auto tokens = read(status);
-    problem_ = tokens ? std::string() : tokens.error().message;
-    tokens_ = tokens ? *std::move(tokens) : std::vector<Token>();
+    stamp = current;
+    auto found = read(status);
+    problem = found ? std::string() : found.error().message;
+    tokens = found ? *std::move(found) : std::vector<Token>();
 }
 
-Result<std::vector<Token>> TokenFile::read(const struct stat& status) const {
+Result<std::vector<Token>> TokenFile::Source::read(const struct stat& status) const {
     if ((status.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
         return fail(ErrorKind::refused,
                     fmt::format("{} is accessible to other users (mode {:04o}); run `chmod 600 {}`",
-                                file_.string(), status.st_mode & 07777U, file_.string()));
+                                file.string(), status.st_mode & 07777U, file.string()));
     }
     if (status.st_uid != ::geteuid() && status.st_uid != 0) {
         return fail(
             ErrorKind::refused,
             fmt::format("{} is owned by user {}, but must be owned by the current user or root",
-                        file_.string(), status.st_uid));
+                        file.string(), status.st_uid));
     }
-    TRY(auto text, read_file(file_, kFileLimit));
-    auto tokens = parse_tokens(text);
+    TRY(auto text, read_file(file, is_named ? kNamedTokensFileLimit : kFileLimit));
+    auto parsed = is_named ? parse_named_file(text) : parse_tokens(text);
     OPENSSL_cleanse(text.data(), text.size());
-    if (!tokens) {
-        return std::unexpected(in_context(std::move(tokens).error(), file_.string()));
+    if (!parsed) {
+        return std::unexpected(in_context(std::move(parsed).error(), file.string()));
     }
-    return tokens;
+    return parsed;
 }
 
 }  // namespace ballast::coordinator

@@ -1,9 +1,10 @@
-// The static tokens of the coordinator's API: a file of mode 0600 that is read again when it
-// changes. In memory there are only the tokens' digests.
+// The tokens of the coordinator's API: the static ones and the named ones, each in a file of mode
+// 0600 that is read again when it changes. In memory there are only the tokens' digests.
 #pragma once
 
 #include <sys/stat.h>
 
+#include <array>
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -28,16 +29,17 @@ struct Token {
 Result<std::vector<Token>> parse_tokens(std::string_view text);
 
 // Event loop only. A file that cannot be used gives nobody a role: an edit that revokes a token is
-// never undone by a mistake in it.
+// never undone by a mistake in it. The tokens of the other file keep working.
 class TokenFile {
   public:
-    explicit TokenFile(std::filesystem::path file);
+    // `file` is CLUSTER_DIR/coordinator/token. The named tokens are those of CLUSTER_DIR.
+    explicit TokenFile(const std::filesystem::path& file);
 
     // Takes as long for a token that is nearly right as for one that is not.
     std::optional<Token> find(std::string_view token);
     // A token that was found before, as it is now; empty where it was taken out.
     std::optional<Token> find_digest(std::string_view digest);
-    // Why the file cannot be used; empty: it can.
+    // Why a file cannot be used; empty if both can.
     std::string problem();
 
   private:
@@ -52,13 +54,18 @@ class TokenFile {
         bool operator==(const Stamp& other) const;
     };
 
-    std::filesystem::path file_;
-    std::optional<Stamp> stamp_;
-    std::vector<Token> tokens_;
-    std::string problem_;
+    struct Source {
+        std::filesystem::path file;
+        bool is_named = false;  // the file has the named tokens, and need not exist
+        std::optional<Stamp> stamp;
+        std::vector<Token> tokens;
+        std::string problem;
 
-    void refresh();
-    Result<std::vector<Token>> read(const struct stat& status) const;
+        void refresh();
+        Result<std::vector<Token>> read(const struct stat& status) const;
+    };
+
+    std::array<Source, 2> sources_;
 };
 
 }  // namespace ballast::coordinator

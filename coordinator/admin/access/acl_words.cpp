@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/access/acl_checks.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
@@ -151,6 +152,17 @@ std::string describe_acl(const Acl& acl) {
 Json::Value acls_json(const std::vector<Acl>& acls) {
     const coordinator::Inventory inventory{.acls = std::set<Acl>(acls.begin(), acls.end())};
     return coordinator::to_json_value(inventory)["acls"];
+}
+
+Result<std::vector<Acl>> acls_from_json(const Json::Value& acls) {
+    Json::Value exported;
+    exported["topics"] = Json::objectValue;
+    exported["acls"] = acls;
+    TRY(const auto inventory, coordinator::parse_inventory(to_json(exported)));
+    if (!inventory.acls) {
+        return fail(ErrorKind::invalid, "/acls: expected an array of objects");
+    }
+    return std::vector<Acl>(inventory.acls->begin(), inventory.acls->end());
 }
 
 }  // namespace ballast

@@ -39,4 +39,7 @@ std::string describe_acl(const kafka::Acl& acl);
 // An array in the format of `ballast export`.
 Json::Value acls_json(const std::vector<kafka::Acl>& acls);
 
+// Reads that format. The result is sorted and has no duplicates. Errors: invalid.
+Result<std::vector<kafka::Acl>> acls_from_json(const Json::Value& acls);
+
 }  // namespace ballast

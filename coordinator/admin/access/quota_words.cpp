@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <charconv>
+#include <cmath>
 
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
@@ -27,7 +29,7 @@ std::optional<double> quantity(std::string_view text) {
     double number = 0;
     const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
     if (read.ec == std::errc{} && read.ptr == text.data() + text.size()) {
-        return number >= 0 ? std::optional(number) : std::nullopt;
+        return number >= 0 && std::isfinite(number) ? std::optional(number) : std::nullopt;
     }
     const auto size = parse_size(text);
     return size ? std::optional(static_cast<double>(*size)) : std::nullopt;
@@ -64,7 +66,12 @@ Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options) {
                                     "empty value to remove the quota",
                                     word));
         }
-        request.changes.push_back({.name = word.substr(0, equals), .value = number});
+        const auto name = word.substr(0, equals);
+        if (std::ranges::find(request.changes, name, &kafka::QuotaChange::name) !=
+            request.changes.end()) {
+            return fail(ErrorKind::invalid, fmt::format("the quota {} is given twice", name));
+        }
+        request.changes.push_back({.name = name, .value = number});
     }
     return request;
 }

@@ -15,6 +15,7 @@
 #include "common/http/envelope.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/admin/agents.hpp"
+#include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -31,6 +32,32 @@ Result<std::string> read_token(const std::filesystem::path& file) {
                     fmt::format("{}: the first line must be ROLE:TOKEN", file.string()));
     }
     return std::string(line.substr(colon + 1));
+}
+
+// A damaged file gives an empty token, which the coordinator rejects. An error here would make
+// commands bypass the coordinator, and the default token would record them under another name.
+void prefer_named_token(const ClusterFolder& folder, Coordinator& coordinator) {
+    const auto text = read_file(cli_token_file(folder));
+    if (!text && text.error().kind == ErrorKind::not_found) {
+        return;
+    }
+    coordinator.has_named_token = true;
+    coordinator.token = text && is_token_text(trim(*text)) ? trim(*text) : std::string_view();
+}
+
+Error explain_response(const http::Response& response, const Coordinator& coordinator) {
+    auto error = http::to_error(response);
+    if (!coordinator.has_named_token || (response.status != 401 && response.status != 403)) {
+        return error;
+    }
+    error.message = fmt::format(
+        "{}; run `ballast token use --file FILE` with another token, or `ballast token use "
+        "--reset` to return to the default token",
+        response.status == 401
+            ? "the coordinator does not accept the token that `ballast token use` stored, because "
+              "it was revoked or its file cannot be read"
+            : "the token that `ballast token use` stored does not allow this: " + error.message);
+    return error;
 }
 
 Error explain(Error error, const Coordinator& coordinator) {
@@ -95,6 +122,7 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
         return std::unexpected(system_error("cannot access " + token.string(), errno));
     }
     coordinator.owner = status.st_uid;
+    prefer_named_token(folder, coordinator);
     coordinator.stopped = clean_stop_of(folder);
     return coordinator;
 }
@@ -153,7 +181,7 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
         return std::unexpected(explain(std::move(response).error(), coordinator));
     }
     if (response->status >= 400) {
-        return std::unexpected(http::to_error(*response));
+        return std::unexpected(explain_response(*response, coordinator));
     }
     return parse_json(response->body, {.bytes = response->body.size()});  // the client bounds it
 }

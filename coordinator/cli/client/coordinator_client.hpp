@@ -1,5 +1,5 @@
 // Requests to the cluster's coordinator: HTTP on a loopback address, with the token that `up` has
-// written.
+// written or the one that `token use` has stored.
 #pragma once
 
 #include <json/value.h>
@@ -31,9 +31,15 @@ struct Coordinator {
     http::Endpoint endpoint;
     tls::Context context;  // of an operator, for one on another machine; null: plain HTTP here
     std::string token;
-    uid_t owner = 0;      // of the token file, who runs the coordinator
-    std::string stopped;  // when `ballast down` stopped the cluster; empty: it did not
+    uid_t owner = 0;               // of the token file, who runs the coordinator
+    std::string stopped;           // when `ballast down` stopped the cluster; empty: it did not
+    bool has_named_token = false;  // `token` comes from cli_token_file()
 };
+
+// Holds the secret that `ballast token use` stored. It takes precedence over the default token.
+inline std::filesystem::path cli_token_file(const ClusterFolder& folder) {
+    return folder.root / "cli-token";
+}
 
 // "https://kafka-a.example:8443".
 std::string url_of(const Coordinator& coordinator);

@@ -4,10 +4,8 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
-#include "coordinator/admin/access/acl_checks.hpp"
 #include "coordinator/admin/access/acl_words.hpp"
-#include "coordinator/cli/client/any_broker.hpp"
-#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/display_width.hpp"
@@ -15,31 +13,19 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/acl_watch.hpp"
-#include "coordinator/cli/security/user_directory.hpp"
-#include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
 
 using kafka::Acl;
 using kafka::AclPart;
-using kafka::ApiKey;
 
 Result<std::vector<Acl>> read_acls(const ClusterChoice& choice) {
-    using Listed = std::optional<std::vector<Acl>>;
-    TRY(auto acls,
-        ask_any_broker<Listed>(choice, [](kafka::Exchange& exchange, kafka::CallLimit limit) {
-            return exchange.ask(ApiKey::describe_acls, kafka::encode_describe_acls(),
-                                kafka::decode_describe_acls, limit);
-        }));
-    return acls ? Result<std::vector<Acl>>(*std::move(acls))
-                : fail(ErrorKind::refused,
-                       "authorization is not enabled, so the brokers allow every request; run "
-                       "`ballast apply --set authorization.allowEveryoneIfNoAclFound=true` to "
-                       "enable ACLs without denying any client yet");
+    TRY(const auto answer, call_admin(choice, {.path = "/v1/acls"}));
+    return acls_from_json(answer["acls"]);
 }
 
-Answer to_answer(const std::vector<Acl>& acls) {
+Answer acl_list_answer(const std::vector<Acl>& acls) {
     Answer::List list;
     for (const auto& acl : acls) {
         list.emplace_back(Answer::Members{
@@ -85,16 +71,16 @@ std::string page_of(std::vector<Acl> acls, const Terminal& terminal) {
 }
 
 void print_acls(const std::vector<Acl>& acls, OutputFormat format, Terminal& terminal) {
-    terminal.write(format == OutputFormat::json   ? to_answer(acls).json()
-                   : format == OutputFormat::yaml ? to_answer(acls).yaml()
+    terminal.write(format == OutputFormat::json   ? acl_list_answer(acls).json()
+                   : format == OutputFormat::yaml ? acl_list_answer(acls).yaml()
                                                   : page_of(acls, terminal));
 }
 
-Result<void> create_acls(const ClusterChoice& choice, const std::vector<Acl>& acls) {
-    return ask_any_broker<void>(choice, [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
-        return exchange.ask(ApiKey::create_acls, kafka::encode_create_acls(acls),
-                            kafka::decode_create_acls, limit);
-    });
+Result<Json::Value> post_acls(const ClusterChoice& choice, const char* path,
+                              const std::vector<Acl>& acls) {
+    Json::Value request;
+    request["acls"] = acls_json(acls);
+    return call_admin(choice, {.method = "POST", .path = path, .body = std::move(request)});
 }
 
 int run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -112,55 +98,11 @@ int run_acl_missing(const Reader& read, const ClusterChoice& choice, Terminal& t
     if (missing->empty() || !read.flag("allow")) {
         return missing->empty() ? kExitDone : kExitNo;
     }
-    if (const auto made = create_acls(choice, *missing); !made) {
+    if (const auto made = post_acls(choice, "/v1/acls", *missing); !made) {
         return report_error(terminal, made.error());
     }
     terminal.write_error("created the ACLs listed above\n");
     return kExitDone;
-}
-
-std::optional<std::set<std::string>> known_user_names(const ClusterChoice& choice,
-                                                      const ClusterFolder& folder) {
-    const auto users = list_users(choice, folder);
-    if (!users) {
-        return std::nullopt;
-    }
-    std::set<std::string> names;
-    for (const auto& [name, user] : *users) {
-        names.insert(name);
-    }
-    return names;
-}
-
-Result<void> add_acls(std::vector<Acl>& acls, const ClusterChoice& choice, Terminal& terminal) {
-    TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    const auto document = latest_known_document(choice, folder);
-    for (auto& acl : acls) {
-        acl.host = acl_host(acl.host);
-        if (auto why = why_acl_never_matches(acl, document ? document->kafka.version : "");
-            !why.empty()) {
-            return fail(ErrorKind::invalid, std::move(why));
-        }
-    }
-    TRY(const auto present, read_acls(choice));
-    TRY_VOID(create_acls(choice, acls));
-    if (document) {
-        for (const auto& warning :
-             acl_warnings(acls, present, *document, known_user_names(choice, folder))) {
-            print_warning(terminal, warning);
-        }
-    }
-    return {};
-}
-
-// Records the changed ACLs as the result's member `verb`, and returns a line for each.
-std::string report_acls(const char* verb, const std::vector<Acl>& acls, Terminal& terminal) {
-    terminal.result()[verb] = acls_json(acls);
-    std::string lines;
-    for (const auto& acl : acls) {
-        lines += fmt::format("{} ACL: {}\n", verb, printable(describe_acl(acl)));
-    }
-    return lines;
 }
 
 AclOptions read_acl_resources(const Reader& read) {
@@ -181,48 +123,33 @@ Result<std::vector<Acl>> given_acls(const Reader& read) {
     return acls_of(options);
 }
 
-int run_acl_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+// `verb` is the member of the response that lists the changed ACLs.
+int change_acls(const char* path, const char* verb, const Reader& read, const ClusterChoice& choice,
+                Terminal& terminal) {
     auto acls = given_acls(read);
-    const auto done = acls ? add_acls(*acls, choice, terminal) : std::unexpected(acls.error());
-    if (!done) {
-        return report_error(terminal, done.error());
+    const auto answer = acls ? post_acls(choice, path, *acls) : std::unexpected(acls.error());
+    if (!answer) {
+        return report_error(terminal, answer.error());
     }
-    terminal.write(report_acls("created", *acls, terminal));
+    for (const auto& warning : (*answer)["warnings"]) {
+        print_warning(terminal, warning.asString());
+    }
+    const auto& changed = (*answer)[verb];
+    terminal.result()[verb] = changed;
+    // The lines follow the order of the arguments, with the host as Kafka spells it.
+    for (auto& acl : *acls) {
+        acl.host = changed[0]["host"].asString();
+        terminal.write(fmt::format("{} ACL: {}\n", verb, printable(describe_acl(acl))));
+    }
     return kExitDone;
 }
 
-Result<void> remove_acls(std::vector<Acl>& acls, const ClusterChoice& choice) {
-    TRY(const auto present, read_acls(choice));
-    // Whatever Kafka has can be removed as it is listed, also an ACL with a host name.
-    for (auto& acl : acls) {
-        if (std::ranges::find(present, acl) == present.end()) {
-            acl.host = acl_host(acl.host);
-        }
-    }
-    const auto missing = std::ranges::find_if(
-        acls, [&](const Acl& acl) { return std::ranges::find(present, acl) == present.end(); });
-    if (missing != acls.end()) {
-        return fail(ErrorKind::not_found,
-                    fmt::format("{} has no matching ACL on {} for the operation {}, so no ACL was "
-                                "removed; run `ballast acl list` to see the existing ACLs",
-                                missing->principal, resource_of(*missing),
-                                to_lower(acl_word(AclPart::operation, missing->operation))));
-    }
-    TRY_VOID(ask_any_broker<void>(choice, [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
-        return exchange.ask(ApiKey::delete_acls, kafka::encode_delete_acls(acls),
-                            kafka::decode_delete_acls, limit);
-    }));
-    return {};
+int run_acl_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    return change_acls("/v1/acls", "created", read, choice, terminal);
 }
 
 int run_acl_remove(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    auto acls = given_acls(read);
-    const auto done = acls ? remove_acls(*acls, choice) : std::unexpected(acls.error());
-    if (!done) {
-        return report_error(terminal, done.error());
-    }
-    terminal.write(report_acls("removed", *acls, terminal));
-    return kExitDone;
+    return change_acls("/v1/acls/remove", "removed", read, choice, terminal);
 }
 
 int run_acl_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {

@@ -1,11 +1,8 @@
 // `ballast quota`: how much clients may write, read and ask; Kafka keeps it and takes it at once.
 #include <fmt/format.h>
 
-#include <boost/asio/awaitable.hpp>
-
-#include "common/kafka/client_quotas.hpp"
 #include "coordinator/admin/access/quota_words.hpp"
-#include "coordinator/cli/client/any_broker.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/display_width.hpp"
@@ -16,54 +13,34 @@
 namespace ballast::cli {
 namespace {
 
-namespace net = boost::asio;
-using coordinator::kEveryOther;
 using coordinator::kQuotaTypes;
 
-net::awaitable<Result<std::vector<kafka::ClientQuota>>> read_quotas(kafka::Exchange& exchange,
-                                                                    kafka::CallLimit limit) {
-    co_return co_await exchange.ask(kafka::ApiKey::describe_client_quotas,
-                                    kafka::encode_describe_client_quotas(),
-                                    kafka::decode_describe_client_quotas, limit);
-}
-
-Answer to_answer(const std::vector<kafka::ClientQuota>& quotas) {
+Answer quota_list_answer(const Json::Value& quotas) {
     Answer::List list;
     for (const auto& quota : quotas) {
-        Answer::Members values;
-        for (const auto& [name, value] : quota.values) {
-            values.emplace_back(name, value);
-        }
         Answer::Members members;
-        for (const auto& type : kQuotaTypes) {
-            const auto part = quota.entity.find(std::string(type.kafka));
-            members.emplace_back(std::string(type.option),
-                                 part == quota.entity.end()
-                                     ? Answer(nullptr)
-                                     : Answer(part->second.value_or(std::string(kEveryOther))));
+        for (const std::string name : {"user", "client", "ip", "quotas"}) {
+            members.emplace_back(name, cli::to_answer(quota[name]));
         }
-        members.emplace_back("quotas", std::move(values));
         list.emplace_back(std::move(members));
     }
     return Answer::Members{{"quotas", std::move(list)}};
 }
 
-std::string quota_page(const std::vector<kafka::ClientQuota>& quotas, const Terminal& terminal) {
+std::string quota_page(const Json::Value& quotas, const Terminal& terminal) {
     if (quotas.empty()) {
         return "there are no quotas, so clients are not throttled\n";
     }
     Table table({{"USER"}, {"CLIENT"}, {"IP"}, {"QUOTA"}, {"VALUE", true}});
     for (const auto& quota : quotas) {
-        for (const auto& [name, value] : quota.values) {
+        for (const auto& name : quota["quotas"].getMemberNames()) {
             std::vector<Cell> row;
             for (const auto& type : kQuotaTypes) {
-                const auto part = quota.entity.find(std::string(type.kafka));
-                row.push_back({part == quota.entity.end()
-                                   ? "-"
-                                   : part->second.value_or(std::string(kEveryOther))});
+                const auto& part = quota[std::string(type.option)];
+                row.push_back({part.isNull() ? "-" : part.asString()});
             }
             row.push_back({name});
-            row.push_back({fmt::format("{}", value)});
+            row.push_back({fmt::format("{}", quota["quotas"][name].asDouble())});
             table.add(std::move(row));
         }
     }
@@ -71,13 +48,14 @@ std::string quota_page(const std::vector<kafka::ClientQuota>& quotas, const Term
 }
 
 int run_quota_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto quotas = ask_any_broker<std::vector<kafka::ClientQuota>>(choice, read_quotas);
-    if (!quotas) {
-        return report_error(terminal, quotas.error());
+    const auto answer = call_admin(choice, {.path = "/v1/quotas"});
+    if (!answer) {
+        return report_error(terminal, answer.error());
     }
-    terminal.write(read.output() == OutputFormat::json   ? to_answer(*quotas).json()
-                   : read.output() == OutputFormat::yaml ? to_answer(*quotas).yaml()
-                                                         : quota_page(*quotas, terminal));
+    const auto& quotas = (*answer)["quotas"];
+    terminal.write(read.output() == OutputFormat::json   ? quota_list_answer(quotas).json()
+                   : read.output() == OutputFormat::yaml ? quota_list_answer(quotas).yaml()
+                                                         : quota_page(quotas, terminal));
     return kExitDone;
 }
 
@@ -93,24 +71,13 @@ int run_quota_set(const Reader& read, const ClusterChoice& choice, Terminal& ter
     if (!request) {
         return report_error(terminal, request.error());
     }
-    const auto done =
-        ask_any_broker<void>(choice, [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
-            return exchange.ask(kafka::ApiKey::alter_client_quotas,
-                                kafka::encode_alter_client_quotas(*request),
-                                kafka::decode_alter_client_quotas, limit);
-        });
+    auto body = quota_change_json(*request);
+    body["dry_run"] = options.dry_run;
+    const auto done = call_admin(choice, {.method = "POST", .path = "/v1/quotas", .body = body});
     if (!done) {
-        auto error = done.error();
-        if (error.message.contains("Invalid configuration key")) {
-            error.message +=
-                "; users and clients take producer_byte_rate, consumer_byte_rate, "
-                "request_percentage and controller_mutation_rate, and --ip takes "
-                "connection_creation_rate";
-        }
-        return report_error(terminal, error);
+        return report_error(terminal, done.error());
     }
-    terminal.result() = quota_change_json(*request);
-    terminal.result()["dry_run"] = options.dry_run;
+    terminal.result() = *done;
     terminal.write(fmt::format("quota for {}\n", printable(describe_quota_change(*request))));
     terminal.write(options.dry_run
                        ? "Kafka would accept this change; nothing was changed (dry run)\n"

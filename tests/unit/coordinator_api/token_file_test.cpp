@@ -4,6 +4,8 @@
 #include <sys/stat.h>
 
 #include "common/base/bytes.hpp"
+#include "coordinator/admin/temporary_folder.hpp"
+#include "coordinator/admin/tokens/named_tokens.hpp"
 #include "tests/unit/coordinator_api/api_fixture.hpp"
 
 namespace ballast::coordinator::test {
@@ -100,6 +102,58 @@ TEST(TokenFile, ThatCannotBeUsedLetsNobodyIn) {
     EXPECT_THAT(file.problem(), HasSubstr("line 2"));
     folder.write_tokens(std::string(100000, '#'));
     EXPECT_FALSE(file.problem().empty());
+}
+
+class NamedTokenFile : public ::testing::Test {
+  protected:
+    static constexpr const char* kAliceSecret = "alice-alice-alice-alice";
+
+    void SetUp() override {
+        ASSERT_TRUE(make_folders(cluster.coordinator().root));
+        ASSERT_TRUE(write_file_durably(cluster.coordinator_token(),
+                                       std::string("operator:") + kOperatorToken, kPrivateFile));
+        ASSERT_EQ(file.problem(), "") << "the file of named tokens need not exist";
+        const NamedToken alice{
+            .name = "alice", .role = http::Role::viewer, .digest = sha256_hex(kAliceSecret)};
+        ASSERT_TRUE(write_named_tokens(cluster, {alice}));
+    }
+
+    TemporaryFolder temporary;
+    ClusterFolder cluster{temporary.path()};
+    TokenFile file{cluster.coordinator_token()};
+};
+
+TEST_F(NamedTokenFile, NamesTheCallerUntilTheTokenIsRevoked) {
+    const ManualClock clock;
+    Access access(&file, clock, {.sessions = temporary.path() / "sessions.json"});
+    const Access::HeaderMap bearer{{"authorization", std::string("Bearer ") + kAliceSecret}};
+    const auto peer = access.identify("GET", bearer, {});
+    ASSERT_TRUE(peer);
+    EXPECT_EQ(peer->name, "alice");
+    EXPECT_EQ(peer->role, http::Role::viewer);
+    EXPECT_FALSE(file.find(sha256_hex(kAliceSecret))) << "the stored digest is not a token";
+
+    const auto link = access.make_link({.headers = bearer, .peer = *peer});
+    ASSERT_TRUE(link);
+    const auto login = access.log_in(*link);
+    ASSERT_TRUE(login);
+    const Access::HeaderMap cookie{{"cookie", login->cookie.substr(0, login->cookie.find(';'))}};
+    EXPECT_EQ(access.identify("GET", cookie, {})->name, "alice");
+
+    ASSERT_TRUE(write_named_tokens(cluster, {}));
+    EXPECT_EQ(access.identify("GET", bearer, {})->role, http::Role::none);
+    EXPECT_EQ(access.identify("GET", cookie, {})->role, http::Role::none);
+    EXPECT_EQ(file.problem(), "");
+}
+
+TEST_F(NamedTokenFile, ThatCannotBeUsedLeavesTheDefaultTokenWorking) {
+    ASSERT_EQ(::chmod(named_tokens_file(cluster).c_str(), 0644), 0);
+    EXPECT_FALSE(file.find(kAliceSecret));
+    EXPECT_THAT(file.problem(), HasSubstr("tokens.json is accessible to other users"));
+    ASSERT_TRUE(write_file_durably(named_tokens_file(cluster), "{", kPrivateFile));
+    EXPECT_FALSE(file.find(kAliceSecret));
+    EXPECT_THAT(file.problem(), HasSubstr("not JSON"));
+    EXPECT_TRUE(file.find(kOperatorToken));
 }
 
 }  // namespace

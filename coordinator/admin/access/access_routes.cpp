@@ -1,0 +1,263 @@
+// The routes for ACLs and client quotas. Kafka stores both and applies a change immediately.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/kafka/scram_users.hpp"
+#include "coordinator/admin/access/acl_checks.hpp"
+#include "coordinator/admin/access/acl_words.hpp"
+#include "coordinator/admin/access/quota_words.hpp"
+#include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/users/user_accounts.hpp"
+
+namespace ballast {
+namespace {
+
+using kafka::Acl;
+using kafka::AclPart;
+using kafka::ApiKey;
+
+template <class T>
+Result<T> ask_kafka(const AdminCluster& cluster, ApiKey key, const std::string& request,
+                    Result<T> (*decode)(std::string_view)) {
+    return ask_any_broker<T>(broker_agents(cluster),
+                             [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
+                                 return exchange.ask(key, request, decode, limit);
+                             });
+}
+
+Result<std::vector<Acl>> present_acls(const AdminCluster& cluster) {
+    TRY(auto acls, ask_kafka(cluster, ApiKey::describe_acls, kafka::encode_describe_acls(),
+                             kafka::decode_describe_acls));
+    if (!acls) {
+        return fail(ErrorKind::refused,
+                    "authorization is not enabled, so the brokers allow every request; run "
+                    "`ballast apply --set authorization.allowEveryoneIfNoAclFound=true` to "
+                    "enable ACLs without denying any client yet");
+    }
+    return *std::move(acls);
+}
+
+Result<std::vector<Acl>> requested_acls(const AdminRequest& request) {
+    TRY_VOID(JsonView(request.body).only({"acls"}));
+    TRY(auto acls, acls_from_json(request.body["acls"]));
+    if (acls.empty()) {
+        return fail(ErrorKind::invalid, "/acls: expected at least one ACL");
+    }
+    return acls;
+}
+
+// Kafka accepts or rejects each ACL of a request separately, so these are checked beforehand.
+Result<void> check_new_acl(const Acl& acl, std::string_view kafka_version) {
+    if (acl.name.empty()) {
+        return fail(ErrorKind::invalid, "an ACL needs the name of a resource, or '*' for all");
+    }
+    if (acl_word(AclPart::resource, acl.resource) == "CLUSTER" && acl.name != "kafka-cluster") {
+        return fail(ErrorKind::invalid, "the name of the cluster resource must be kafka-cluster");
+    }
+    if (auto why = why_acl_never_matches(acl, kafka_version); !why.empty()) {
+        return fail(ErrorKind::invalid, std::move(why));
+    }
+    return {};
+}
+
+// Returns nothing if Kafka does not list its SCRAM users.
+std::optional<std::set<std::string>> known_user_names(const AdminCluster& cluster) {
+    const auto scram =
+        ask_kafka(cluster, ApiKey::describe_user_scram_credentials,
+                  kafka::encode_describe_scram_users(), kafka::decode_describe_scram_users);
+    if (!scram) {
+        return std::nullopt;
+    }
+    std::set<std::string> names;
+    for (const auto& user : *scram) {
+        names.insert(user.name);
+    }
+    std::error_code error;
+    std::filesystem::directory_iterator entry(cluster.folder.root / "users", error);
+    for (; !error && entry != std::filesystem::directory_iterator(); entry.increment(error)) {
+        if (auto name = entry->path().filename().string(); is_plain_user_name(name)) {
+            names.insert(std::move(name));
+        }
+    }
+    return names;
+}
+
+// `verb` is the member of the response and the first word of the event.
+AdminAnswer changed_acls(const char* verb, const std::vector<Acl>& acls) {
+    constexpr std::size_t kMostInEvent = 50;
+    std::vector<std::string> described;
+    for (const auto& acl : std::span(acls).first(std::min(acls.size(), kMostInEvent))) {
+        described.push_back(describe_acl(acl));
+    }
+    if (acls.size() > kMostInEvent) {
+        described.push_back(fmt::format("and {} more", acls.size() - kMostInEvent));
+    }
+    AdminAnswer answer;
+    answer.body[verb] = acls_json(acls);
+    answer.event = fmt::format("{} ACLs: {}", verb, join(described, "; "));
+    return answer;
+}
+
+Result<AdminAnswer> get_acls(const AdminCluster& cluster, const AdminRequest& request) {
+    const auto named = [&](const char* parameter) {
+        auto name = coordinator::text_of(request.http, parameter);
+        return name.empty() ? std::vector<std::string>() : std::vector{std::move(name)};
+    };
+    const AclOptions filter{.user = coordinator::text_of(request.http, "user"),
+                            .topics = named("topic"),
+                            .groups = named("group"),
+                            .transactional_ids = named("transactional_id"),
+                            .cluster = coordinator::flag(request.http, "cluster")};
+    TRY(auto acls, present_acls(cluster));
+    AdminAnswer answer;
+    answer.body["acls"] = acls_json(filter_acls(std::move(acls), filter));
+    return answer;
+}
+
+Result<AdminAnswer> create_acls(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(auto acls, requested_acls(request));
+    const auto document = cluster.document();
+    for (auto& acl : acls) {
+        acl.host = acl_host(acl.host);
+        TRY_VOID(check_new_acl(acl, document ? document->kafka.version : ""));
+    }
+    TRY(const auto present, present_acls(cluster));
+    TRY_VOID(ask_kafka(cluster, ApiKey::create_acls, kafka::encode_create_acls(acls),
+                       kafka::decode_create_acls));
+    auto answer = changed_acls("created", acls);
+    answer.body["warnings"] =
+        text_array(document ? acl_warnings(acls, present, *document, known_user_names(cluster))
+                            : std::vector<std::string>());
+    return answer;
+}
+
+Result<AdminAnswer> remove_acls(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(auto acls, requested_acls(request));
+    TRY(const auto listed, present_acls(cluster));
+    const std::set<Acl> present(listed.begin(), listed.end());
+    for (auto& acl : acls) {
+        // Whatever Kafka has can be removed as it is listed, also an ACL with a host name.
+        if (!present.contains(acl)) {
+            acl.host = acl_host(acl.host);
+        }
+        if (!present.contains(acl)) {
+            return fail(
+                ErrorKind::not_found,
+                fmt::format("{} has no matching ACL on {} for the operation {}, so no ACL was "
+                            "removed; run `ballast acl list` to see the existing ACLs",
+                            acl.principal, resource_of(acl),
+                            to_lower(acl_word(AclPart::operation, acl.operation))));
+        }
+    }
+    TRY_VOID(ask_kafka(cluster, ApiKey::delete_acls, kafka::encode_delete_acls(acls),
+                       kafka::decode_delete_acls));
+    return changed_acls("removed", acls);
+}
+
+Result<AdminAnswer> get_quotas(const AdminCluster& cluster, const AdminRequest& /*request*/) {
+    TRY(const auto quotas,
+        ask_kafka(cluster, ApiKey::describe_client_quotas, kafka::encode_describe_client_quotas(),
+                  kafka::decode_describe_client_quotas));
+    AdminAnswer answer;
+    answer.body["quotas"] = Json::arrayValue;
+    for (const auto& quota : quotas) {
+        kafka::AlterClientQuotas entry{.entity = quota.entity};
+        for (const auto& [name, value] : quota.values) {
+            entry.changes.push_back({.name = name, .value = value});
+        }
+        answer.body["quotas"].append(quota_change_json(entry));
+    }
+    return answer;
+}
+
+Result<kafka::AlterClientQuotas> requested_quotas(const Json::Value& body) {
+    const JsonView view(body);
+    TRY_VOID(view.only({"user", "client", "ip", "quotas", "dry_run"}));
+    QuotaSetOptions options;
+    TRY(options.dry_run, view.boolean_or("dry_run", false));
+    for (const auto* type : {"user", "client", "ip"}) {
+        if (view.has(type)) {
+            TRY(options.whose[type], view.string(type));
+        }
+    }
+    const auto& quotas = body["quotas"];
+    if (!quotas.isObject() || quotas.empty()) {
+        return fail(ErrorKind::invalid,
+                    R"(/quotas: expected an object such as {"producer_byte_rate": 1048576})");
+    }
+    for (const auto& name : quotas.getMemberNames()) {
+        const auto& value = quotas[name];
+        if (!value.isNull() && !value.isNumeric()) {
+            return fail(
+                ErrorKind::invalid,
+                fmt::format("/quotas/{}: expected a number, or null to remove the quota", name));
+        }
+        options.quotas.push_back(value.isNull() ? name + "="
+                                                : fmt::format("{}={}", name, value.asDouble()));
+    }
+    return quota_request(options);
+}
+
+Result<AdminAnswer> set_quotas(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(const auto change, requested_quotas(request.body));
+    auto done =
+        ask_kafka(cluster, ApiKey::alter_client_quotas, kafka::encode_alter_client_quotas(change),
+                  kafka::decode_alter_client_quotas);
+    if (!done && done.error().message.contains("Invalid configuration key")) {
+        done.error().message +=
+            "; users and clients take producer_byte_rate, consumer_byte_rate, "
+            "request_percentage and controller_mutation_rate, and --ip takes "
+            "connection_creation_rate";
+    }
+    TRY_VOID(std::move(done));
+    AdminAnswer answer{.body = quota_change_json(change)};
+    answer.body["dry_run"] = change.validate_only;
+    if (!change.validate_only) {
+        answer.event = "changed the quota for " + describe_quota_change(change);
+    }
+    return answer;
+}
+
+std::vector<coordinator::Parameter> acl_filter_parameters() {
+    using coordinator::ParameterType;
+    return {{"user", ParameterType::text,
+             "Selects the ACLs that apply to this user name or principal."},
+            {"topic", ParameterType::text, "Selects the ACLs that apply to this topic."},
+            {"group", ParameterType::text, "Selects the ACLs that apply to this consumer group."},
+            {"transactional_id", ParameterType::text,
+             "Selects the ACLs that apply to this transactional ID."},
+            {"cluster", ParameterType::boolean, "Selects the ACLs of the cluster resource."}};
+}
+
+}  // namespace
+
+std::vector<AdminRoute> access_routes() {
+    constexpr std::size_t kAclBodyLimit = std::size_t{1} << 20U;  // about 5,000 ACLs
+    auto list = admin_route("GET", "/v1/acls", get_acls, "listAcls",
+                            "Lists the ACLs. A filter also matches prefixed and wildcard ACLs, and "
+                            "an ACL must apply to only one of several named resources",
+                            "Acls");
+    list.api.query = acl_filter_parameters();
+    auto create = admin_route("POST", "/v1/acls", create_acls, "createAcls",
+                              "Creates ACLs. If one of them could never match a request, none is "
+                              "created",
+                              "CreatedAcls", "Acls");
+    auto remove = admin_route("POST", "/v1/acls/remove", remove_acls, "removeAcls",
+                              "Removes exactly the given ACLs. If one of them does not exist, none "
+                              "is removed",
+                              "RemovedAcls", "Acls");
+    create.api.route.body_limit = kAclBodyLimit;
+    remove.api.route.body_limit = kAclBodyLimit;
+    return {std::move(list), std::move(create), std::move(remove),
+            admin_route("GET", "/v1/quotas", get_quotas, "listQuotas", "Lists the client quotas",
+                        "Quotas"),
+            admin_route("POST", "/v1/quotas", set_quotas, "setQuotas",
+                        "Sets or removes quotas of a user, a client ID or an IP address",
+                        "QuotaChange", "QuotaChange")};
+}
+
+}  // namespace ballast

@@ -1,0 +1,166 @@
+// The routes that create, list and revoke named API tokens.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/bytes.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/tokens/named_tokens.hpp"
+
+namespace ballast {
+namespace {
+
+constexpr std::size_t kMostNamedTokens = 500;
+
+// Events name a caller by a token, a role or an address, and these must not be confused.
+Result<void> check_token_name(const std::string& name) {
+    constexpr std::size_t kLongestName = 64;
+    const auto lower = to_lower(name);
+    if (!coordinator::is_name(name) || name.size() > kLongestName || lower.front() < 'a' ||
+        lower.front() > 'z') {
+        return fail(ErrorKind::invalid,
+                    fmt::format("a token's name must start with a letter and have at most {} "
+                                "letters, digits or the characters ._-",
+                                kLongestName));
+    }
+    if (tls::role_name(tls::parse_role(lower)) == lower) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("the name {} is reserved for a role; name the token after the "
+                                "person or program that uses it",
+                                name));
+    }
+    return {};
+}
+
+Result<void> check_room_for(const std::string& name, const std::vector<NamedToken>& tokens) {
+    for (const auto& token : tokens) {
+        if (to_lower(token.name) == to_lower(name)) {
+            return fail(ErrorKind::refused,
+                        fmt::format("the token {0} already exists, and its secret cannot be shown "
+                                    "again; to replace it, run `ballast token revoke {0}` first",
+                                    token.name),
+                        "TOKEN_EXISTS");
+        }
+    }
+    if (tokens.size() >= kMostNamedTokens) {
+        return fail(ErrorKind::refused,
+                    fmt::format("a cluster can have at most {} tokens; run `ballast token list` "
+                                "and revoke those that are no longer used",
+                                kMostNamedTokens),
+                    "TOO_MANY_TOKENS");
+    }
+    return {};
+}
+
+Result<AdminAnswer> create_token(const AdminCluster& cluster, const AdminRequest& request) {
+    constexpr std::size_t kSecretBytes = 32;
+    // A session expires, so it must not be exchanged for a credential that does not.
+    if (request.http.headers.contains("cookie") &&
+        !request.http.headers.contains("authorization")) {
+        return fail(ErrorKind::refused,
+                    "a browser session cannot create tokens; run `ballast token create`",
+                    "SESSION_MAKES_NO_TOKEN");
+    }
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"name", "role"}));
+    const auto secret = "ballast_" + random_hex(kSecretBytes);
+    NamedToken token{.digest = sha256_hex(secret),
+                     .created = to_rfc3339(SystemClock().wall()),
+                     .created_by = request.http.peer.name};
+    TRY(token.name, body.string("name"));
+    TRY_VOID(check_token_name(token.name));
+    TRY(const auto role, body.string("role"));
+    TRY(token.role, parse_token_role(role));
+
+    TRY(const auto lock, lock_state(cluster.folder));
+    TRY(auto tokens, read_named_tokens(cluster.folder));
+    TRY_VOID(check_room_for(token.name, tokens));
+    tokens.push_back(token);
+    TRY_VOID(write_named_tokens(cluster.folder, tokens));
+    if (const auto saved = cluster.save_secrets(); !saved) {
+        // Nobody has the secret, so the entry would only block the name.
+        tokens.pop_back();
+        TRY_VOID(write_named_tokens(cluster.folder, tokens));
+        return std::unexpected(
+            in_context(saved.error(), fmt::format("the token {} was not created", token.name)));
+    }
+    AdminAnswer answer{
+        .body = describe_token(token),
+        .event = fmt::format("created the API token {} with the role {}", token.name, role)};
+    answer.body["token"] = secret;
+    return answer;
+}
+
+Result<AdminAnswer> list_tokens(const AdminCluster& cluster, const AdminRequest& /*request*/) {
+    TRY(auto tokens, read_named_tokens(cluster.folder));
+    std::ranges::sort(tokens, {}, &NamedToken::name);
+    AdminAnswer answer;
+    answer.body["tokens"] = Json::arrayValue;
+    for (const auto& token : tokens) {
+        answer.body["tokens"].append(describe_token(token));
+    }
+    return answer;
+}
+
+Result<AdminAnswer> revoke_token(const AdminCluster& cluster, const AdminRequest& request) {
+    const auto& name = request.http.parameters.at("name");
+    TRY_VOID(check_token_name(name));
+    TRY(const auto lock, lock_state(cluster.folder));
+    TRY(auto tokens, read_named_tokens(cluster.folder));
+    const auto found = std::ranges::find(tokens, name, &NamedToken::name);
+    if (found == tokens.end()) {
+        // This completes an earlier revocation that could not be saved.
+        TRY_VOID(cluster.save_secrets());
+        return fail(ErrorKind::not_found,
+                    fmt::format("there is no token named {}; run `ballast token list` to see the "
+                                "tokens",
+                                name));
+    }
+    AdminAnswer answer{.body = describe_token(*found), .event = "revoked the API token " + name};
+    tokens.erase(found);
+    TRY_VOID(write_named_tokens(cluster.folder, tokens));
+    if (const auto saved = cluster.save_secrets(); !saved) {
+        return fail(ErrorKind::io,
+                    fmt::format("the token {0} is revoked, but would work again after a restart of "
+                                "the coordinator, because the change could not be saved: {1}; "
+                                "repeat `ballast token revoke {0}` until it reports that there is "
+                                "no such token",
+                                name, saved.error().message));
+    }
+    return answer;
+}
+
+Result<AdminAnswer> get_caller(const AdminCluster& /*cluster*/, const AdminRequest& request) {
+    AdminAnswer answer;
+    answer.body["name"] = request.http.peer.name;
+    answer.body["role"] = std::string(tls::role_name(request.http.peer.role));
+    return answer;
+}
+
+}  // namespace
+
+std::vector<AdminRoute> token_routes() {
+    auto list = admin_route("GET", "/v1/tokens", list_tokens, "listTokens",
+                            "Lists the named API tokens, without their secrets", "NamedTokens");
+    list.api.route.least = http::Role::operator_;
+    auto create = admin_route("POST", "/v1/tokens", create_token, "createToken",
+                              "Creates a named API token. Only this response contains its secret",
+                              "NewToken", "TokenRequest");
+    create.api.status = 201;
+    auto revoke =
+        admin_route("DELETE", "/v1/tokens/{name}", revoke_token, "revokeToken",
+                    "Revokes a named API token and ends its browser sessions", "NamedToken");
+    revoke.api.path = {{.name = "name", .description = "The name of the token."}};
+    std::vector<AdminRoute> routes{std::move(list), std::move(create), std::move(revoke)};
+    for (auto& route : routes) {
+        route.needs_coordinator_state = true;
+    }
+    routes.push_back(admin_route("GET", "/v1/whoami", get_caller, "getCaller",
+                                 "Returns the name and role of the caller", "Caller"));
+    return routes;
+}
+
+}  // namespace ballast
