@@ -111,7 +111,6 @@ class AccessRoutes : public ::testing::Test {
         };
         cluster.agents = [this](const NodeIdentity& node) {
             auto agent = std::make_unique<FakeAgent>(fake, node.id);
-            agent->changing_keys = {kCreateAclsKey, kDeleteAclsKey, kAlterQuotasKey};
             agent->bodies = responses;
             agent->on_asked = [this](std::int16_t key) { ++sent[key]; };
             return agent;
