@@ -2,81 +2,90 @@
 
 #include <fmt/format.h>
 
-#include "common/document/protocol_version.hpp"
-#include "common/kafka/features.hpp"
-#include "coordinator/cli/client/any_broker.hpp"
-#include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/operations/operation_watch.hpp"
+#include <algorithm>
+
+#include "coordinator/cli/operations/staged_operation.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/reconcile/finalize_stages.hpp"
 
 namespace ballast::cli {
 namespace {
 
-namespace net = boost::asio;
-using FeatureLevels = std::vector<kafka::FeatureLevel>;
-
-net::awaitable<Result<FeatureLevels>> ask_levels(kafka::Exchange& exchange,
-                                                 kafka::CallLimit /*limit*/) {
-    co_return exchange.api_versions().features;
+std::string feature_line(const Json::Value& change) {
+    return coordinator::feature_change_text(change["key"].asString(), change["old"].asInt(),
+                                            change["new"].asInt());
 }
 
-net::awaitable<Result<void>> raise_level(kafka::Exchange& exchange, kafka::CallLimit limit,
-                                         kafka::FeatureLevel feature) {
-    CO_TRY(const auto answer,
-           co_await exchange.exchange(kafka::ApiKey::update_features, 1,
-                                      kafka::encode_raise_feature(feature, limit.time), limit));
-    co_return kafka::decode_update_features(answer);
-}
-
-// It might be the way back to the older version.
-Result<void> check_no_operation(const ClusterChoice& choice) {
-    TRY(const auto active, active_operation(choice));
-    if (!active.empty()) {
-        return fail(ErrorKind::refused, active +
-                                            " is still in progress; finalize the upgrade when it "
-                                            "has finished (`ballast operations watch`)");
+// The operation's history shows each change as it is made.
+int follow_finalize(const Json::Value& request, const Json::Value& changes,
+                    const Deadline& deadline, const ClusterChoice& choice, Terminal& terminal) {
+    const int code = run_staged(request, choice, deadline, terminal);
+    const Json::Value operation = terminal.result()["operation"];
+    const auto& history = operation["history"];
+    for (const auto& change : changes) {
+        if (code == kExitDone ||
+            std::any_of(history.begin(), history.end(), [&](const Json::Value& entry) {
+                return entry["text"] == feature_line(change);
+            })) {
+            terminal.result()["changes"].append(change);
+        }
     }
-    return {};
+    if (code == kExitDone) {
+        terminal.write(kUpgradeIsFinal);
+    }
+    const bool was_refused = operation["state"] == "CANCELLED" && operation["code"] != "";
+    return was_refused
+               ? report_error(terminal, {ErrorKind::refused, operation["message"].asString(),
+                                         operation["code"].asString()})
+               : code;
 }
 
 }  // namespace
 
-Result<void> raise_features(const FinalizeOptions& options, const document::Document& present,
-                            const ClusterChoice& choice, Terminal& terminal) {
+int finalize_features(const FinalizeOptions& options, const ClusterChoice& choice,
+                      Terminal& terminal) {
     terminal.result()["changes"] = Json::arrayValue;
-    TRY_VOID(check_no_operation(choice));
-    TRY(const auto levels, ask_any_broker<FeatureLevels>(choice, ask_levels));
-    const auto minor = document::minor_version(present.kafka.version);
-    const auto higher = kafka::levels_above(kafka::release_levels(minor), levels);
-    if (higher.empty()) {
-        terminal.write(fmt::format("all feature levels are already those of Kafka {}\n", minor));
+    Json::Value request;
+    request["kind"] = "finalize-upgrade";
+    request["eligible_leaders"] = options.eligible_leaders;
+    request["reason"] = options.reason;
+    const auto plan = plan_staged(request, choice);
+    if (!plan) {
+        return report_error(terminal, plan.error());
     }
-    for (const auto& feature : higher) {
-        if (feature.name == kafka::kEligibleLeaders && !options.eligible_leaders) {
-            terminal.write(fmt::format("{} stays disabled; add --eligible-leaders to enable it\n",
-                                       feature.name));
-            continue;
-        }
-        const auto raise = [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
-            return raise_level(exchange, limit, feature);
-        };
-        if (const auto raised =
-                options.dry_run ? Result<void>() : ask_any_broker<void>(choice, raise);
-            !raised) {
-            return std::unexpected(in_context(raised.error(), feature.name));
-        }
-        Json::Value change;
-        change["key"] = feature.name;
-        change["old"] = kafka::level_of(levels, feature.name);
-        change["new"] = feature.level;
-        terminal.result()["changes"].append(change);
-        terminal.write(fmt::format("{}: {} -> {}{}\n", feature.name,
-                                   kafka::level_of(levels, feature.name), feature.level,
-                                   options.dry_run ? " (dry run)" : ""));
+    const auto& details = (*plan)["details"];
+    const auto other = (*plan)["blocked_by"].asString();
+    const auto earlier = unfinished_operation(request, choice);
+    const bool resumes = !options.dry_run && earlier["id"] == other &&
+                         earlier["goal"]["eligible_leaders"] == options.eligible_leaders;
+    if (!other.empty() && !resumes) {
+        return report_error(terminal,
+                            {ErrorKind::refused,
+                             other + " is still in progress; finalize the upgrade when it "
+                                     "has finished (`ballast operations watch`)",
+                             {}});
     }
-    if (!options.dry_run && !terminal.result()["changes"].empty()) {
-        terminal.write(kUpgradeIsFinal);
+    const auto checked = resumes ? Result<void>() : check_staged_plan(*plan);
+    if (!checked && checked.error().code != "NOTHING_TO_DO") {
+        return report_error(terminal, checked.error());
     }
-    return {};
+    for (const auto& feature : details["left_disabled"]) {
+        terminal.write(fmt::format("{} stays disabled; add --eligible-leaders to enable it\n",
+                                   feature.asString()));
+    }
+    if (!checked) {
+        terminal.write(checked.error().message + "\n");
+        return kExitDone;
+    }
+    if (!options.dry_run) {
+        return follow_finalize(request, details["changes"], options.deadline, choice, terminal);
+    }
+    terminal.result()["changes"] = details["changes"];
+    for (const auto& change : details["changes"]) {
+        terminal.write(feature_line(change) + " (dry run)\n");
+    }
+    return kExitDone;
 }
 
 }  // namespace ballast::cli

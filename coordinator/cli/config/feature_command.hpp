@@ -1,8 +1,10 @@
 // `upgrade finalize` without ZooKeeper: feature levels rise one by one, and nobody restarts.
 #pragma once
 
-#include "common/document/document.hpp"
+#include <string>
+
 #include "coordinator/cli/client/cluster_choice.hpp"
+#include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
@@ -13,10 +15,12 @@ inline constexpr const char* kUpgradeIsFinal =
 struct FinalizeOptions {
     bool dry_run = false;
     bool eligible_leaders = false;
+    std::string reason;
+    Deadline deadline;
 };
 
-// To those of the document's Kafka. Can be repeated. Errors: refused, and as ask_any_broker().
-Result<void> raise_features(const FinalizeOptions& options, const document::Document& present,
-                            const ClusterChoice& choice, Terminal& terminal);
+// Has the coordinator raise them, and waits for it even without --wait. Returns the exit code.
+int finalize_features(const FinalizeOptions& options, const ClusterChoice& choice,
+                      Terminal& terminal);
 
 }  // namespace ballast::cli

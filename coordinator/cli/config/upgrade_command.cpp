@@ -57,15 +57,16 @@ int run_upgrade(const Reader& read, const ClusterChoice& choice, Terminal& termi
 
 int run_upgrade_finalize(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const FinalizeOptions options{.dry_run = read.flag("dry-run"),
-                                  .eligible_leaders = read.flag("eligible-leaders")};
+                                  .eligible_leaders = read.flag("eligible-leaders"),
+                                  .reason = read.text("reason").value_or(""),
+                                  .deadline = read_deadline(read)};
     start_operation_result(options.dry_run, terminal);
     const auto present = document_in_force(choice);
     if (!present) {
         return report_error(terminal, present.error());
     }
     if (!has_zookeeper(*present)) {
-        const auto raised = raise_features(options, *present, choice, terminal);
-        return raised ? kExitDone : report_error(terminal, raised.error());
+        return finalize_features(options, choice, terminal);
     }
     if (options.eligible_leaders) {
         return report_error(

@@ -23,6 +23,15 @@
 namespace ballast::cli {
 namespace {
 
+struct NodeOrderOptions {
+    std::string verb;  // stop, start, restart, hold or release
+    std::vector<std::string> nodes;
+    std::string reason;
+    std::optional<std::chrono::milliseconds> force_after;
+    bool wait = true;
+    std::chrono::milliseconds timeout{0};
+};
+
 // What the single values do not tell.
 std::optional<UsageError> usage_problem(const NodeOrderOptions& options) {
     const std::string path = "node " + options.verb;
@@ -92,8 +101,6 @@ std::optional<int> restart_by_coordinator(const NodeOrderOptions& options,
     return have_done(choice, {.request = body, .most = options.timeout, .line = line}, terminal);
 }
 
-}  // namespace
-
 int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
                    Terminal& terminal) {
     if (const auto problem = usage_problem(options)) {
@@ -134,12 +141,6 @@ int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
                         .pause = [&](auto time) { return interrupts.wait(time); }},
                        request, chosen->nodes);
 }
-
-OptionSpec wait_by_default() {
-    return {.name = "wait", .value = flag(), .help = "Wait for the result (this is the default)"};
-}
-
-namespace {
 
 int run_node_order_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto force_after = read.duration("force-after");
@@ -283,6 +284,10 @@ CommandSpec node_release_spec() {
 }
 
 }  // namespace
+
+OptionSpec wait_by_default() {
+    return {.name = "wait", .value = flag(), .help = "Wait for the result (this is the default)"};
+}
 
 std::vector<CommandSpec> node_order_rows() {
     return {node_stop_spec(), node_start_spec(), node_restart_spec(), node_hold_spec(),

@@ -1,257 +1,239 @@
 // node replace: a broker whose disks are lost comes back under its id, and is filled by the others.
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <json/value.h>
 
-#include <algorithm>
-
 #include "common/agent_api/at_once.hpp"
-#include "common/base/files.hpp"
 #include "common/base/json.hpp"
-#include "common/kafka/broker_questions.hpp"
-#include "common/kafka/elect_leaders.hpp"
-#include "coordinator/admin/agents.hpp"
-#include "coordinator/cli/client/any_broker.hpp"
-#include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/admin/node_choice.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
-#include "coordinator/cli/node/lost_replicas.hpp"
 #include "coordinator/cli/node/node_order_command.hpp"
-#include "coordinator/cli/node/unclean_election.hpp"
+#include "coordinator/cli/node/node_result.hpp"
+#include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/scaling/scale_controllers.hpp"
-#include "coordinator/platform/local/node_layout.hpp"
+#include "coordinator/cli/output/progress.hpp"
+#include "coordinator/platform/external_nodes.hpp"
+#include "coordinator/platform/local/local_nodes.hpp"
+#include "coordinator/reconcile/actions/action.hpp"
+#include "coordinator/reconcile/reconcile.hpp"
+#include "coordinator/reconcile/replace_stages.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 namespace {
 
-namespace net = boost::asio;
-
-constexpr std::chrono::seconds kElection{30};
-// Kafka responds at this timeout if it missed the result, so it must end before our deadline.
-constexpr std::chrono::seconds kElectionInKafka{8};
-constexpr std::chrono::seconds kElectionPause{2};
-constexpr std::chrono::seconds kListLogs{10};
-
-struct NodeReplaceOptions {
+struct NodeReplacement {
     std::string node;
-    bool accept_loss = false;
-    std::vector<std::string> also_lost;  // other brokers whose replicas will not come back either
-    bool yes = false;                    // do not ask for the cluster's name
-    std::chrono::milliseconds timeout{0};
+    Json::Value request;                   // only the members of this kind of operation
+    bool yes = false;                      // do not ask for the cluster's name
+    std::chrono::milliseconds timeout{0};  // begins after the prompt
+    const ClusterChoice& choice;
+    Terminal& terminal;
 };
 
-struct ReplicaStates {
-    kafka::Metadata metadata;
-    kafka::EligibleLeaders eligible;
-};
-
-net::awaitable<Result<ReplicaStates>> ask_all(kafka::Exchange& exchange, kafka::CallLimit limit) {
-    limit.response_bytes = kafka::kMaxMetadataFrame;
-    CO_TRY(auto metadata,
-           co_await kafka::ask_metadata(exchange, {.all = true, .names = {}}, limit));
-    CO_TRY(auto eligible, co_await kafka::ask_eligible_leaders(exchange, metadata, limit));
-    co_return ReplicaStates{.metadata = std::move(metadata), .eligible = std::move(eligible)};
+// Shows what a plan loses, and then its refusal or the prompt. Returns the exit code.
+int review_replacement(const NodeReplacement& replacement, const std::string& cluster,
+                       const Json::Value& details, const Result<void>& checked) {
+    auto& terminal = replacement.terminal;
+    if (details.isMember("node")) {
+        terminal.result()["node"] = details["node"];
+        terminal.result()["data_loss"] = details["data_loss"];
+    }
+    if (details.isMember("warning")) {
+        print_warning(terminal, details["warning"].asString());
+    }
+    const bool loses_records = details["data_loss"].asBool();
+    if (loses_records) {
+        terminal.write_error(fmt::format("{} was the last in-sync replica of\n{}", replacement.node,
+                                         details["partitions"].asString()));
+    }
+    if (!checked) {
+        return report_error(terminal, checked.error(), details["next"].asString());
+    }
+    if (loses_records && !replacement.yes &&
+        !terminal.confirm("These records will be lost permanently.", cluster)) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused, "the loss was not confirmed, so nothing was changed", {}});
+    }
+    return kExitDone;
 }
 
-// A broker with several disks may have lost only one of them.
-Result<std::set<std::string>> surviving_logs(const ChosenNodes& chosen) {
-    TRY(const auto agents, agents_of(chosen.folder));
-    const auto answers =
-        agent_api::ask_all(agents, chosen.nodes, {.target = "/v1/partition-logs"}, kListLogs);
-    TRY(const auto body, answers.front());
-    TRY(const auto root, parse_json(body, {.bytes = kafka::kMaxMetadataFrame}));
-    TRY(const auto logs, JsonView(root).strings("logs"));
-    return std::set<std::string>(logs.begin(), logs.end());
+// Adds the broker's state to the result.
+void record_replaced_broker(const NodeReplacement& replacement, bool is_done) {
+    auto& terminal = replacement.terminal;
+    NodeResult result{.name = replacement.node, .state = "SERVING", .message = "running"};
+    if (is_done) {
+        terminal.write(
+            progress_line(terminal, result.name, Colour::green, result.state, result.message) +
+            "\n");
+    } else {
+        const auto report = [&]() -> Result<agent_api::NodeReport> {
+            TRY(const auto cluster, direct_cluster(replacement.choice));
+            TRY(const auto nodes, choose_nodes(cluster.nodes, {replacement.node}));
+            return agent_api::ask_nodes(cluster.agents, nodes).front();
+        }();
+        result.state = report ? report->state : "UNKNOWN";
+        result.ok = report && report->ready;
+        result.accepted = report && report->run_wanted();
+        result.message = terminal.failure().message;
+    }
+    record_node(terminal, result);
 }
 
-// Of those who lack the last records.
-Result<void> elect_others(const ClusterChoice& choice,
-                          const std::vector<kafka::TopicPartitions>& partitions) {
-    const auto elect =
-        // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
-        [&](kafka::Exchange& exchange, kafka::CallLimit limit) -> net::awaitable<Result<void>> {
-        CO_TRY(
-            const auto results,
-            co_await exchange.ask(kafka::ApiKey::elect_leaders,
-                                  kafka::encode_elect_leaders({.type = kafka::ElectionType::unclean,
-                                                               .topics = partitions,
-                                                               .timeout = kElectionInKafka}),
-                                  kafka::decode_elect_leaders, limit));
-        co_return check_elected(results);
-    };
-    return elect_until_answered([&] { return ask_any_broker<void>(choice, elect, kElection); },
-                                [] { return InterruptWait().wait(kElectionPause); });
+int replacement_exit_code(int code, const std::string& failure) {
+    if (code == kExitNo && failure == coordinator::kReplaceUnreachable) {
+        return kExitUnreachable;
+    }
+    const bool is_refused = failure == coordinator::kLossNotAccepted ||
+                            failure == coordinator::kReplaceRefused ||
+                            failure == "OPERATION_ACTIVE";
+    return code == kExitNo && is_refused ? kExitRefused : code;
 }
 
-Result<NodeIdentity> find_lost(const ChosenNodes& chosen) {
-    const auto& node = chosen.nodes.front();
-    if (node.role == Role::controller) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{0} must be running before it can become a voter; run `ballast "
-                                "node start {0}`, then repeat this command",
-                                node.name));
-    }
-    if (node.role != Role::kafka) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} does not need to be replaced: a ZooKeeper server with an empty "
-                                "disk copies its data from the other servers",
-                                node.name));
-    }
-    TRY(const auto agents, agents_of(chosen.folder));
-    if (const auto report = agent_api::ask_nodes(agents, {node}).front(); report && report->ready) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} is running and has its data, so there is nothing to replace",
-                                node.name));
-    }
-    return node;
+// An operation cannot accept a loss after it has started. The plan then says to cancel it first.
+bool may_resume(const Json::Value& earlier, const Json::Value& request) {
+    const auto& goal = earlier["goal"];
+    const bool accepts_more =
+        request["accept_loss"].asBool() &&
+        (goal["accepted_loss"].empty() || goal["also_lost"] != request["also_lost"]);
+    return !earlier.isNull() && (is_moving(earlier) || !accepts_more);
 }
 
-// A controller that serves: with an empty disk it has copied all, and starts by itself.
-bool lacks_only_its_vote(const ChosenNodes& chosen) {
-    const auto& node = chosen.nodes.front();
-    const auto agents = agents_of(chosen.folder);
-    if (!node.quorum.has_controller(node.id) || !agents) {
-        return false;
+// Empty if no coordinator responds, or if it is too old for this operation.
+std::optional<int> replace_through_coordinator(const NodeReplacement& replacement) {
+    constexpr std::chrono::seconds kIsAlive{2};
+    auto& terminal = replacement.terminal;
+    const auto& choice = replacement.choice;
+    const auto server = coordinator_of(choice);
+    if (!server || !ask_coordinator(*server, {.target = "/healthz"}, kIsAlive)) {
+        return std::nullopt;
     }
-    const auto report = agent_api::ask_nodes(*agents, {node}).front();
-    return report && report->ready;
+    auto request = replacement.request;
+    request["kind"] = "replace-node";
+    request["reason"] = "replace " + replacement.node;
+    if (const auto earlier = unfinished_operation(request, choice); may_resume(earlier, request)) {
+        terminal.result()["node"] = replacement.node;
+        terminal.result()["data_loss"] = !earlier["goal"]["accepted_loss"].empty();
+    } else {
+        const auto plan = plan_staged(request, choice);
+        if (!plan) {
+            return plan.error().code == "COORDINATOR_OUTDATED"
+                       ? std::nullopt
+                       : std::optional(report_error(terminal, plan.error()));
+        }
+        const auto& details = (*plan)["details"];
+        if (const int code =
+                review_replacement(replacement, server->cluster, details, check_staged_plan(*plan));
+            code != kExitDone) {
+            return code;
+        }
+        // The operation must not accept more than the operator has seen.
+        request["accept_loss"] = details["data_loss"].asBool();
+        request["loss_id"] = details["loss_id"].asString();
+    }
+    const int code = run_staged(request, choice, {.timeout = replacement.timeout}, terminal);
+    const auto operation = terminal.result().get("operation", Json::Value());
+    if (!operation.isNull() && operation["goal"]["step"] != coordinator::kReplaceVote) {
+        record_replaced_broker(replacement, code == kExitDone);
+    }
+    return replacement_exit_code(code, terminal.failure().code);
 }
 
-Result<LostReplicas> look(const NodeReplaceOptions& options, const ClusterChoice& choice,
-                          const ChosenNodes& chosen, Terminal& terminal) {
-    const auto& node = chosen.nodes.front();
-    TRY(auto also_lost, lost_broker_ids(options.also_lost));
-    TRY(auto states, ask_any_broker<ReplicaStates>(choice, ask_all));
-    const auto& metadata = states.metadata;
-    if (std::ranges::find(metadata.brokers, node.id, &kafka::Broker::id) !=
-        metadata.brokers.end()) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} is still registered in the cluster; try again when its session "
-                                "has expired, at most 18 s after it stopped",
-                                node.name));
+// Runs the coordinator's stages in this process, without a journal.
+Result<void> run_replacement_stages(const NodeReplacement& replacement,
+                                    coordinator::ActionContext context, coordinator::Goal goal) {
+    constexpr auto kKind = coordinator::OperationKind::replace_node;
+    constexpr std::chrono::milliseconds kStep{100};
+    coordinator::Operation operation;
+    operation.work.kind = kKind;
+    operation.staged = coordinator::plan_stages(kKind, std::move(goal));
+    const coordinator::OperationBook book;
+    coordinator::StageMemory memory;
+    const SystemClock clock;
+    const Deadline deadline{.timeout = replacement.timeout};
+    InterruptWait interrupts;
+    while (acts(operation.state)) {
+        if (deadline.has_expired()) {
+            return std::unexpected(timeout_error(deadline, replacement.node, kRunAgain));
+        }
+        if (interrupts.wait(kStep)) {
+            return fail(ErrorKind::io, fmt::format("interrupted while waiting; {}", kRunAgain));
+        }
+        TRY(context.instances, context.platform.observe());
+        const auto action = reconcile(operation, memory,
+                                      {context.view, context.document, context.instances, book,
+                                       clock.steady(), clock.wall()});
+        if (action) {
+            auto report = run_action(context, operation, *action);
+            const auto notes = report ? report->notes : std::vector<std::string>();
+            for (const auto& note : notes) {
+                replacement.terminal.write(note + "\n");
+            }
+            note_outcome(memory, *action, std::move(report), clock.steady());
+        }
     }
-    const auto logs = surviving_logs(chosen);
-    auto lost = find_lost_replicas(metadata, node.id,
-                                   {.eligible = std::move(states.eligible),
-                                    .logs = logs.value_or(std::set<std::string>{}),
-                                    .also_lost = std::move(also_lost)});
-    if (!logs && !lost.empty()) {
-        print_warning(terminal, fmt::format("all disks of {} count as lost, because its agent did "
-                                            "not list what is left on them: {}",
-                                            node.name, logs.error().message));
+    if (operation.state != coordinator::OperationState::done) {
+        return fail(ErrorKind::io, operation.message, operation.code);
     }
-    return lost;
+    return {};
 }
 
-std::string accepting_command(const std::string& node, const std::vector<std::string>& also_lost) {
-    auto command = fmt::format("ballast node replace {} --accept-loss", node);
-    for (const auto& other : also_lost) {
-        command += " --also-lost " + other;
+// Returns the exit code, or an error that has not been reported yet.
+Result<int> replace_directly(const NodeReplacement& replacement) {
+    auto& terminal = replacement.terminal;
+    TRY(const auto cluster, direct_cluster(replacement.choice));
+    const auto platform =
+        runs_elsewhere(cluster.folder)
+            ? make_external_nodes(is_on_machines(cluster.folder) ? coordinator::NodeControl::bundles
+                                                                 : coordinator::NodeControl::chart)
+            : coordinator::make_local_nodes(cluster.folder);
+    const coordinator::ClusterView nothing_seen;
+    TRY(const auto context, make_action_context(cluster, *platform, nothing_seen));
+    TRY(const auto plan, prepare_replace(context, replacement.request));
+    const auto checked =
+        plan.refusal ? Result<void>(std::unexpected(*plan.refusal)) : Result<void>();
+    if (const int code = review_replacement(replacement, cluster.name, plan.details, checked);
+        code != kExitDone) {
+        return code;
     }
-    return command;
-}
-
-int refuse_while_offline(const NodeIdentity& node, const LostReplicas& lost,
-                         const NodeReplaceOptions& options, Terminal& terminal) {
-    std::vector<std::string> offline;
-    offline.reserve(lost.away_brokers.size());
-    for (const auto id : lost.away_brokers) {
-        offline.push_back(node_name(Role::kafka, id));
+    if (plan.goal.step != coordinator::kReplaceVote) {
+        auto goal = plan.goal;
+        goal.step = coordinator::kReplaceBroker;
+        const auto done = run_replacement_stages(replacement, context, std::move(goal));
+        const int code = done ? kExitDone : report_error(terminal, done.error());
+        record_replaced_broker(replacement, done.has_value());
+        if (!done || plan.goal.step == coordinator::kReplaceBroker) {
+            return replacement_exit_code(code, terminal.failure().code);
+        }
     }
-    const auto names = fmt::format("{}", fmt::join(offline, ", "));
-    offline.insert(offline.end(), options.also_lost.begin(), options.also_lost.end());
-    terminal.write_error(
-        fmt::format("{} was the last in-sync replica of\n{}", node.name, lost_replicas_page(lost)));
-    return report_error(
-        terminal,
-        {ErrorKind::refused,
-         fmt::format("offline replicas on {} may have records that {} lost, and electing another "
-                     "leader would truncate them",
-                     names, node.name),
-         {}},
-        fmt::format("start {} first; only if that data is lost too: {}", names,
-                    accepting_command(node.name, offline)));
-}
-
-Result<void> give_up(const ClusterChoice& choice, const ChosenNodes& chosen,
-                     const NodeIdentity& node, const LostReplicas& lost, Terminal& terminal) {
-    if (!lost.behind.empty()) {
-        TRY_VOID(elect_others(choice, lost.behind));
-        terminal.write("Out-of-sync replicas were elected as leaders.\n");
-    }
-    if (lost.alone.empty()) {
-        return {};
-    }
-    if (runs_elsewhere(chosen.folder)) {
-        return fail(ErrorKind::refused,
-                    fmt::format("partitions with no other replica must be given up on the broker's "
-                                "own host; `ballast node show {}` names the file to create there",
-                                node.name));
-    }
-    return write_file_durably(chosen.folder.node(node.name).accepted_loss(), "");
+    // Only a coordinator changes the voters. An older one can, and so can one that is back by now.
+    Json::Value vote;
+    vote["kind"] = "add-votes";
+    vote["nodes"].append(replacement.node);
+    vote["progress_deadline_seconds"] = 300;
+    return run_operation(vote, replacement.choice, {.timeout = replacement.timeout}, terminal);
 }
 
 int run_node_replace(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const NodeReplaceOptions options{.node = read.argument(),
-                                     .accept_loss = read.flag("accept-loss"),
-                                     .also_lost = read.texts("also-lost"),
-                                     .yes = read.flag("yes"),
-                                     .timeout = read.duration("timeout")};
-    const auto chosen = find_nodes(choice, {options.node});
-    if (chosen && lacks_only_its_vote(*chosen)) {
-        return change_votes("add-votes", {chosen->nodes.front().name}, choice, terminal);
+    NodeReplacement replacement{.node = read.argument(),
+                                .request = {},
+                                .yes = read.flag("yes"),
+                                .timeout = read.duration("timeout"),
+                                .choice = choice,
+                                .terminal = terminal};
+    replacement.request["node"] = replacement.node;
+    replacement.request["accept_loss"] = read.flag("accept-loss");
+    replacement.request["also_lost"] = text_array(read.texts("also-lost"));
+    if (const auto code = replace_through_coordinator(replacement)) {
+        return *code;
     }
-    const auto node = chosen ? find_lost(*chosen) : std::unexpected(chosen.error());
-    const auto lost =
-        node ? look(options, choice, *chosen, terminal) : std::unexpected(node.error());
-    if (!lost) {
-        return report_error(terminal, lost.error());
-    }
-    terminal.result()["node"] = node->name;
-    terminal.result()["data_loss"] = !lost->empty();
-    if (!lost->away.empty()) {
-        return refuse_while_offline(*node, *lost, options, terminal);
-    }
-    if (!lost->empty()) {
-        terminal.write_error(fmt::format("{} was the last in-sync replica of\n{}", node->name,
-                                         lost_replicas_page(*lost)));
-        if (!options.accept_loss) {
-            return report_error(
-                terminal,
-                {ErrorKind::refused,
-                 "records would be lost; restore the broker's disk if you can, or accept the loss",
-                 {}},
-                accepting_command(node->name, options.also_lost));
-        }
-        if (!options.yes &&
-            !terminal.confirm("These records will be lost permanently.", node->cluster)) {
-            return report_error(
-                terminal,
-                {ErrorKind::refused, "the loss was not confirmed, so nothing was changed", {}});
-        }
-        if (const auto given = give_up(choice, *chosen, *node, *lost, terminal); !given) {
-            return report_error(terminal, given.error());
-        }
-    }
-    const int code = run_node_order({.verb = "start",
-                                     .nodes = {node->name},
-                                     .reason = "its disks were replaced",
-                                     .force_after = {},
-                                     .wait = true,
-                                     .timeout = options.timeout},
-                                    choice, terminal);
-    if (code == kExitDone && !lost->abandoned.empty()) {
-        if (const auto elected = elect_others(choice, lost->abandoned); !elected) {
-            return report_error(terminal, elected.error());
-        }
-    }
-    if (code != kExitDone || !node->quorum.has_controller(node->id)) {
-        return code;
-    }
-    return change_votes("add-votes", {node->name}, choice, terminal);
+    const auto code = replace_directly(replacement);
+    return code ? *code : report_error(terminal, code.error());
 }
 
 CommandSpec node_replace_spec() {
@@ -266,7 +248,10 @@ CommandSpec node_replace_spec() {
             "the affected partitions and changes nothing. With --accept-loss, an out-of-sync "
             "replica becomes the leader (unclean leader election), and partitions without another "
             "replica start empty. This is refused while another replica is offline, because that "
-            "replica may have newer records.",
+            "replica may have newer records.\nThe coordinator runs the replacement as an "
+            "operation, "
+            "which continues after Ctrl-C or --timeout. If no coordinator responds, this command "
+            "performs the same steps itself.",
         .arguments = {{.value = value(ValueKind::node, "NODE"),
                        .help = "A node name, such as kafka-0",
                        .required = true}},

@@ -1,4 +1,4 @@
-#include "coordinator/cli/node/lost_replicas.hpp"
+#include "coordinator/reconcile/actions/lost_replicas.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

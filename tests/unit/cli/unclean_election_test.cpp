@@ -1,4 +1,4 @@
-#include "coordinator/cli/node/unclean_election.hpp"
+#include "coordinator/reconcile/actions/unclean_election.hpp"
 
 #include <gmock/gmock.h>
 
@@ -17,36 +17,14 @@ Result<void> election_answer(std::int16_t error) {
     return check_elected(results);
 }
 
-TEST(UncleanElection, SucceedsIfOnlyTheFirstResponseWasLost) {
-    int calls = 0;
-    const auto elect = [&] {
-        return election_answer(++calls == 1 ? kNotController : kElectionNotNeeded);
-    };
-    EXPECT_TRUE(elect_until_answered(elect, [] { return false; }));
-    EXPECT_EQ(calls, 2);
+TEST(UncleanElection, SucceedsIfAnEarlierElectionHasChosenALeader) {
+    EXPECT_TRUE(election_answer(kElectionNotNeeded));
 }
 
-TEST(UncleanElection, GivesUpAfterThreeTimeouts) {
-    int calls = 0;
-    const auto elect = [&]() -> Result<void> {
-        ++calls;
-        return fail(ErrorKind::timed_out, "no response");
-    };
-    EXPECT_FALSE(elect_until_answered(elect, [] { return false; }));
-    EXPECT_EQ(calls, 3);
-}
-
-TEST(UncleanElection, NamesKafkasErrorAndDoesNotRepeatARefusal) {
-    int calls = 0;
-    const auto elect = [&] {
-        ++calls;
-        return election_answer(kNoEligibleLeader);
-    };
-    const auto result = elect_until_answered(elect, [] { return false; });
-    ASSERT_FALSE(result);
-    EXPECT_THAT(result.error().message,
+TEST(UncleanElection, NamesKafkasError) {
+    EXPECT_EQ(election_answer(kNotController).error().code, "NOT_CONTROLLER");
+    EXPECT_THAT(election_answer(kNoEligibleLeader).error().message,
                 testing::EndsWith("behind-0 failed: ELIGIBLE_LEADERS_NOT_AVAILABLE"));
-    EXPECT_EQ(calls, 1);
 }
 
 }  // namespace

@@ -1,8 +1,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/node/lost_replicas.hpp"
 #include "coordinator/cli/node/metadata_log.hpp"
+#include "coordinator/reconcile/actions/lost_replicas.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -13,9 +13,6 @@ std::string fate_of(const LostReplicas& lost) {
     }
     if (!lost.behind.empty()) {
         return "elect another";
-    }
-    if (!lost.abandoned.empty()) {
-        return "start empty, then elect";
     }
     return lost.alone.empty() ? "no loss" : "start empty";
 }
@@ -45,7 +42,7 @@ TEST(LostDisks, TheFateOfAPartitionDependsOnWhoMayHaveItsLastRecords) {
          {.replicas = {2, 1, 0}, .isr = {2}, .offline = {2, 0}},
          {},
          "refused"},
-        {"all replicas lost", {.replicas = {2, 3}}, {.also_lost = {3}}, "start empty, then elect"},
+        {"all replicas lost", {.replicas = {2, 3}}, {.also_lost = {3}}, "start empty"},
         {"its log is on a surviving disk",
          {.replicas = {2, 1}, .isr = {2}},
          {.logs = {"t-0"}},
@@ -78,6 +75,18 @@ TEST(LostDisks, TheFateOfAPartitionDependsOnWhoMayHaveItsLastRecords) {
             lost.empty())
             << row.what;
     }
+}
+
+TEST(LostDisks, OnlyAnAcceptedPartitionThatLostAllReplicasIsElectedAfterTheStart) {
+    const kafka::Metadata metadata{
+        .topics = {{.name = "t",
+                    .partitions = {{.index = 0, .replicas = {2, 3}},
+                                   {.index = 1, .replicas = {2, 3}},
+                                   {.index = 2, .replicas = {2, 3, 4}},
+                                   {.index = 3, .leader = 3, .replicas = {2, 3}},
+                                   {.index = 4, .replicas = {2}}}}}};
+    EXPECT_THAT(find_abandoned_partitions(metadata, 2, {3}, {"t-0", "t-2", "t-3", "t-4"}),
+                testing::ElementsAre(kafka::TopicPartitions{"t", {0}}));
 }
 
 TEST(LostDisks, TheMetadataLogIsInThePinnedDirectoryOrElseInTheFirst) {

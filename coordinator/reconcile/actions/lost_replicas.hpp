@@ -11,7 +11,7 @@
 #include "common/kafka/missing_replicas.hpp"
 #include "common/kafka/topic_partitions.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 struct Survivors {
     kafka::EligibleLeaders eligible;
@@ -25,8 +25,6 @@ struct LostReplicas {
     std::vector<kafka::TopicPartitions> behind;
     // Nobody else has them.
     std::vector<std::string> alone;
-    // Those of `alone` with further lost replicas: Kafka would wait for one of these to lead.
-    std::vector<kafka::TopicPartitions> abandoned;
     // Some replica is offline. It may be the newest, and would be truncated after an election.
     std::vector<std::string> away;
     std::vector<std::int32_t> away_brokers;  // ascending
@@ -41,7 +39,16 @@ Result<std::set<std::int32_t>> lost_broker_ids(const std::vector<std::string>& n
 LostReplicas find_lost_replicas(const kafka::Metadata& metadata, std::int32_t broker,
                                 const Survivors& survivors = {});
 
+// The names of `behind` and `alone`, sorted.
+std::vector<std::string> partitions_losing_records(const LostReplicas& lost);
+
+// The accepted partitions that have no leader although the replaced broker is back, because Kafka
+// waits for one of their other replicas, all of which are lost too.
+std::vector<kafka::TopicPartitions> find_abandoned_partitions(
+    const kafka::Metadata& metadata, std::int32_t broker, const std::set<std::int32_t>& also_lost,
+    const std::set<std::string>& accepted);
+
 // A line for each of the first partitions of each kind.
 std::string lost_replicas_page(const LostReplicas& lost);
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,0 +1,102 @@
+// Brings back a broker or a controller that lost its disks.
+#include "coordinator/reconcile/replace_stages.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "common/base/text.hpp"
+#include "coordinator/reconcile/staged_kinds.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+constexpr std::string_view kGiveUpStage = "give-up";
+
+// As perform(), but the code of a halt says what kind of error caused it.
+Decision perform_replacement(const StageInput& input, std::string_view action, std::string doing) {
+    auto decision = perform(input, {.name = action, .nodes = input.goal.nodes}, std::move(doing));
+    if (decision.verb == Decision::Verb::halt) {
+        const auto kind = input.memory.outcome_of(action)->report.error().kind;
+        if (kind == ErrorKind::refused) {
+            decision.code = kReplaceRefused;
+        } else if (kind == ErrorKind::unreachable || kind == ErrorKind::timed_out) {
+            decision.code = kReplaceUnreachable;
+        }
+    }
+    return decision;
+}
+
+Decision give_up_lost_partitions(const StageInput& input) {
+    auto decision = perform_replacement(input, kGiveUpPartitions, "giving up the lost records");
+    return decision.is_done() && !decision.items.empty()
+               ? Decision::halt(kLossNotAccepted, decision.items.front())
+               : decision;
+}
+
+// The command is sent once, because each one resets the node's restart limit.
+Decision start_replaced_broker(const StageInput& input) {
+    const auto name = join(input.goal.nodes, ", ");
+    auto decision = perform_replacement(input, kStartBroker, "starting " + name);
+    if (decision.is_done()) {
+        decision = perform_replacement(input, kAwaitBroker, "starting " + name);
+    }
+    return decision.is_done() ? Decision::done(name + " is serving") : decision;
+}
+
+Decision elect_abandoned_partitions(const StageInput& input) {
+    return perform_replacement(input, kElectAbandoned, "electing the empty replicas");
+}
+
+// The operation in the way may be halted, or may itself wait for this vote, so waiting for it might
+// never end. Only another change of the voters is sure to end soon.
+Decision restore_vote(const StageInput& input) {
+    constexpr std::chrono::minutes kCopiesMetadata{5};
+    const auto* const other = input.seen.book.worker();
+    if (input.child == nullptr && other != nullptr &&
+        (other->work.kind != OperationKind::add_votes || !acts(other->state))) {
+        return Decision::fail(
+            "OPERATION_ACTIVE",
+            fmt::format("{0} is serving, but it cannot become a voter while {1} is {2}; let that "
+                        "operation finish or run `ballast operations cancel {1}`, then run "
+                        "`ballast node replace {0}` again",
+                        join(input.goal.nodes, ", "), other->id,
+                        to_lower(to_string(other->state))));
+    }
+    OperationRequest request;
+    request.work.kind = OperationKind::add_votes;
+    request.work.options = {.nodes = input.goal.nodes, .max_parallel = 1};
+    request.progress_deadline = kCopiesMetadata;
+    return run_child(input, std::move(request));
+}
+
+}  // namespace
+
+std::vector<Stage> replace_stages(const Goal& goal) {
+    std::vector<Stage> stages;
+    const bool loses_records = !goal.accepted_loss.empty();
+    if (loses_records) {
+        stages.push_back({kGiveUpStage, "give up the lost records", give_up_lost_partitions});
+    }
+    if (goal.step != kReplaceVote) {
+        stages.push_back({"start", "start the broker", start_replaced_broker});
+    }
+    if (loses_records && !goal.also_lost.empty()) {
+        stages.push_back({"elect", "elect leaders for the partitions that lost all replicas",
+                          elect_abandoned_partitions});
+    }
+    if (goal.step != kReplaceBroker) {
+        stages.push_back({"vote", "make the controller a voter again", restore_vote});
+    }
+    return stages;
+}
+
+// A replacement stops no node, and an election cannot be undone.
+Decision cancel_replace(const StageInput& input) {
+    const auto* const given_up = input.operation.staged->find(kGiveUpStage);
+    return Decision::done(given_up != nullptr && given_up->attempts > 0
+                              ? "any records that were already given up stay lost"
+                              : "");
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,25 @@
+// The names that the stages of a node replacement share with their actions and with the CLI.
+#pragma once
+
+#include <string_view>
+
+namespace ballast::coordinator {
+
+// It reports an item if the operation must halt: the reason.
+inline constexpr std::string_view kGiveUpPartitions = "give-up-partitions";
+
+inline constexpr std::string_view kElectAbandoned = "elect-abandoned";
+inline constexpr std::string_view kStartBroker = "start-broker";
+inline constexpr std::string_view kAwaitBroker = "await-broker";
+
+// The values of Goal::step: what the node needs.
+inline constexpr const char* kReplaceBroker = "broker";
+inline constexpr const char* kReplaceCombined = "broker-and-vote";
+inline constexpr const char* kReplaceVote = "vote";
+
+// The codes with which a replacement halts, besides STAGE_FAILED and NO_PROGRESS.
+inline constexpr const char* kLossNotAccepted = "LOSS_NOT_ACCEPTED";
+inline constexpr const char* kReplaceRefused = "REFUSED";
+inline constexpr const char* kReplaceUnreachable = "UNREACHABLE";
+
+}  // namespace ballast::coordinator
