@@ -190,12 +190,6 @@ net::awaitable<Result<ToldGroups>> ask_groups(kafka::Exchange& exchange, Names n
     co_return told;
 }
 
-net::awaitable<Result<ToldGroups>> ask_all_groups(kafka::Exchange& exchange, Names states,
-                                                  kafka::CallLimit limit) {
-    CO_TRY(auto names, co_await ask_group_names(exchange, std::move(states), limit));
-    co_return co_await ask_groups(exchange, std::move(names), limit);
-}
-
 net::awaitable<Result<std::vector<kafka::ListedOffset>>> ask_offsets(
     kafka::Exchange& exchange, std::vector<kafka::TopicPartitions> partitions, std::int64_t which,
     kafka::CallLimit limit) {

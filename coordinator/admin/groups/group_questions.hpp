@@ -38,9 +38,6 @@ struct ToldGroups {
 // Describes groups of any type. The offsets of a share group are its start offsets.
 boost::asio::awaitable<Result<ToldGroups>> ask_groups(kafka::Exchange& exchange, Names names,
                                                       kafka::CallLimit limit);
-// ask_group_names(), and all about them.
-boost::asio::awaitable<Result<ToldGroups>> ask_all_groups(kafka::Exchange& exchange, Names states,
-                                                          kafka::CallLimit limit);
 
 // `which` as in list_offsets.hpp.
 boost::asio::awaitable<Result<std::vector<kafka::ListedOffset>>> ask_offsets(

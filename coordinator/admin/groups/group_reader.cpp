@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <set>
 
 #include "common/base/text.hpp"
@@ -90,15 +91,39 @@ Result<std::vector<std::string>> GroupReader::names() {
     return all;
 }
 
-Result<std::vector<Group>> GroupReader::list(const std::vector<std::string>& states) {
+Result<std::vector<Group>> GroupReader::list(const std::vector<std::string>& states,
+                                             const std::optional<std::string>& after,
+                                             std::size_t most) {
     TRY(const auto coordinators, find_coordinators());
+    const auto listed = brokers_.ask_each<Names>(coordinators, [&](auto& broker, auto limit) {
+        return ask_group_names(broker.exchange, states, limit);
+    });
+    std::vector<std::pair<std::string, std::int32_t>> page;  // with the coordinator's ID
+    for (std::size_t i = 0; i < listed.size(); ++i) {
+        for (const auto& name : listed[i].value_or(Names())) {
+            if (!after || name > *after) {
+                page.emplace_back(name, coordinators[i]->agent.id);
+            }
+        }
+    }
+    std::ranges::sort(page);
+    next_.reset();
+    if (page.size() > most) {
+        page.resize(most);
+        next_ = page.back().first;
+    }
+    std::map<std::int32_t, Names> wanted;
+    for (auto& [name, id] : page) {
+        wanted[id].push_back(std::move(name));
+    }
     auto answers = brokers_.ask_each<ToldGroups>(coordinators, [&](auto& broker, auto limit) {
-        return ask_all_groups(broker.exchange, states, limit);
+        return ask_groups(broker.exchange, wanted[broker.agent.id], limit);
     });
     std::vector<Group> groups;
     for (std::size_t i = 0; i < answers.size(); ++i) {
-        if (!answers[i]) {
-            add_gap("the groups", *coordinators[i], answers[i].error());
+        if (!listed[i] || !answers[i]) {
+            add_gap("the groups", *coordinators[i],
+                    listed[i] ? answers[i].error() : listed[i].error());
             continue;
         }
         for (std::size_t k = 0; k < answers[i]->groups.size(); ++k) {

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <chrono>
+#include <limits>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,7 +24,12 @@ class GroupReader {
 
     Result<std::vector<std::string>> names();
     // By name. Only those in one of these states; none: all.
-    Result<std::vector<Group>> list(const std::vector<std::string>& states);
+    // It reads at most `most` groups whose names sort after `after`.
+    Result<std::vector<Group>> list(const std::vector<std::string>& states,
+                                    const std::optional<std::string>& after = {},
+                                    std::size_t most = std::numeric_limits<std::size_t>::max());
+    // The `after` that continues the last list, if more groups remain.
+    const std::optional<std::string>& next() const { return next_; }
     // Errors also: not_found; unreachable where its coordinator does not answer, or there is none.
     Result<Group> describe(const std::string& name);
 
@@ -35,6 +42,7 @@ class GroupReader {
   private:
     AskedBrokers brokers_;
     std::vector<std::string> gaps_;
+    std::optional<std::string> next_;
 
     Result<AskedBrokers::List> find_coordinators();
     void add_gap(const char* what, const AskedBroker& broker, const Error& error);

@@ -7,34 +7,22 @@
 #include "common/base/clock.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/admin/groups/group_reader.hpp"
-#include "coordinator/cli/client/broker_agents.hpp"
+#include "coordinator/admin/groups/group_json.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/groups/group_changes.hpp"
 #include "coordinator/cli/groups/group_output.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 
 namespace ballast::cli {
 namespace {
 
-constexpr std::chrono::seconds kGroupLimit{5};
-
 // What is missing is told beside what was printed, and is no success.
-int report_gaps(Terminal& terminal, const GroupReader& reader) {
-    for (const auto& gap : reader.gaps()) {
-        terminal.write_error(fmt::format("warning: {}\n", printable(gap)));
-    }
-    return reader.gaps().empty() ? kExitDone : kExitUnreachable;
-}
-
-// Errors: also refused, while it has members.
-Result<Group> idle_group(GroupReader& reader, const std::string& name, std::string_view deed) {
-    TRY(auto group, reader.describe(name));
-    TRY_VOID(check_without_members(group, deed));
-    return group;
+int report_gaps(Terminal& terminal, const Json::Value& answer) {
+    print_each_warning(terminal, answer["warnings"]);
+    return answer["warnings"].empty() ? kExitDone : kExitUnreachable;
 }
 
 int report_unconfirmed(Terminal& terminal, std::string_view deed) {
@@ -43,131 +31,127 @@ int report_unconfirmed(Terminal& terminal, std::string_view deed) {
         "type the group's name at the prompt, or pass --yes; use --dry-run to preview the change");
 }
 
+AdminCall call_with_lag_filter(const char* path, const Reader& read) {
+    AdminCall call{.path = path};
+    if (const auto lag = read.integer("lag-above")) {
+        call.query["lag_above"] = std::to_string(*lag);
+    }
+    return call;
+}
+
 int run_group_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    auto agents = broker_agents(choice);
-    if (!agents) {
-        return report_error(terminal, agents.error());
+    auto call = call_with_lag_filter("/v1/groups", read);
+    if (const auto states = read.texts("state"); !states.empty()) {
+        call.query["state"] = join(states, ",");
     }
-    GroupReader reader(*std::move(agents), kGroupLimit);
-    auto groups = reader.list(read.texts("state"));
-    if (!groups) {
-        return report_error(terminal, groups.error());
+    const auto list = call_all_pages(choice, call, {"groups"});
+    if (!list) {
+        return report_error(terminal, list.error());
     }
-    const auto min_lag = read.integer("lag-above");
-    std::erase_if(*groups, [&](const Group& group) {
-        return min_lag && !may_be_above(lag_of(group), *min_lag);
-    });
-    terminal.write(render_groups(*groups, read.output(), terminal));
-    return report_gaps(terminal, reader);
+    terminal.write(render_groups(*list, read.output(), terminal));
+    return report_gaps(terminal, *list);
 }
 
 int run_group_describe(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    auto agents = broker_agents(choice);
-    if (!agents) {
-        return report_error(terminal, agents.error());
-    }
-    GroupReader reader(*std::move(agents), kGroupLimit);
-    const auto group = reader.describe(read.argument());
+    auto call = call_with_lag_filter("/v1/group", read);
+    call.query["group"] = read.argument();
+    const auto group = call_all_pages(choice, call, {"partitions"});
     if (!group) {
         return report_error(terminal, group.error());
     }
-    terminal.write(render_group(*group, read.integer("lag-above"), read.output(), terminal));
-    return report_gaps(terminal, reader);
+    terminal.write(render_group(*group, !read.integer("lag-above"), read.output(), terminal));
+    return report_gaps(terminal, *group);
 }
 
-ResetTarget reset_target(const Reader& read) {
-    using enum ResetTarget::To;
-    const auto number = [&](const char* name) {
-        return parse_integer(read.text(name).value_or("")).value_or(0);
-    };
+Json::Value reset_plan_request(const Reader& read) {
+    Json::Value body;
+    body["group"] = read.argument();
+    body["topics"] = text_array(read.texts("topic"));
     if (const auto moment = read.text("to-datetime")) {
         const auto ago = parse_duration(*moment);
         const auto then = ago ? SystemClock().wall() - *ago : *parse_rfc3339(*moment);
-        return {
-            .to = time,
-            .number = std::chrono::duration_cast<std::chrono::milliseconds>(then.time_since_epoch())
-                          .count()};
+        body["to"] = "timestamp";
+        body["value"] = std::max<Json::Int64>(
+            0,
+            std::chrono::duration_cast<std::chrono::milliseconds>(then.time_since_epoch()).count());
+    } else if (const auto offset = read.text("to-offset")) {
+        body["to"] = "offset";
+        body["value"] = Json::Int64{parse_integer(*offset).value_or(0)};
+    } else if (const auto shift = read.text("shift-by")) {
+        body["to"] = "shift";
+        body["value"] = Json::Int64{parse_integer(*shift).value_or(0)};
+    } else {
+        body["to"] = read.flag("to-latest") ? "latest" : "earliest";
     }
-    return read.flag("to-offset")   ? ResetTarget{.to = offset, .number = number("to-offset")}
-           : read.flag("shift-by")  ? ResetTarget{.to = shift, .number = number("shift-by")}
-           : read.flag("to-latest") ? ResetTarget{.to = latest}
-                                    : ResetTarget{.to = earliest};
+    return body;
+}
+
+// ": 3 records will be skipped", or nothing.
+std::string reset_costs(const Json::Value& reset, bool is_dry_run) {
+    const auto costs = consequences(
+        read_offset_moves(JsonView(reset)).value_or(std::vector<OffsetMove>()), is_dry_run);
+    return costs.empty() ? "" : ": " + costs;
 }
 
 int run_group_reset(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto target = reset_target(read);
+    const auto& name = read.argument();
     const bool is_dry_run = read.flag("dry-run");
-    std::vector<ResetTopic> topics;
-    for (const auto& text : read.texts("topic")) {
-        auto topic = parse_reset_topic(text);
-        if (!topic) {
-            return report_error(terminal, topic.error());
-        }
-        topics.push_back(*std::move(topic));
-    }
-    auto agents = broker_agents(choice);
-    if (!agents) {
-        return report_error(terminal, agents.error());
-    }
-    GroupReader reader(*std::move(agents), kGroupLimit);
-    const auto group = idle_group(reader, read.argument(), "reset");
-    const auto moves = group ? plan_reset(reader.brokers(), *group, topics, target)
-                             : std::unexpected(group.error());
-    if (!moves) {
-        return report_error(terminal, moves.error());
+    auto reset = call_admin(
+        choice,
+        {.method = "POST", .path = "/v1/plan/group/reset", .body = reset_plan_request(read)});
+    if (!reset) {
+        return report_error(terminal, reset.error());
     }
     const bool for_people = read.output() == OutputFormat::table;
     if (for_people) {
-        terminal.write(render_moves(group->name, *moves, false, read.output(), terminal));
+        terminal.write(render_moves(*reset, read.output(), terminal));
     }
-    const auto costs = consequences(*moves, is_dry_run);
     if (!is_dry_run) {
-        const auto question =
-            fmt::format("This resets the offsets of the group {}{}.", printable(group->name),
-                        costs.empty() ? "" : ": " + costs);
-        if (!read.flag("yes") && !terminal.confirm(question, group->name)) {
+        const auto question = fmt::format("This resets the offsets of the group {}{}.",
+                                          printable(name), reset_costs(*reset, false));
+        if (!read.flag("yes") && !terminal.confirm(question, name)) {
             return report_unconfirmed(terminal, "reset");
         }
-        if (const auto done = commit_offsets(reader.brokers(), *group, *moves); !done) {
-            return report_error(terminal, done.error());
+        AdminCall commit{.method = "POST", .path = "/v1/group/reset"};
+        commit.body["group"] = name;
+        commit.body["partitions"] = (*reset)["partitions"];
+        reset = call_admin(choice, commit);
+        if (!reset) {
+            return report_error(terminal, reset.error());
         }
     }
-    terminal.write(for_people
-                       ? fmt::format("group {} {}{}\n", printable(group->name),
-                                     is_dry_run ? "would be reset" : "reset",
-                                     costs.empty() ? "" : ": " + costs)
-                       : render_moves(group->name, *moves, !is_dry_run, read.output(), terminal));
+    terminal.write(for_people ? fmt::format("group {} {}{}\n", printable(name),
+                                            is_dry_run ? "would be reset" : "reset",
+                                            reset_costs(*reset, is_dry_run))
+                              : render_moves(*reset, read.output(), terminal));
     return kExitDone;
 }
 
 int run_group_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& name = read.argument();
     const bool is_dry_run = read.flag("dry-run");
-    auto agents = broker_agents(choice);
-    if (!agents) {
-        return report_error(terminal, agents.error());
-    }
-    GroupReader reader(*std::move(agents), kGroupLimit);
-    const auto group = idle_group(reader, read.argument(), "deleted");
-    if (!group) {
-        return report_error(terminal, group.error());
-    }
-    if (!is_dry_run) {
+    AdminCall check{.method = "POST", .path = "/v1/plan/group/delete"};
+    check.body["group"] = name;
+    auto deletion = call_admin(choice, check);
+    if (deletion && !is_dry_run) {
         const auto question =
             fmt::format("This deletes the group {} and its committed offsets in {} partitions.",
-                        printable(group->name), group->partitions.size());
-        if (!read.flag("yes") && !terminal.confirm(question, group->name)) {
+                        printable(name), (*deletion)["partition_count"].asInt());
+        if (!read.flag("yes") && !terminal.confirm(question, name)) {
             return report_unconfirmed(terminal, "deleted");
         }
-        if (const auto done = delete_group(reader.brokers(), *group); !done) {
-            return report_error(terminal, done.error());
-        }
+        deletion = call_admin(choice, {.method = "DELETE",
+                                       .path = "/v1/group",
+                                       .query = {{"group", name}, {"confirm", name}}});
     }
-    const Answer answer = Answer::Members{{"group", group->name}, {"deleted", !is_dry_run}};
-    terminal.write(read.output() == OutputFormat::json ? answer.json()
-                   : read.output() == OutputFormat::yaml
-                       ? answer.yaml()
-                       : fmt::format("group {} {}\n", printable(group->name),
-                                     is_dry_run ? "would be deleted" : "deleted"));
+    if (!deletion) {
+        return report_error(terminal, deletion.error());
+    }
+    terminal.write(
+        is_structured(read.output())
+            ? structured_text(pick_members(*deletion, {"group", "deleted"}), read.output())
+            : fmt::format("group {} {}\n", printable(name),
+                          is_dry_run ? "would be deleted" : "deleted"));
     return kExitDone;
 }
 

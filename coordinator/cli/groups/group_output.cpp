@@ -2,130 +2,70 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
 
-#include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 
 namespace ballast::cli {
 namespace {
 
-std::string or_dash(const std::string& text) {
-    return text.empty() ? "-" : text;
+std::string or_dash(const Json::Value& text) {
+    return text.asString().empty() ? "-" : text.asString();
 }
 
-std::string or_dash(const std::optional<std::int64_t>& number) {
-    return number ? std::to_string(*number) : "-";
-}
-
-std::string to_text(const Lag& lag) {
-    return lag.unknown ? "unknown" : or_dash(lag.records) + (lag.records && lag.more ? "+" : "");
-}
-
-Answer or_null(const std::optional<std::int64_t>& number) {
-    return number ? Answer(*number) : Answer(nullptr);
-}
-
-std::string rendered(const Answer& answer, OutputFormat format) {
-    return format == OutputFormat::yaml ? answer.yaml() : answer.json();
+std::string total_lag(const Json::Value& group) {
+    const bool may_be_more = !group["lag"].isNull() && !group["lag_known"].asBool();
+    return group["lag_unavailable"].asBool() ? "unknown"
+                                             : number_cell(group["lag"]) + (may_be_more ? "+" : "");
 }
 
 // What both commands say of a group.
-Answer::Members summary(const Group& group) {
-    const auto lag = lag_of(group);
-    return {{"name", group.name},
-            {"state", group.state},
-            {"protocol_type", group.protocol_type},
-            {"coordinator", group.coordinator},
-            {"lag", or_null(lag.records)},
-            {"lag_known", !lag.unknown && !lag.more},
-            {"type", std::string(to_string(group.type))}};
+Answer::Members summary(const Json::Value& group) {
+    return pick_members(
+        group, {"name", "state", "protocol_type", "coordinator", "lag", "lag_known", "type"});
 }
 
-// Java writes an address with its name, which is empty, in front.
-std::string host_of(const kafka::GroupMember& member) {
-    return member.host.starts_with('/') ? member.host.substr(1) : member.host;
+std::string head_line(const Json::Value& group, const Terminal& terminal) {
+    const auto members = group["members"].size();
+    const auto assignor = group["assignor"].asString();
+    const auto type = group["type"].asString();
+    return fmt::format("{}: {}, {} member{}, lag {}, coordinator {}{}{}\n",
+                       terminal.paint(Colour::bold, printable(group["name"].asString())),
+                       group["state"].asString(), members, members == 1 ? "" : "s",
+                       total_lag(group), group["coordinator"].asString(),
+                       assignor.empty() ? "" : ", assignor " + printable(assignor),
+                       type == "classic" ? "" : ", type " + type);
 }
 
-std::size_t partitions_of(const kafka::GroupMember& member) {
-    std::size_t count = 0;
-    for (const auto& topic : member.assigned.value_or(std::vector<kafka::TopicPartitions>())) {
-        count += topic.partitions.size();
-    }
-    return count;
+std::string note_of(const Json::Value& partition) {
+    return partition["lag"].asInt64() < 0 ? "committed offset is past the log end"
+                                          : partition["problem"].asString();
 }
 
-Answer to_answer(const Group& group, const std::vector<GroupPartition>& partitions) {
-    Answer::List members;
-    for (const auto& member : group.members) {
-        members.emplace_back(Answer::Members{
-            {"id", member.id},
-            {"instance_id", member.instance_id},
-            {"client_id", member.client_id},
-            {"host", host_of(member)},
-            {"partitions",
-             member.assigned ? Answer(std::int64_t(partitions_of(member))) : Answer(nullptr)}});
-    }
-    Answer::List rows;
-    for (const auto& partition : partitions) {
-        Answer::List readers(partition.other_members.begin(), partition.other_members.end());
-        if (!partition.member.empty()) {
-            readers.insert(readers.begin(), Answer(partition.member));
-        }
-        rows.emplace_back(Answer::Members{{"topic", partition.topic},
-                                          {"partition", partition.partition},
-                                          {"current_offset", or_null(partition.committed)},
-                                          {"log_end_offset", or_null(partition.end)},
-                                          {"lag", or_null(lag_of(partition).records)},
-                                          {"member", partition.member},
-                                          {"problem", partition.problem},
-                                          {"members", std::move(readers)}});
-    }
-    auto answer = summary(group);
-    answer.emplace_back("assignor", group.assignor);
-    answer.emplace_back("members", std::move(members));
-    answer.emplace_back("partitions", std::move(rows));
-    return answer;
-}
-
-std::string head_line(const Group& group, const Terminal& terminal) {
-    return fmt::format(
-        "{}: {}, {} member{}, lag {}, coordinator {}{}{}\n",
-        terminal.paint(Colour::bold, printable(group.name)), group.state, group.members.size(),
-        group.members.size() == 1 ? "" : "s", to_text(lag_of(group)), group.coordinator,
-        group.assignor.empty() ? "" : ", assignor " + printable(group.assignor),
-        group.type == kafka::GroupType::classic ? ""
-                                                : fmt::format(", type {}", to_string(group.type)));
-}
-
-std::string note_of(const GroupPartition& partition) {
-    return partition.problem.empty() && lag_of(partition).records.value_or(0) < 0
-               ? "committed offset is past the log end"
-               : partition.problem;
-}
-
-void add_member(const kafka::GroupMember& member, bool with_instance, std::vector<Cell>& row) {
-    row.push_back({or_dash(member.id)});
+void add_member(const Json::Value& member, bool with_instance, std::vector<Cell>& row) {
+    row.push_back({or_dash(member["id"])});
     if (with_instance) {
-        row.push_back({or_dash(member.instance_id)});
+        row.push_back({or_dash(member["instance_id"])});
     }
-    row.push_back({or_dash(host_of(member))});
-    row.push_back({or_dash(member.client_id)});
+    row.push_back({or_dash(member["host"])});
+    row.push_back({or_dash(member["client_id"])});
 }
 
 }  // namespace
 
-std::string render_groups(const std::vector<Group>& groups, OutputFormat format,
-                          const Terminal& terminal) {
+std::string render_groups(const Json::Value& list, OutputFormat format, const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        Answer::List list;
-        for (const auto& group : groups) {
+        Answer::List groups;
+        for (const auto& group : list["groups"]) {
             auto answer = summary(group);
-            answer.emplace_back("members", std::ssize(group.members));
-            list.emplace_back(std::move(answer));
+            answer.emplace_back("members", to_answer(group["members"]));
+            groups.emplace_back(std::move(answer));
         }
-        return rendered(Answer::Members{{"groups", std::move(list)}}, format);
+        return structured_text(Answer::Members{{"groups", std::move(groups)}}, format);
     }
     Table table({{.title = "NAME"},
                  {.title = "STATE"},
@@ -134,29 +74,38 @@ std::string render_groups(const std::vector<Group>& groups, OutputFormat format,
                  {.title = "LAG", .right = true},
                  {.title = "COORDINATOR"},
                  {.title = "TYPE"}});
-    for (const auto& group : groups) {
-        table.add({{group.name},
-                   {group.state},
-                   {or_dash(group.protocol_type)},
-                   {std::to_string(group.members.size())},
-                   {to_text(lag_of(group))},
-                   {group.coordinator},
-                   {std::string(to_string(group.type))}});
+    for (const auto& group : list["groups"]) {
+        table.add({{group["name"].asString()},
+                   {group["state"].asString()},
+                   {or_dash(group["protocol_type"])},
+                   {number_cell(group["members"])},
+                   {total_lag(group)},
+                   {group["coordinator"].asString()},
+                   {group["type"].asString()}});
     }
     return table.render(terminal);
 }
 
-std::string render_group(const Group& group, std::optional<std::int64_t> lag_above,
-                         OutputFormat format, const Terminal& terminal) {
-    auto partitions = group.partitions;
-    std::erase_if(partitions, [&](const GroupPartition& partition) {
-        return lag_above && !may_be_above(lag_of(partition), *lag_above);
-    });
+std::string render_group(const Json::Value& group, bool idle_members, OutputFormat format,
+                         const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        return rendered(to_answer(group, partitions), format);
+        auto answer = summary(group);
+        answer.emplace_back("assignor", to_answer(group["assignor"]));
+        answer.emplace_back(
+            "members", pick_from_each(group["members"],
+                                      {"id", "instance_id", "client_id", "host", "partitions"}));
+        answer.emplace_back(
+            "partitions", pick_from_each(group["partitions"],
+                                         {"topic", "partition", "current_offset", "log_end_offset",
+                                          "lag", "member", "problem", "members"}));
+        return structured_text(std::move(answer), format);
     }
-    const bool with_instance = std::ranges::any_of(
-        group.members, [](const auto& member) { return !member.instance_id.empty(); });
+    std::map<std::string, Json::Value> members;
+    bool with_instance = false;
+    for (const auto& member : group["members"]) {
+        members[member["id"].asString()] = member;
+        with_instance = with_instance || !member["instance_id"].asString().empty();
+    }
     std::vector<Column> columns{{.title = "TOPIC"},
                                 {.title = "PARTITION", .right = true},
                                 {.title = "CURRENT-OFFSET", .right = true},
@@ -170,36 +119,53 @@ std::string render_group(const Group& group, std::optional<std::int64_t> lag_abo
         columns.insert(columns.begin() + 6, {.title = "GROUP-INSTANCE-ID"});
     }
     Table table(std::move(columns));
-    for (const auto& partition : partitions) {
-        const auto member =
-            std::ranges::find(group.members, partition.member, &kafka::GroupMember::id);
-        std::vector<Cell> row{
-            {partition.topic},
-            {std::to_string(partition.partition)},
-            {or_dash(partition.committed)},
-            {partition.end || partition.problem.empty() ? or_dash(partition.end) : "unknown"},
-            {to_text(lag_of(partition))}};
-        add_member(member == group.members.end() ? kafka::GroupMember() : *member, with_instance,
-                   row);
+    for (const auto& partition : group["partitions"]) {
+        const auto topic = partition["topic"].asString();
+        const auto number = number_cell(partition["partition"]);
+        const bool has_problem = !partition["problem"].asString().empty();
+        const auto& end = partition["log_end_offset"];
+        std::vector<Cell> row{{topic},
+                              {number},
+                              {number_cell(partition["current_offset"])},
+                              {has_problem && end.isNull() ? "unknown" : number_cell(end)},
+                              {has_problem ? "unknown" : number_cell(partition["lag"])}};
+        add_member(members[partition["member"].asString()], with_instance, row);
         row.push_back({note_of(partition), Colour::yellow});
         table.add(std::move(row));
-        for (const auto& other : group.members) {
-            if (std::ranges::count(partition.other_members, other.id) > 0) {
-                std::vector<Cell> also{
-                    {partition.topic}, {std::to_string(partition.partition)}, {""}, {""}, {""}};
-                add_member(other, with_instance, also);
-                table.add(std::move(also));
-            }
+        for (Json::ArrayIndex i = 1; i < partition["members"].size(); ++i) {
+            std::vector<Cell> also{{topic}, {number}, {""}, {""}, {""}};
+            add_member(members[partition["members"][i].asString()], with_instance, also);
+            table.add(std::move(also));
         }
     }
-    for (const auto& member : group.members) {
-        if (!lag_above && partitions_of(member) == 0) {
+    for (const auto& member : group["members"]) {
+        if (idle_members && member["partitions"].asInt64() == 0) {
             std::vector<Cell> row{{"-"}, {"-"}, {"-"}, {"-"}, {"-"}};
             add_member(member, with_instance, row);
             table.add(std::move(row));
         }
     }
     return head_line(group, terminal) + table.render(terminal);
+}
+
+std::string render_moves(const Json::Value& reset, OutputFormat format, const Terminal& terminal) {
+    if (format != OutputFormat::table) {
+        auto answer = pick_members(reset, {"group", "reset"});
+        answer.emplace_back("partitions", pick_from_each(reset["partitions"],
+                                                         {"topic", "partition", "from", "to"}));
+        return structured_text(std::move(answer), format);
+    }
+    Table table({{.title = "TOPIC"},
+                 {.title = "PARTITION", .right = true},
+                 {.title = "FROM", .right = true},
+                 {.title = "TO", .right = true}});
+    for (const auto& move : reset["partitions"]) {
+        table.add({{move["topic"].asString()},
+                   {number_cell(move["partition"])},
+                   {number_cell(move["from"])},
+                   {number_cell(move["to"])}});
+    }
+    return table.render(terminal);
 }
 
 }  // namespace ballast::cli

@@ -1,23 +1,24 @@
 // Consumer groups for people and for programs.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-#include <string>
-#include <vector>
+#include <json/value.h>
 
-#include "coordinator/admin/groups/group.hpp"
+#include <string>
+
 #include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 
-std::string render_groups(const std::vector<Group>& groups, OutputFormat format,
-                          const Terminal& terminal);
+// The answer to GET /v1/groups.
+std::string render_groups(const Json::Value& list, OutputFormat format, const Terminal& terminal);
 
-// A row for each partition, and for each member that has none. With `lag_above` only partitions
-// whose lag may be more.
-std::string render_group(const Group& group, std::optional<std::int64_t> lag_above,
-                         OutputFormat format, const Terminal& terminal);
+// The answer to GET /v1/group. The table has a row for each partition, and with `idle_members` one
+// for each member that has no partitions.
+std::string render_group(const Json::Value& group, bool idle_members, OutputFormat format,
+                         const Terminal& terminal);
+
+// The answer to POST /v1/group/reset, or its plan.
+std::string render_moves(const Json::Value& reset, OutputFormat format, const Terminal& terminal);
 
 }  // namespace ballast::cli

@@ -2,48 +2,31 @@
 #include <fmt/format.h>
 #include <json/value.h>
 
-#include <boost/asio/awaitable.hpp>
 #include <utility>
 #include <vector>
 
 #include "common/base/json.hpp"
-#include "coordinator/admin/access/acl_checks.hpp"
-#include "coordinator/admin/access/acl_words.hpp"
-#include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/topics/import_plan.hpp"
-#include "coordinator/cli/topics/topic_access.hpp"
-#include "coordinator/inventory/inventory_changes.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
-#include "coordinator/inventory/read_inventory.hpp"
-#include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
 
-namespace net = boost::asio;
 using coordinator::Inventory;
-using coordinator::InventoryChanges;
-using kafka::ApiKey;
-
-constexpr std::chrono::seconds kEachAnswer{15};  // request: a large cluster's topics take seconds
-
-Result<Inventory> read_present(const ClusterChoice& choice) {
-    return ask_any_broker<Inventory>(choice, coordinator::read_inventory, kEachAnswer);
-}
 
 // `before` names the operation whose saved export is wanted; empty means the current state.
 Result<Json::Value> exported(const std::string& before, const ClusterChoice& choice) {
     if (!before.empty()) {
         return ask(choice, {.target = fmt::format("/v1/operations/{}/inventory", before)});
     }
-    TRY(const auto inventory, read_present(choice));
-    return to_json_value(inventory);
+    return call_admin(choice, {.path = "/v1/export"});
 }
 
 Result<Inventory> read_inventory_file(const std::string& file) {
@@ -51,102 +34,6 @@ Result<Inventory> read_inventory_file(const std::string& file) {
     auto inventory = coordinator::parse_inventory(text);
     return inventory ? std::move(inventory)
                      : std::unexpected(in_context(inventory.error(), shown_name(file)));
-}
-
-Result<std::vector<TopicPlan>> plan_topics(TopicClient& client, const InventoryChanges& changes) {
-    std::vector<TopicPlan> plans;
-    for (const auto& [name, wanted] : changes.topics) {
-        TRY(const auto topic, client.describe(name));
-        TRY(auto change, plan_change(topic, {.partitions = wanted.partitions,
-                                             .config = wanted.config,
-                                             .unset = wanted.unset}));
-        plans.push_back({name, std::move(change)});
-    }
-    return plans;
-}
-
-net::awaitable<Result<void>> restore_settings(kafka::Exchange& exchange, kafka::CallLimit limit,
-                                              const InventoryChanges& changes) {
-    const kafka::IncrementalAlterConfigs request{
-        .resources = {{.resource = {kafka::ResourceType::broker, ""}, .changes = changes.brokers}}};
-    CO_TRY(const auto results,
-           co_await exchange.ask(ApiKey::incremental_alter_configs,
-                                 kafka::encode_incremental_alter_configs(request),
-                                 kafka::decode_incremental_alter_configs, limit));
-    for (const auto& result : results) {
-        CO_TRY_VOID(kafka::check_error(result.error, result.message));
-    }
-    co_return Result<void>{};
-}
-
-// What any broker takes.
-net::awaitable<Result<void>> restore_others(kafka::Exchange& exchange, kafka::CallLimit limit,
-                                            const InventoryChanges& changes) {
-    if (!changes.brokers.empty()) {
-        CO_TRY_VOID(co_await restore_settings(exchange, limit, changes));
-    }
-    for (const auto& quota : changes.quotas) {
-        CO_TRY_VOID(co_await exchange.ask(ApiKey::alter_client_quotas,
-                                          kafka::encode_alter_client_quotas(quota),
-                                          kafka::decode_alter_client_quotas, limit));
-    }
-    if (!changes.new_acls.empty()) {
-        CO_TRY_VOID(co_await exchange.ask(ApiKey::create_acls,
-                                          kafka::encode_create_acls(changes.new_acls),
-                                          kafka::decode_create_acls, limit));
-    }
-    if (!changes.old_acls.empty()) {
-        CO_TRY_VOID(co_await exchange.ask(ApiKey::delete_acls,
-                                          kafka::encode_delete_acls(changes.old_acls),
-                                          kafka::decode_delete_acls, limit));
-    }
-    co_return Result<void>{};
-}
-
-Result<void> restore(const ClusterChoice& choice, TopicClient& client,
-                     const InventoryChanges& changes, const std::vector<TopicPlan>& plans) {
-    for (const auto& [name, topic] : changes.new_topics) {
-        TRY_VOID(client.create({.name = name,
-                                .partitions = topic.partitions,
-                                .replication_factor = static_cast<std::int16_t>(topic.replicas),
-                                .assignments = {},
-                                .configs = topic.config}));
-    }
-    for (const auto& plan : plans) {
-        TRY_VOID(alter_topic(client, plan.name, plan.change, false));
-    }
-    return ask_any_broker<void>(
-        choice,
-        [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
-            return restore_others(exchange, limit, changes);
-        },
-        kEachAnswer);
-}
-
-// They are imported all the same, since an export has to restore what the cluster had.
-void warn_of_ineffective_acls(const std::vector<kafka::Acl>& acls, const ClusterChoice& choice,
-                              Terminal& terminal) {
-    const auto folder = find_cluster(choice.name, choice.dir);
-    const auto document = folder ? read_cluster_document(*folder) : std::unexpected(folder.error());
-    for (const auto& acl : acls) {
-        const auto why = why_acl_never_matches(acl, document ? document->kafka.version : "");
-        if (!why.empty()) {
-            print_warning(terminal, fmt::format("the ACL of {} on {} has no effect: {}",
-                                                acl.principal, resource_of(acl), why));
-        }
-    }
-}
-
-// False: the person says no.
-bool may_lose_records(const std::vector<TopicPlan>& plans, Terminal& terminal) {
-    bool loses = false;
-    for (const auto& plan : plans) {
-        for (const auto& loss : plan.change.losses) {
-            print_warning(terminal, fmt::format("{}: this may lose records: {}", plan.name, loss));
-            loses = true;
-        }
-    }
-    return !loses || terminal.confirm("Records may be lost.", "yes");
 }
 
 int run_export(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -164,30 +51,41 @@ int run_export(const Reader& read, const ClusterChoice& choice, Terminal& termin
 int run_import(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const bool is_dry_run = read.flag("dry-run");
     const auto wanted = read_inventory_file(read.argument());
-    const auto present = wanted ? read_present(choice) : std::unexpected(wanted.error());
-    auto client = present ? open_topic_client(choice) : std::unexpected(present.error());
-    if (!client) {
-        return report_error(terminal, client.error());
+    if (!wanted) {
+        return report_error(terminal, wanted.error());
     }
-    const auto changes = compare(*present, *wanted, read.flag("prune"));
-    const auto plans = plan_topics(*client, changes);
-    if (!plans) {
-        return report_error(terminal, plans.error());
+    AdminCall call{.method = "POST", .path = "/v1/plan/import"};
+    call.body["inventory"] = to_json_value(*wanted);
+    call.body["prune"] = read.flag("prune");
+    const auto plan = call_all_pages(
+        choice, call, {"summary", "losses", "changes.create_topics", "changes.alter_topics"});
+    if (!plan) {
+        return report_error(terminal, plan.error());
     }
-    terminal.write(describe_import(changes, *plans));
-    terminal.result()["changes"] = import_json(changes, *plans);
+    std::string page;
+    for (const auto& line : (*plan)["summary"]) {
+        page += printable(line.asString()) + "\n";
+    }
+    terminal.write(page.empty() ? "the cluster already matches the file\n" : page);
+    terminal.result()["changes"] = (*plan)["changes"];
     terminal.result()["dry_run"] = is_dry_run;
     terminal.result()["applied"] = false;
-    warn_of_ineffective_acls(changes.new_acls, choice, terminal);
-    if (is_dry_run || changes.is_empty()) {
+    print_each_warning(terminal, (*plan)["warnings"]);
+    if (is_dry_run || !(*plan)["has_changes"].asBool()) {
         return kExitDone;
     }
-    if (!read.flag("yes") && !may_lose_records(*plans, terminal)) {
-        return report_error(terminal,
-                            {ErrorKind::refused, "not confirmed: nothing was changed", {}},
-                            "type yes at the prompt, or pass --yes");
+    const bool loses = !(*plan)["losses"].empty();
+    if (loses && !read.flag("yes")) {
+        print_each_warning(terminal, (*plan)["losses"]);
+        if (!terminal.confirm("Records may be lost.", "yes")) {
+            return report_error(terminal,
+                                {ErrorKind::refused, "not confirmed: nothing was changed", {}},
+                                "type yes at the prompt, or pass --yes");
+        }
     }
-    if (const auto done = restore(choice, *client, changes, *plans); !done) {
+    call.path = "/v1/import";
+    call.body["accept_loss"] = loses || read.flag("yes");
+    if (const auto done = call_all_pages(choice, call, {}); !done) {
         return report_error(
             terminal, done.error(),
             "the changes made so far remain; run the same command again to continue");

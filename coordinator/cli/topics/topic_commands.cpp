@@ -1,40 +1,22 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <chrono>
 #include <iterator>
 
+#include "common/base/json.hpp"
 #include "common/http/target.hpp"
+#include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/scaling/scale_defaults.hpp"
-#include "coordinator/cli/topics/topic_access.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
-
-void tell_way(Terminal& terminal, const TopicClient& client) {
-    if (client.is_without_agents()) {
-        terminal.write_error(
-            "warning: no agent is reachable, so the brokers were queried anonymously, and ACLs may "
-            "hide some topics; run `ballast status` to check the agents\n");
-    }
-}
-
-// What was done is true for whichever broker the next command asks. Not reached in time it is told
-// and no failure: the change itself was made.
-void wait_until_known(Terminal& terminal, TopicClient& client, const std::string& topic,
-                      bool wanted) {
-    constexpr std::chrono::seconds kPatience{10};
-    if (!client.wait_until_known(topic, wanted, kPatience)) {
-        terminal.write_error("warning: the change has not reached every broker yet\n");
-    }
-}
 
 // A change that was made, as a sentence or as an object.
 void report_change(Terminal& terminal, OutputFormat format, std::string_view topic,
@@ -47,7 +29,7 @@ void report_change(Terminal& terminal, OutputFormat format, std::string_view top
 }
 
 // All pages of the coordinator's answer in one.
-Result<Json::Value> troubled_topics(const Trouble& trouble, const ClusterChoice& choice) {
+Result<Json::Value> troubled_topics(const PartitionFilter& trouble, const ClusterChoice& choice) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     TRY(const auto coordinator, find_coordinator(folder));
     std::map<std::string, std::string> query;
@@ -74,42 +56,40 @@ Result<Json::Value> troubled_topics(const Trouble& trouble, const ClusterChoice&
     }
 }
 
-Trouble read_trouble(const Reader& read) {
+PartitionFilter read_trouble(const Reader& read) {
     return {.under_replicated = read.flag("under-replicated"),
             .at_min_isr = read.flag("at-min-isr"),
             .unavailable = read.flag("unavailable")};
 }
 
+// The members that the requests to create and to alter a topic share.
+Json::Value topic_request(const Reader& read) {
+    Json::Value body(Json::objectValue);
+    if (const auto partitions = read.integer("partitions")) {
+        body["partitions"] = *partitions;
+    }
+    for (const auto& [key, setting] : read.key_values("config")) {
+        body["config"][key] = setting;
+    }
+    return body;
+}
+
 int run_topic_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
-    auto client = open_topic_client(choice);
-    if (!client) {
-        return report_error(terminal, client.error());
+    auto body = topic_request(read);
+    body["name"] = name;
+    body["if_not_exists"] = read.flag("if-not-exists");
+    if (const auto factor = read.integer("replication-factor")) {
+        body["replication_factor"] = *factor;
     }
-    const auto given_factor = read.integer("replication-factor");
-    const auto factor = given_factor ? given_factor : pending_replication_factor(choice);
-    const kafka::CreatableTopic topic{
-        .name = name,
-        .partitions = read.integer("partitions").value_or(-1),
-        .replication_factor = static_cast<std::int16_t>(factor.value_or(-1)),
-        .assignments = {},
-        .configs = read.key_values("config")};
-    Result<bool> created = true;
-    if (read.flag("if-not-exists")) {
-        created = client->create_if_missing(topic);
-    } else if (const auto done = client->create(topic); !done) {
-        created = std::unexpected(done.error());
+    const auto answer = call_admin(choice, {.method = "POST", .path = "/v1/topics", .body = body});
+    if (!answer) {
+        return report_error(terminal, answer.error());
     }
-    if (!created) {
-        return report_error(terminal, created.error());
-    }
-    if (!*created) {
-        report_change(terminal, read.output(), name, "created", "already exists");
-        return kExitDone;
-    }
-    wait_until_known(terminal, *client, name, true);
-    report_change(terminal, read.output(), name, "created");
-    return 0;
+    print_each_warning(terminal, (*answer)["warnings"]);
+    report_change(terminal, read.output(), name, "created",
+                  (*answer)["created"].asBool() ? "" : "already exists");
+    return kExitDone;
 }
 
 int run_topic_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -122,31 +102,29 @@ int run_topic_list(const Reader& read, const ClusterChoice& choice, Terminal& te
         terminal.write(render_troubled_topics(*topics, read.output(), terminal));
         return 0;
     }
-    auto client = open_topic_client(choice);
-    const auto topics = client ? client->list() : std::unexpected(client.error());
-    if (!topics) {
-        return report_error(terminal, topics.error());
+    const auto list = call_all_pages(choice, {.path = "/v1/topic-list"}, {"topics"});
+    if (!list) {
+        return report_error(terminal, list.error());
     }
-    tell_way(terminal, *client);
-    terminal.write(render_topics(*topics, read.output(), terminal));
+    print_each_warning(terminal, (*list)["warnings"]);
+    terminal.write(render_topics(*list, read.output(), terminal));
     return 0;
 }
 
 int run_topic_describe(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto& name = read.argument();
     const auto trouble = read_trouble(read);
-    auto client = open_topic_client(choice);
-    const auto topic = client ? client->describe(name) : std::unexpected(client.error());
+    const auto topic = call_admin(
+        choice, {.path = "/v1/topics/" + read.argument(),
+                 .query = {{"under_replicated", fmt::to_string(trouble.under_replicated)},
+                           {"at_min_isr", fmt::to_string(trouble.at_min_isr)},
+                           {"unavailable", fmt::to_string(trouble.unavailable)}}});
     if (!topic) {
         return report_error(terminal, topic.error());
     }
-    tell_way(terminal, *client);
-    if (trouble.at_min_isr && !topic->config_failure.empty()) {
-        return report_error(terminal, {ErrorKind::unreachable, topic->config_failure, {}});
-    }
-    terminal.write(render_topic(*topic, trouble, read.output(), terminal));
-    if (!topic->config_failure.empty()) {
-        terminal.write_error(fmt::format("warning: {}\n", topic->config_failure));
+    print_each_warning(terminal, (*topic)["warnings"]);
+    terminal.write(render_topic(*topic, read.output(), terminal));
+    if (const auto problem = (*topic)["config_error"].asString(); !problem.empty()) {
+        print_warning(terminal, problem);
         return kExitUnreachable;
     }
     return kExitDone;
@@ -154,76 +132,65 @@ int run_topic_describe(const Reader& read, const ClusterChoice& choice, Terminal
 
 int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
-    auto client = open_topic_client(choice);
-    const auto topic = client ? client->describe(name) : std::unexpected(client.error());
-    if (!topic) {
-        return report_error(terminal, topic.error());
-    }
-    if (topic->in_force.empty()) {  // what would be lost cannot be told
-        return report_error(terminal, {ErrorKind::unreachable, topic->config_failure, {}});
-    }
-    const auto change = plan_change(*topic, {.partitions = read.integer("partitions"),
-                                             .config = read.key_values("config"),
-                                             .unset = read.texts("unset")});
-    const auto checked =
-        change ? alter_topic(*client, name, *change, true) : std::unexpected(change.error());
-    if (!checked) {
-        return report_error(terminal, checked.error());
+    AdminCall call{.method = "POST",
+                   .path = fmt::format("/v1/plan/topics/{}/alter", name),
+                   .body = topic_request(read)};
+    call.body["unset"] = text_array(read.texts("unset"));
+    auto change = call_admin(choice, call);
+    if (!change) {
+        return report_error(terminal, change.error());
     }
     const bool for_people = read.output() == OutputFormat::text;
     if (for_people) {
-        terminal.write(render_change(name, *change, false, read.output()));
+        terminal.write(render_change(*change, read.output()));
     }
-    for (const auto& warning : change->warnings) {
-        print_warning(terminal, warning);
+    print_each_warning(terminal, (*change)["warnings"]);
+    for (const auto& loss : (*change)["losses"]) {
+        print_warning(terminal, "this may lose records: " + loss.asString());
     }
-    for (const auto& loss : change->losses) {
-        print_warning(terminal, "this may lose records: " + loss);
-    }
-    const bool does = !read.flag("dry-run") && !change->is_empty();
-    if (does && !change->losses.empty() && !read.flag("yes") &&
-        !terminal.confirm("Records may be lost.", name)) {
-        return report_error(terminal,
-                            {ErrorKind::refused, "not confirmed: nothing was altered", {}},
-                            "type the topic's name at the prompt, or pass --yes");
-    }
-    if (does) {
-        if (const auto done = alter_topic(*client, name, *change, false); !done) {
-            return report_error(terminal, done.error());
+    if (!read.flag("dry-run") && !(*change)["summary"].empty()) {
+        const bool loses = !(*change)["losses"].empty();
+        if (loses && !read.flag("yes") && !terminal.confirm("Records may be lost.", name)) {
+            return report_error(terminal,
+                                {ErrorKind::refused, "not confirmed: nothing was altered", {}},
+                                "type the topic's name at the prompt, or pass --yes");
+        }
+        call.path = fmt::format("/v1/topics/{}/alter", name);
+        call.body["accept_loss"] = loses || read.flag("yes");
+        change = call_admin(choice, call);
+        if (!change) {
+            return report_error(terminal, change.error());
         }
     }
-    if (!for_people) {
-        terminal.write(render_change(name, *change, does, read.output()));
-    } else {
-        terminal.write(fmt::format("topic {} {}\n", name,
-                                   change->is_empty() ? "is unchanged"
-                                   : does             ? "altered"
-                                                      : "would be altered"));
-    }
+    terminal.write(for_people ? fmt::format("topic {} {}\n", name,
+                                            (*change)["summary"].empty()    ? "is unchanged"
+                                            : (*change)["altered"].asBool() ? "altered"
+                                                                            : "would be altered")
+                              : render_change(*change, read.output()));
     return kExitDone;
 }
 
 int run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
-    auto client = open_topic_client(choice);
-    if (!client) {
-        return report_error(terminal, client.error());
+    const auto path = "/v1/topics/" + name;
+    if (!read.flag("yes")) {
+        // Asked only about what exists.
+        if (const auto topic = call_admin(choice, {.path = path}); !topic) {
+            return report_error(terminal, topic.error());
+        }
+        if (!terminal.confirm(fmt::format("This deletes the topic {} and all its records.", name),
+                              name)) {
+            return report_error(terminal,
+                                {ErrorKind::refused, "not confirmed: nothing was deleted", {}},
+                                "type the topic's name at the prompt, or pass --yes");
+        }
     }
-    // Asked only about what exists.
-    if (const auto topic = client->read(name); !topic) {
-        return report_error(terminal, topic.error());
+    const auto answer =
+        call_admin(choice, {.method = "DELETE", .path = path, .query = {{"confirm", name}}});
+    if (!answer) {
+        return report_error(terminal, answer.error());
     }
-    if (!read.flag("yes") &&
-        !terminal.confirm(fmt::format("This deletes the topic {} and all its records.", name),
-                          name)) {
-        return report_error(terminal,
-                            {ErrorKind::refused, "not confirmed: nothing was deleted", {}},
-                            "type the topic's name at the prompt, or pass --yes");
-    }
-    if (const auto done = client->remove(name); !done) {
-        return report_error(terminal, done.error());
-    }
-    wait_until_known(terminal, *client, name, false);
+    print_each_warning(terminal, (*answer)["warnings"]);
     report_change(terminal, read.output(), name, "deleted");
     return 0;
 }

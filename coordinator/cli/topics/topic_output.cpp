@@ -3,143 +3,84 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 
 namespace ballast::cli {
 namespace {
 
-std::string ids(const std::vector<std::int32_t>& numbers) {
+std::string ids(const Json::Value& array) {
+    std::vector<int> numbers;
+    for (const auto& id : array) {
+        numbers.push_back(id.asInt());
+    }
     return numbers.empty() ? "-" : fmt::format("{}", fmt::join(numbers, ","));
 }
 
-Answer id_list(const std::vector<std::int32_t>& numbers) {
-    Answer::List out;
-    for (const std::int32_t number : numbers) {
-        out.emplace_back(number);
-    }
-    return out;
-}
-
-Answer or_null(std::optional<int> number) {
-    return number ? Answer(*number) : Answer(nullptr);
-}
-
-std::size_t replication_factor(const kafka::Topic& topic) {
-    return topic.partitions.empty() ? 0 : topic.partitions.front().replicas.size();
-}
-
-bool in_sync(const kafka::Partition& partition) {
-    return partition.leader >= 0 && partition.isr.size() == partition.replicas.size();
-}
-
-std::string rendered(const Answer& answer, OutputFormat format) {
-    return format == OutputFormat::yaml ? answer.yaml() : answer.json();
-}
-
-Answer to_answer(const kafka::Topic& topic) {
-    return Answer::Members{{"name", topic.name},
-                           {"partitions", std::ssize(topic.partitions)},
-                           {"replication_factor", std::int64_t(replication_factor(topic))},
-                           {"internal", kafka::is_internal(topic)}};
-}
-
-bool is_wanted(const kafka::Partition& partition, std::optional<int> min_isr,
-               const Trouble& trouble) {
-    const auto replicas = std::ssize(partition.replicas);
-    const auto in_sync = std::ssize(partition.isr);
-    // One that has no more replicas than the minimum can never spare one: that is no news.
-    const auto minimum = std::min<std::ptrdiff_t>(min_isr.value_or(1), replicas);
-    const bool none_to_spare = in_sync < minimum || (in_sync == minimum && replicas > minimum);
-    return !trouble.any() || (trouble.under_replicated && in_sync < replicas) ||
-           (trouble.at_min_isr && none_to_spare) || (trouble.unavailable && partition.leader < 0);
-}
-
-std::vector<kafka::Partition> wanted_of(const TopicDescription& description,
-                                        const Trouble& trouble) {
-    auto partitions = description.topic.partitions;
-    std::erase_if(partitions, [&](const kafka::Partition& partition) {
-        return !is_wanted(partition, description.min_isr_of(partition), trouble);
-    });
-    return partitions;
-}
-
-Answer to_answer(const TopicDescription& description, const Trouble& trouble) {
-    Answer::List partitions;
-    for (const kafka::Partition& partition : wanted_of(description, trouble)) {
-        partitions.emplace_back(
-            Answer::Members{{"id", partition.index},
-                            {"leader", partition.leader},
-                            {"replicas", id_list(partition.replicas)},
-                            {"isr", id_list(partition.isr)},
-                            {"min_isr", or_null(description.min_isr_of(partition))}});
-    }
-    Answer::Members config;
-    for (const auto& [key, value] : description.config) {
-        config.emplace_back(key, value);
-    }
-    return Answer::Members{{"name", description.topic.name},
-                           {"internal", kafka::is_internal(description.topic)},
-                           {"partitions", std::move(partitions)},
-                           {"config", description.config_failure.empty() ? Answer(std::move(config))
-                                                                         : Answer(nullptr)}};
-}
-
-std::vector<Cell> partition_row(const kafka::Partition& partition, std::optional<int> min_isr) {
-    const bool leaderless = partition.leader < 0;
-    const Colour colour = leaderless           ? Colour::red
-                          : in_sync(partition) ? Colour::plain
-                                               : Colour::yellow;
-    return {{fmt::format("{}", partition.index)},
-            {leaderless ? "none" : fmt::format("{}", partition.leader), colour},
-            {ids(partition.replicas)},
-            {ids(partition.isr), colour},
-            {min_isr ? fmt::format("{}", *min_isr) : "-"},
-            {leaderless           ? "no leader"
-             : in_sync(partition) ? ""
-                                  : "replicas out of sync",
+std::vector<Cell> partition_row(const Json::Value& partition) {
+    const bool leaderless = partition["leader"].asInt() < 0;
+    const bool in_sync = partition["isr"].size() == partition["replicas"].size();
+    const Colour colour = leaderless ? Colour::red : in_sync ? Colour::plain : Colour::yellow;
+    return {{number_cell(partition["id"])},
+            {leaderless ? "none" : number_cell(partition["leader"]), colour},
+            {ids(partition["replicas"])},
+            {ids(partition["isr"]), colour},
+            {number_cell(partition["min_isr"])},
+            {leaderless ? "no leader"
+             : in_sync  ? ""
+                        : "replicas out of sync",
              colour}};
 }
 
 }  // namespace
 
-std::string render_topics(const std::vector<kafka::Topic>& topics, OutputFormat format,
-                          const Terminal& terminal) {
+std::string render_topics(const Json::Value& list, OutputFormat format, const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        Answer::List list;
-        for (const kafka::Topic& topic : topics) {
-            list.push_back(to_answer(topic));
-        }
-        return rendered(Answer::Members{{"topics", std::move(list)}}, format);
+        Answer::Members answer;
+        answer.emplace_back(
+            "topics", pick_from_each(list["topics"],
+                                     {"name", "partitions", "replication_factor", "internal"}));
+        return structured_text(std::move(answer), format);
     }
     Table table({{.title = "NAME"},
                  {.title = "PARTITIONS", .right = true},
                  {.title = "REPLICAS", .right = true},
                  {.title = "KIND"}});
-    for (const kafka::Topic& topic : topics) {
-        table.add({{topic.name},
-                   {fmt::format("{}", topic.partitions.size())},
-                   {fmt::format("{}", replication_factor(topic))},
-                   {kafka::is_internal(topic) ? "internal" : "", Colour::dim}});
+    for (const auto& topic : list["topics"]) {
+        table.add({{topic["name"].asString()},
+                   {number_cell(topic["partitions"])},
+                   {number_cell(topic["replication_factor"])},
+                   {topic["internal"].asBool() ? "internal" : "", Colour::dim}});
     }
     return table.render(terminal);
 }
 
-std::string render_topic(const TopicDescription& description, const Trouble& trouble,
-                         OutputFormat format, const Terminal& terminal) {
+std::string render_topic(const Json::Value& topic, OutputFormat format, const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        return rendered(to_answer(description, trouble), format);
+        auto answer = pick_members(topic, {"name", "internal"});
+        answer.emplace_back(
+            "partitions",
+            pick_from_each(topic["partitions"], {"id", "leader", "replicas", "isr", "min_isr"}));
+        answer.emplace_back("config", topic["config_error"].asString().empty()
+                                          ? to_answer(topic["config"])
+                                          : Answer(nullptr));
+        return structured_text(std::move(answer), format);
     }
-    const kafka::Topic& topic = description.topic;
     std::string out =
         fmt::format("{}: {} partitions, replication factor {}{}\n",
-                    terminal.paint(Colour::bold, printable(topic.name)), topic.partitions.size(),
-                    replication_factor(topic), kafka::is_internal(topic) ? ", internal" : "");
-    for (const auto& [key, value] : description.config) {
-        out += fmt::format("  {}={}\n", printable(key), printable(value));
+                    terminal.paint(Colour::bold, printable(topic["name"].asString())),
+                    topic["partition_count"].asInt(), topic["replication_factor"].asInt(),
+                    topic["internal"].asBool() ? ", internal" : "");
+    for (const auto& key : topic["config"].getMemberNames()) {
+        out += fmt::format("  {}={}\n", printable(key), printable(topic["config"][key].asString()));
+    }
+    if (topic["partitions"].empty()) {
+        return out + "no partition matches the filter\n";
     }
     Table table({{.title = "PARTITION", .right = true},
                  {.title = "LEADER", .right = true},
@@ -147,20 +88,29 @@ std::string render_topic(const TopicDescription& description, const Trouble& tro
                  {.title = "ISR"},
                  {.title = "MIN-ISR", .right = true},
                  {.title = "NOTE"}});
-    const auto wanted = wanted_of(description, trouble);
-    if (wanted.empty()) {
-        return out + "no partition matches the filter\n";
-    }
-    for (const kafka::Partition& partition : wanted) {
-        table.add(partition_row(partition, description.min_isr_of(partition)));
+    for (const auto& partition : topic["partitions"]) {
+        table.add(partition_row(partition));
     }
     return out + table.render(terminal);
+}
+
+std::string render_change(const Json::Value& change, OutputFormat format) {
+    if (format != OutputFormat::text) {
+        auto answer = pick_members(change, {"topic", "altered", "partitions"});
+        answer.emplace_back("config", pick_from_each(change["config"], {"name", "from", "to"}));
+        return structured_text(std::move(answer), format);
+    }
+    std::string out;
+    for (const auto& line : change["summary"]) {
+        out += fmt::format("  {}\n", printable(line.asString()));
+    }
+    return out;
 }
 
 std::string render_troubled_topics(const Json::Value& topics, OutputFormat format,
                                    const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        return rendered(to_answer(topics), format);
+        return structured_text(to_answer(topics), format);
     }
     Table table({{.title = "NAME"},
                  {.title = "PARTITIONS", .right = true},
@@ -174,7 +124,7 @@ std::string render_troubled_topics(const Json::Value& topics, OutputFormat forma
         std::vector<Cell> row{{topic["name"].asString()}};
         for (const auto* name : {"partitions", "replication_factor", "min_isr", "under_replicated",
                                  "at_min_isr", "under_min_isr", "offline"}) {
-            row.push_back({topic[name].isIntegral() ? std::to_string(topic[name].asInt64()) : "-"});
+            row.push_back({number_cell(topic[name])});
         }
         table.add(std::move(row));
     }

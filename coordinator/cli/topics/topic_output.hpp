@@ -4,34 +4,24 @@
 #include <json/value.h>
 
 #include <string>
-#include <vector>
 
-#include "common/kafka/metadata.hpp"
-#include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/cli/output/output_format.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {
 
-// Only topics, or partitions of one, that have any of these; none: all.
-struct Trouble {
-    bool under_replicated = false;
-    bool at_min_isr = false;
-    bool unavailable = false;
-
-    bool any() const { return under_replicated || at_min_isr || unavailable; }
-};
-
-std::string render_topics(const std::vector<kafka::Topic>& topics, OutputFormat format,
-                          const Terminal& terminal);
+// The answer to GET /v1/topic-list.
+std::string render_topics(const Json::Value& list, OutputFormat format, const Terminal& terminal);
 
 // The coordinator's answer to GET /v1/topics.
 std::string render_troubled_topics(const Json::Value& topics, OutputFormat format,
                                    const Terminal& terminal);
 
-// Only the partitions that have any of the troubles asked for. Those without a leader, and
-// replicas out of sync, are marked.
-std::string render_topic(const TopicDescription& description, const Trouble& trouble,
-                         OutputFormat format, const Terminal& terminal);
+// The answer to GET /v1/topics/{topic}. Partitions without a leader or with out-of-sync replicas
+// are marked.
+std::string render_topic(const Json::Value& topic, OutputFormat format, const Terminal& terminal);
+
+// The answer to POST /v1/topics/{topic}/alter. As text, it has a line for each change.
+std::string render_change(const Json::Value& change, OutputFormat format);
 
 }  // namespace ballast::cli

@@ -3,7 +3,8 @@
 
 #include <gmock/gmock.h>
 
-#include "coordinator/cli/groups/group_changes.hpp"
+#include "coordinator/admin/groups/group_changes.hpp"
+#include "tests/unit/cli/topic_group_calls.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
 namespace ballast::cli {
@@ -235,6 +236,60 @@ TEST_F(GroupReaderTest, ChangesAGroupAtItsCoordinator) {
     const auto beyond = plan_reset(reader().brokers(), *group, {{"orders", {7}}}, {});
     EXPECT_THAT(beyond.error().message,
                 HasSubstr("orders has no partition 7; its partitions are 0 to 0"));
+}
+
+class GroupRoutesTest : public GroupReaderTest {
+  protected:
+    Result<AdminAnswer> call(const std::string& id, const std::string& body,
+                             const std::map<std::string, std::string>& query = {}) {
+        return test::call_with_fakes(group_routes(), agents_, id, body, query);
+    }
+};
+
+TEST_F(GroupRoutesTest, DescribesOnlyTheGroupsOfAPage) {
+    const auto first = call("listGroups", "", {{"limit", "1"}}).value().body;
+    ASSERT_EQ(first["groups"].size(), 1U);
+    EXPECT_EQ(first["next"].asString(), "audit");
+    EXPECT_EQ(agents_[1]->asked[std::to_underlying(ApiKey::describe_groups)], 0);
+    const auto last = call("listGroups", "", {{"limit", "1"}, {"after", "audit"}}).value().body;
+    EXPECT_EQ(last["groups"][0]["name"].asString(), "billing");
+    EXPECT_EQ(last["groups"][0]["lag"].asInt(), 7);
+    EXPECT_TRUE(last["next"].isNull());
+    EXPECT_EQ(call("listGroups", "", {{"state", "Empty,Idle"}}).error().kind, ErrorKind::invalid);
+}
+
+TEST_F(GroupRoutesTest, CommitsAPlanOnlyWhileItIsCurrent) {
+    tell(*agents_[2], {{.name = "billing", .error = kNotCoordinator}});
+    const auto plan = call("planGroupReset", R"({"group":"billing","to":"latest"})").value();
+    EXPECT_EQ(plan.body["partitions"][0]["to"].asInt(), 12);
+    EXPECT_EQ(plan.event, "");
+    const auto reset = [&](const std::string& members) {
+        return call("resetGroup",
+                    R"({"group":"billing","partitions":[{"topic":"orders",)" + members + "}]}");
+    };
+    EXPECT_EQ(reset(R"("partition":0,"from":4,"to":12)").error().code, "OFFSETS_CHANGED");
+    EXPECT_EQ(reset(R"("partition":7,"to":12)").error().kind, ErrorKind::not_found);
+    EXPECT_EQ(reset(R"("partition":0,"to":-1)").error().kind, ErrorKind::invalid);
+    EXPECT_EQ(agents_[1]->asked[std::to_underlying(ApiKey::offset_commit)], 0);
+    Writer committed;
+    committed.int32(0);
+    committed.compact_array(0);
+    committed.no_tags();
+    agents_[1]->bodies[std::to_underlying(ApiKey::offset_commit)] = committed.take();
+    EXPECT_EQ(reset(R"("partition":0,"from":5,"to":99)").value().event,
+              "reset the offsets of group billing in 1 partition(s): 7 records will be skipped");
+}
+
+TEST_F(GroupRoutesTest, RefusesInvalidOrUnconfirmedRequests) {
+    for (const auto* body :
+         {R"({"group":"g"})", R"({"group":"g","to":"end"})", R"({"group":"g","to":"offset"})",
+          R"({"group":"g","to":"latest","value":1})",
+          R"({"group":"g","to":"timestamp","value":-2})"}) {
+        EXPECT_EQ(call("planGroupReset", body).error().kind, ErrorKind::invalid) << body;
+    }
+    EXPECT_EQ(call("resetGroup", R"({"group":"g"})").error().kind, ErrorKind::invalid);
+    EXPECT_EQ(call("deleteGroup", "", {{"group", "billing"}}).error().code, "NOT_CONFIRMED");
+    EXPECT_TRUE(agents_[1]->asked.empty());
 }
 
 }  // namespace

@@ -1,8 +1,10 @@
 #include <gmock/gmock.h>
 
 #include "coordinator/admin/groups/end_offsets.hpp"
-#include "coordinator/cli/groups/group_changes.hpp"
+#include "coordinator/admin/groups/group_changes.hpp"
+#include "coordinator/admin/groups/group_json.hpp"
 #include "coordinator/cli/groups/group_output.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
 
 namespace ballast::cli {
@@ -103,42 +105,62 @@ TEST(Offsets, AreAskedOfEachLeaderOnce) {
 
 TEST(GroupOutput, HasARowForEachPartitionAndEachIdleMember) {
     test::FakeTerminal fake;
-    EXPECT_EQ(render_group(with_ends(ends(fail(ErrorKind::unreachable, "no leader"))), {},
-                           OutputFormat::table, fake.make()),
-              "billing: Stable, 2 members, lag unknown, coordinator kafka-1, assignor range\n"
-              "TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET      LAG  CONSUMER-ID  "
-              "GROUP-INSTANCE-ID  HOST      CLIENT-ID  NOTE\n"
-              "orders          0              90             100       10  app-1-x      "
-              "app-1              10.0.0.1  app\n"
-              "orders          1               -               7        -  app-1-x      "
-              "app-1              10.0.0.1  app\n"
-              "orders          2              40         unknown  unknown  -            "
-              "-                  -         -          no leader\n"
-              "-               -               -               -        -  app-2-y      "
-              "-                  10.0.0.2  app\n");
+    EXPECT_EQ(
+        render_group(group_json(with_ends(ends(fail(ErrorKind::unreachable, "no leader"))), {}),
+                     true, OutputFormat::table, fake.make()),
+        "billing: Stable, 2 members, lag unknown, coordinator kafka-1, assignor range\n"
+        "TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET      LAG  CONSUMER-ID  "
+        "GROUP-INSTANCE-ID  HOST      CLIENT-ID  NOTE\n"
+        "orders          0              90             100       10  app-1-x      "
+        "app-1              10.0.0.1  app\n"
+        "orders          1               -               7        -  app-1-x      "
+        "app-1              10.0.0.1  app\n"
+        "orders          2              40         unknown  unknown  -            "
+        "-                  -         -          no leader\n"
+        "-               -               -               -        -  app-2-y      "
+        "-                  10.0.0.2  app\n");
 }
 
 TEST(GroupOutput, ShowsOnlyPartitionsThatLagMore) {
     test::FakeTerminal fake;
-    const auto shown = render_group(with_ends(ends()), 5, OutputFormat::json, fake.make());
+    const auto shown = render_group(group_json(with_ends(ends()), {.lag_above = 5}), false,
+                                    OutputFormat::json, fake.make());
     EXPECT_THAT(shown, HasSubstr("\"lag\": 10"));
     EXPECT_THAT(shown, ::testing::Not(HasSubstr("\"lag\": 5")));
-    EXPECT_THAT(render_group(with_ends(ends(30)), {}, OutputFormat::table, fake.make()),
-                HasSubstr("committed offset is past the log end"));
+    EXPECT_THAT(
+        render_group(group_json(with_ends(ends(30)), {}), true, OutputFormat::table, fake.make()),
+        HasSubstr("committed offset is past the log end"));
 }
 
 TEST(GroupOutput, ListsOneRowAGroup) {
     test::FakeTerminal fake;
-    const std::vector<Group> groups{with_ends(ends()),
-                                    {.name = "old", .state = "Empty", .coordinator = "kafka-0"}};
+    Json::Value old;
+    old["groups"].append(
+        group_summary_json({.name = "old", .state = "Empty", .coordinator = "kafka-0"}));
+    Json::Value groups;
+    groups["groups"].append(group_summary_json(with_ends(ends())));
+    groups["groups"].append(old["groups"][0]);
     EXPECT_EQ(render_groups(groups, OutputFormat::table, fake.make()),
               "NAME     STATE   PROTOCOL  MEMBERS  LAG  COORDINATOR  TYPE\n"
               "billing  Stable  consumer        2  15+  kafka-1      classic\n"
               "old      Empty   -               0    -  kafka-0      classic\n");
-    EXPECT_EQ(render_groups({groups.back()}, OutputFormat::yaml, fake.make()),
+    EXPECT_EQ(render_groups(old, OutputFormat::yaml, fake.make()),
               "groups:\n  - name: old\n    state: Empty\n    protocol_type: \"\"\n"
               "    coordinator: kafka-0\n    lag: null\n    lag_known: true\n    type: classic\n"
               "    members: 0\n");
+}
+
+TEST(GroupOutput, JoinsPagesOfPartitions) {
+    const auto group = with_ends(ends());
+    auto all = group_json(group, {.most = 2});
+    EXPECT_EQ(all["next"].asString(), "orders:1");
+    all["warnings"].append("a");
+    auto last = group_json(group, {.after_topic = "orders", .after_partition = 1, .most = 2});
+    last["warnings"] = text_array({"a", "b"});
+    add_page(all, last, {"partitions"});
+    auto whole = group_json(group, {});
+    whole["warnings"] = text_array({"a", "b"});
+    EXPECT_EQ(to_json(all), to_json(whole));
 }
 
 using To = ResetTarget::To;
@@ -155,7 +177,8 @@ TEST(Reset, GoesOnWhereItIsToldWithinWhatThereIs) {
           Case{50, {To::offset, 60}, {}, 60}, Case{50, {To::offset, 5}, {}, 10},
           Case{50, {To::offset, 500}, {}, 100}, Case{50, {To::time, 1}, 70, 70},
           Case{50, {To::time, 1}, {}, 100}, Case{50, {To::shift, 1}, {}, 51},
-          Case{50, {To::shift, -100}, {}, 10}, Case{{}, {To::earliest}, {}, 10}}) {
+          Case{50, {To::shift, -100}, {}, 10}, Case{50, {To::shift, INT64_MAX}, {}, 100},
+          Case{{}, {To::earliest}, {}, 10}}) {
         const auto move = plan_move({.topic = "orders", .partition = 2, .committed = committed},
                                     target, {.begin = 10, .end = 100, .at_time = at_time});
         ASSERT_TRUE(move);
@@ -183,7 +206,7 @@ TEST(Reset, SaysWhatIsReadAgainAndWhatIsNot) {
     EXPECT_EQ(consequences(moves, true),
               "40 records would be read again, 2 records would be skipped");
     EXPECT_EQ(consequences({{"x", 0, {}, 3}}, false), "");
-    EXPECT_EQ(render_moves("g", moves, true, OutputFormat::table, fake.make()),
+    EXPECT_EQ(render_moves(reset_json("g", moves, true), OutputFormat::table, fake.make()),
               "TOPIC   PARTITION  FROM  TO\n"
               "orders          0    50  10\n"
               "orders          1     7   9\n"

@@ -1,9 +1,11 @@
-#include "coordinator/cli/topics/import_plan.hpp"
+#include "coordinator/admin/topics/import_plan.hpp"
 
 #include <gtest/gtest.h>
 
+#include "common/base/text.hpp"
 #include "coordinator/admin/access/acl_words.hpp"
 #include "coordinator/admin/access/quota_words.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -23,12 +25,33 @@ coordinator::InventoryChanges acl_and_quota_changes() {
 }
 
 TEST(ImportPlan, ListsEachQuotaAndAcl) {
-    EXPECT_EQ(describe_import(acl_and_quota_changes(), {}),
+    EXPECT_EQ(join(describe_import(acl_and_quota_changes(), {}), "\n"),
               "quota for user <default>, client report: set producer_byte_rate=1024, remove "
               "request_percentage\n"
               "create ACL: allow User:ann: read on topic orders from any host\n"
-              "remove ACL: deny User:bob: alter on cluster from 10.0.0.7\n");
-    EXPECT_EQ(describe_import({}, {}), "the cluster already matches the file\n");
+              "remove ACL: deny User:bob: alter on cluster from 10.0.0.7");
+    EXPECT_TRUE(describe_import({}, {}).empty());
+}
+
+TEST(ImportPlan, PagesCoverEachChangeOnce) {
+    auto first = acl_and_quota_changes();
+    first.new_topics["a"].partitions = 1;
+    first.topics["b"].partitions = 2;
+    first.new_topics["c"].partitions = 3;
+    auto last = first;
+    EXPECT_EQ(keep_import_page(first, "", 2).value_or(""), "b");
+    EXPECT_TRUE(first.quotas.empty() && first.new_acls.empty() && first.old_acls.empty());
+    EXPECT_FALSE(keep_import_page(last, "b", 2).has_value());
+    Json::Value all;
+    all["changes"] = import_json(first, {});
+    Json::Value page;
+    page["changes"] = import_json(last, {});
+    add_page(all, page, {"changes.create_topics"});
+    EXPECT_EQ(first.topics.size(), 1U);
+    EXPECT_TRUE(last.topics.empty());
+    ASSERT_EQ(all["changes"]["create_topics"].size(), 2U);
+    EXPECT_EQ(all["changes"]["create_topics"][1]["name"].asString(), "c");
+    EXPECT_EQ(all["changes"]["create_acls"].size(), last.new_acls.size());
 }
 
 TEST(ImportPlan, JsonHasEachChangeAndNoSecret) {

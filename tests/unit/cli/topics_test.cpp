@@ -9,8 +9,9 @@
 
 #include "common/kafka/wire.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
-#include "coordinator/cli/topics/topic_change.hpp"
+#include "coordinator/admin/topics/topic_json.hpp"
 #include "tests/unit/cli/fake_terminal.hpp"
+#include "tests/unit/cli/topic_group_calls.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
 namespace ballast::cli {
@@ -31,7 +32,7 @@ TopicDescription sample_topic() {
 
 TEST(TopicOutput, MarksWhatIsNotWell) {
     FakeTerminal fake;
-    EXPECT_EQ(render_topic(sample_topic(), {}, OutputFormat::table, fake.make()),
+    EXPECT_EQ(render_topic(topic_json(sample_topic(), {}), OutputFormat::table, fake.make()),
               "orders: 3 partitions, replication factor 2\n"
               "  retention.ms=60000\n"
               "PARTITION  LEADER  REPLICAS  ISR  MIN-ISR  NOTE\n"
@@ -44,8 +45,9 @@ TEST(TopicOutput, ShowsOnlyWhatIsAskedFor) {
     FakeTerminal fake;
     auto topic = sample_topic();
     topic.min_isr = {{1, 1}, {2, 1}};
-    const auto rows = [&](const Trouble& trouble) {
-        const auto text = render_topic(topic, trouble, OutputFormat::table, fake.make());
+    const auto rows = [&](const PartitionFilter& trouble) {
+        const auto text =
+            render_topic(topic_json(topic, trouble), OutputFormat::table, fake.make());
         EXPECT_TRUE(text.starts_with("orders: 3 partitions, replication factor 2")) << text;
         return std::ranges::count(text, '\n') - 3;
     };
@@ -55,8 +57,9 @@ TEST(TopicOutput, ShowsOnlyWhatIsAskedFor) {
     topic.min_isr = {{1, 3}, {2, 3}};  // Kafka takes the number of replicas for it
     EXPECT_EQ(rows({.at_min_isr = true}), 2);
     topic.topic.partitions.resize(1);
-    EXPECT_TRUE(render_topic(topic, {.unavailable = true}, OutputFormat::table, fake.make())
-                    .ends_with("no partition matches the filter\n"));
+    EXPECT_TRUE(
+        render_topic(topic_json(topic, {.unavailable = true}), OutputFormat::table, fake.make())
+            .ends_with("no partition matches the filter\n"));
 }
 
 TEST(TopicOutput, IsYamlAndJson) {
@@ -64,7 +67,7 @@ TEST(TopicOutput, IsYamlAndJson) {
     TopicDescription topic = sample_topic();
     topic.topic.partitions.resize(1);
     EXPECT_EQ(
-        render_topic(topic, {}, OutputFormat::yaml, fake.make()),
+        render_topic(topic_json(topic, {}), OutputFormat::yaml, fake.make()),
         "name: orders\ninternal: false\npartitions:\n  - id: 0\n    leader: 1\n"
         "    replicas:\n      - 1\n      - 2\n    isr:\n      - 1\n      - 2\n    min_isr: 2\n"
         "config:\n  retention.ms: \"60000\"\n");
@@ -73,8 +76,10 @@ TEST(TopicOutput, IsYamlAndJson) {
 
 TEST(TopicOutput, ListsOneRowATopic) {
     FakeTerminal fake;
-    EXPECT_EQ(render_topics({sample_topic().topic, {.name = "__offsets", .internal = true}},
-                            OutputFormat::table, fake.make()),
+    Json::Value list;
+    list["topics"].append(topic_summary_json(sample_topic().topic));
+    list["topics"].append(topic_summary_json({.name = "__offsets", .internal = true}));
+    EXPECT_EQ(render_topics(list, OutputFormat::table, fake.make()),
               "NAME       PARTITIONS  REPLICAS  KIND\n"
               "orders              3         2\n"
               "__offsets           0         0  internal\n");
@@ -293,6 +298,87 @@ TEST_F(TopicClientTest, CreateIfMissingToleratesOnlyAnExistingTopic) {
     EXPECT_FALSE(create(36, "Topic 'orders' already exists.").value());
     EXPECT_FALSE(create(36, "Topic 'orders' is marked for deletion.").has_value());
     EXPECT_FALSE(create(38, "Too many replicas.").has_value());
+}
+
+class TopicRoutesTest : public TopicClientTest {
+  protected:
+    Result<AdminAnswer> call(const std::string& id, const std::string& body,
+                             const std::map<std::string, std::string>& query = {}) {
+        return test::call_with_fakes(topic_routes(), agents_, id, body, query);
+    }
+
+    int asked(kafka::ApiKey key) { return agents_[1]->asked[std::to_underlying(key)]; }
+};
+
+TEST_F(TopicRoutesTest, ListsTopicsInPages) {
+    kafka_.topics["audit"] = kafka_.topics["orders"];
+    const auto first = call("listKafkaTopics", "", {{"limit", "1"}}).value().body;
+    ASSERT_EQ(first["topics"].size(), 1U);
+    EXPECT_EQ(first["next"].asString(), "audit");
+    const auto last =
+        call("listKafkaTopics", "", {{"limit", "1"}, {"after", "audit"}}).value().body;
+    EXPECT_EQ(last["topics"][0]["name"].asString(), "orders");
+    EXPECT_TRUE(last["next"].isNull());
+}
+
+TEST_F(TopicRoutesTest, RefusesInvalidRequestsBeforeKafkaSeesThem) {
+    for (const auto* body :
+         {"{}", R"({"name":"a b"})", R"({"name":".."})", R"({"name":"a","replicas":3})",
+          R"({"name":"a","partitions":0})", R"({"name":"a","replication_factor":65535})",
+          R"({"name":"a","config":[]})", R"({"name":"a","config":{"retention.ms":1}})"}) {
+        const auto answer = call("createTopic", body);
+        ASSERT_FALSE(answer.has_value()) << body;
+        EXPECT_EQ(answer.error().kind, ErrorKind::invalid) << body;
+    }
+    EXPECT_TRUE(agents_[1]->asked.empty());
+}
+
+TEST_F(TopicRoutesTest, RecordsACreationOnlyIfItCreates) {
+    auto& reply = agents_[1]->bodies[std::to_underlying(kafka::ApiKey::create_topics)];
+    reply = creation_verdict(0, {});
+    EXPECT_EQ(call("createTopic", R"({"name":"orders"})").value().event, "created topic orders");
+    reply = creation_verdict(36, "Topic 'orders' already exists.");
+    EXPECT_EQ(call("createTopic", R"({"name":"orders","if_not_exists":true})").value().event, "");
+}
+
+TEST_F(TopicRoutesTest, AltersWithPossibleLossOnlyIfAccepted) {
+    kafka::Writer accepted;
+    accepted.int32(0);
+    accepted.compact_array(1);
+    accepted.int16(0);
+    accepted.compact_nullable_string(std::nullopt);
+    accepted.int8(std::to_underlying(kafka::ResourceType::topic));
+    accepted.compact_string("orders");
+    accepted.no_tags();
+    accepted.no_tags();
+    constexpr auto kKey = kafka::ApiKey::incremental_alter_configs;
+    agents_[1]->bodies[std::to_underlying(kKey)] = accepted.take();
+    const std::string change = R"({"config":{"min.insync.replicas":"1"})";
+    EXPECT_EQ(call("alterTopic", change + "}").error().code, "NOT_CONFIRMED");
+    EXPECT_EQ(asked(kKey), 0);
+    const auto plan = call("planTopicAlteration", change + R"(,"accept_loss":true})").value();
+    EXPECT_EQ(plan.body["losses"].size(), 1U);
+    EXPECT_EQ(plan.event, "");
+    EXPECT_EQ(render_change(plan.body, OutputFormat::text), "  min.insync.replicas: 2 -> 1\n");
+    EXPECT_EQ(asked(kKey), 1) << "a plan only validates";
+    EXPECT_EQ(call("alterTopic", change + R"(,"accept_loss":true})").value().event,
+              "altered topic orders: set min.insync.replicas");
+    EXPECT_EQ(asked(kKey), 3);
+}
+
+TEST_F(TopicRoutesTest, DeletesOnlyTheConfirmedTopic) {
+    constexpr auto kKey = kafka::ApiKey::delete_topics;
+    agents_[1]->bodies[std::to_underlying(kKey)] = verdict(0, {});
+    agents_[1]->on_asked = [&](std::int16_t key) {
+        if (key == std::to_underlying(kKey)) {
+            kafka_.topics.erase("orders");
+        }
+    };
+    EXPECT_EQ(call("deleteTopic", "").error().code, "NOT_CONFIRMED");
+    EXPECT_EQ(call("deleteTopic", "", {{"confirm", "audit"}}).error().code, "NOT_CONFIRMED");
+    EXPECT_EQ(asked(kKey), 0);
+    EXPECT_EQ(call("deleteTopic", "", {{"confirm", "orders"}}).value().event,
+              "deleted topic orders");
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// What `topic alter` would do to a topic, and what that may cost. Pure.
+// What `topic alter` would do to a topic, and what that may cost.
 #pragma once
 
 #include <cstdint>
@@ -10,9 +10,8 @@
 #include "common/base/result.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
-#include "coordinator/cli/output/output_format.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 struct TopicAlterOptions {
     std::optional<int> partitions;
@@ -42,8 +41,11 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
 
 std::vector<kafka::ConfigChange> to_request(const std::vector<SettingChange>& settings);
 
-// A line for each change; for programs with whether it is done.
-std::string render_change(const std::string& topic, const TopicChange& change, bool done,
-                          OutputFormat format);
+// With `only_check` nothing is changed. Errors: as TopicClient::configure() and add_partitions().
+Result<void> alter_topic(TopicClient& client, const std::string& topic, const TopicChange& change,
+                         bool only_check);
 
-}  // namespace ballast::cli
+// One line for each change, such as "partitions: 3 -> 6".
+std::vector<std::string> describe_topic_change(const TopicChange& change);
+
+}  // namespace ballast

@@ -1,4 +1,4 @@
-#include "coordinator/cli/groups/offset_reset.hpp"
+#include "coordinator/admin/groups/offset_reset.hpp"
 
 #include <fmt/format.h>
 
@@ -6,10 +6,8 @@
 #include <cstdlib>
 
 #include "common/base/text.hpp"
-#include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/table.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 Result<ResetTopic> parse_reset_topic(std::string_view text) {
     const auto colon = text.find(':');
@@ -58,7 +56,8 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
                         "use an absolute target such as --to-earliest for that partition",
                         move.topic, move.partition));
             }
-            move.to = *move.from + target.number;
+            // A larger shift would end past the log too, and could overflow.
+            move.to = *move.from + std::min(target.number, std::max(range.begin, range.end));
             break;
     }
     move.to = std::clamp(move.to, range.begin, std::max(range.begin, range.end));
@@ -91,32 +90,4 @@ std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run) {
     return join(parts, ", ");
 }
 
-std::string render_moves(const std::string& group, const std::vector<OffsetMove>& moves, bool done,
-                         OutputFormat format, const Terminal& terminal) {
-    if (format != OutputFormat::table) {
-        Answer::List partitions;
-        for (const auto& move : moves) {
-            partitions.emplace_back(
-                Answer::Members{{"topic", move.topic},
-                                {"partition", move.partition},
-                                {"from", move.from ? Answer(*move.from) : Answer(nullptr)},
-                                {"to", move.to}});
-        }
-        const Answer answer = Answer::Members{
-            {"group", group}, {"reset", done}, {"partitions", std::move(partitions)}};
-        return format == OutputFormat::yaml ? answer.yaml() : answer.json();
-    }
-    Table table({{.title = "TOPIC"},
-                 {.title = "PARTITION", .right = true},
-                 {.title = "FROM", .right = true},
-                 {.title = "TO", .right = true}});
-    for (const auto& move : moves) {
-        table.add({{move.topic},
-                   {fmt::format("{}", move.partition)},
-                   {move.from ? fmt::format("{}", *move.from) : "-"},
-                   {fmt::format("{}", move.to)}});
-    }
-    return table.render(terminal);
-}
-
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,4 +1,4 @@
-#include "coordinator/cli/topics/topic_change.hpp"
+#include "coordinator/admin/topics/topic_change.hpp"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,8 @@
 #include <string_view>
 
 #include "common/base/text.hpp"
-#include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 // -1 is no limit.
@@ -120,35 +118,33 @@ std::vector<kafka::ConfigChange> to_request(const std::vector<SettingChange>& se
     return changes;
 }
 
-std::string render_change(const std::string& topic, const TopicChange& change, bool done,
-                          OutputFormat format) {
-    if (format != OutputFormat::text) {
-        Answer::List settings;
-        for (const auto& setting : change.settings) {
-            settings.emplace_back(
-                Answer::Members{{"name", setting.name},
-                                {"from", setting.from},
-                                {"to", setting.to ? Answer(*setting.to) : Answer(nullptr)}});
-        }
-        const Answer answer = Answer::Members{
-            {"topic", topic},
-            {"altered", done},
-            {"partitions",
-             Answer::Members{{"from", change.partitions_from}, {"to", change.partitions_to}}},
-            {"config", std::move(settings)}};
-        return format == OutputFormat::yaml ? answer.yaml() : answer.json();
+Result<void> alter_topic(TopicClient& client, const std::string& topic, const TopicChange& change,
+                         bool only_check) {
+    if (!change.settings.empty()) {
+        TRY_VOID(client.configure(topic, to_request(change.settings), only_check));
     }
-    std::string out;
-    if (change.adds_partitions()) {
-        out +=
-            fmt::format("  partitions: {} -> {}\n", change.partitions_from, change.partitions_to);
+    if (!change.adds_partitions()) {
+        return {};
     }
-    for (const auto& setting : change.settings) {
-        out += fmt::format("  {}: {} -> {}\n", printable(setting.name),
-                           setting.from.empty() ? "not set" : printable(setting.from),
-                           setting.to ? printable(*setting.to) : "the broker default");
+    auto added = client.add_partitions(topic, change.partitions_to, only_check);
+    if (!added && !only_check && !change.settings.empty()) {
+        added.error().message += "; the new settings were already applied";
     }
-    return out;
+    return added;
 }
 
-}  // namespace ballast::cli
+std::vector<std::string> describe_topic_change(const TopicChange& change) {
+    std::vector<std::string> lines;
+    if (change.adds_partitions()) {
+        lines.push_back(
+            fmt::format("partitions: {} -> {}", change.partitions_from, change.partitions_to));
+    }
+    for (const auto& setting : change.settings) {
+        lines.push_back(fmt::format("{}: {} -> {}", setting.name,
+                                    setting.from.empty() ? "not set" : setting.from,
+                                    setting.to.value_or("the broker default")));
+    }
+    return lines;
+}
+
+}  // namespace ballast

@@ -11,10 +11,8 @@
 #include "common/base/result.hpp"
 #include "common/kafka/offset_commit.hpp"
 #include "coordinator/admin/groups/group.hpp"
-#include "coordinator/cli/output/output_format.hpp"
-#include "coordinator/cli/output/terminal.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 // "orders" is the whole topic, "orders:0,2" two partitions of it, as kafka-consumer-groups has it.
 struct ResetTopic {
@@ -56,7 +54,4 @@ std::vector<kafka::NewOffset> to_request(const std::vector<OffsetMove>& moves);
 // "120 records will be read again, 3 records will be skipped"; empty where none is.
 std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run);
 
-std::string render_moves(const std::string& group, const std::vector<OffsetMove>& moves, bool done,
-                         OutputFormat format, const Terminal& terminal);
-
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -8,9 +8,9 @@
 #include "common/base/result.hpp"
 #include "coordinator/admin/asked_brokers.hpp"
 #include "coordinator/admin/groups/group.hpp"
-#include "coordinator/cli/groups/offset_reset.hpp"
+#include "coordinator/admin/groups/offset_reset.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 // Refused while the group has members: they would not notice, and commit their own offsets again.
 Result<void> check_without_members(const Group& group, std::string_view deed);
@@ -20,8 +20,13 @@ Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& g
                                            const std::vector<ResetTopic>& topics,
                                            const ResetTarget& target);
 
+// Checks an earlier plan again, and keeps each offset within the log. Refused if the group has
+// committed another offset than a move's `from`; a move without one is not compared.
+Result<std::vector<OffsetMove>> recheck_reset(AskedBrokers& brokers, const Group& group,
+                                              std::vector<OffsetMove> moves);
+
 Result<void> commit_offsets(AskedBrokers& brokers, const Group& group,
                             const std::vector<OffsetMove>& moves);
 Result<void> delete_group(AskedBrokers& brokers, const Group& group);
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,4 +1,4 @@
-#include "coordinator/cli/groups/group_changes.hpp"
+#include "coordinator/admin/groups/group_changes.hpp"
 
 #include <fmt/format.h>
 
@@ -12,7 +12,7 @@
 #include "common/kafka/share_group_offsets.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 namespace net = boost::asio;
 using kafka::ApiKey;
@@ -101,6 +101,41 @@ Result<std::vector<GroupPartition>> chosen(AskedBrokers& brokers, const Group& g
     return partitions;
 }
 
+// In the order of `partitions`. `moment` is in milliseconds since 1970.
+Result<std::vector<LogRange>> read_log_ranges(AskedBrokers& brokers,
+                                              const std::vector<GroupPartition>& partitions,
+                                              std::optional<std::int64_t> moment) {
+    const std::vector<Group> asked{Group{.partitions = partitions}};
+    std::vector<std::string> gaps;
+    const auto begins = find_offsets(brokers, asked, kafka::kEarliestOffset, gaps);
+    const auto ends = find_offsets(brokers, asked, kafka::kLatestOffset, gaps);
+    const auto times = moment ? find_offsets(brokers, asked, *moment, gaps) : Offsets();
+    std::vector<LogRange> ranges;
+    for (const auto& partition : partitions) {
+        const std::pair where(partition.topic, partition.partition);
+        for (const auto* known : {&begins, &ends, moment ? &times : &ends}) {
+            const auto offset = known->find(where);
+            if (offset == known->end() || !offset->second) {
+                const auto why =
+                    offset == known->end()
+                        ? Error{ErrorKind::unreachable, "its leader did not respond", {}}
+                        : offset->second.error();
+                return fail(
+                    why.kind,
+                    fmt::format(
+                        "nothing was changed, because the offsets of {}-{} could not be read: {}",
+                        where.first, where.second, why.message));
+            }
+        }
+        LogRange range{.begin = *begins.at(where), .end = *ends.at(where)};
+        if (moment && *times.at(where) >= 0) {
+            range.at_time = *times.at(where);
+        }
+        ranges.push_back(range);
+    }
+    return ranges;
+}
+
 // The result for each partition.
 Result<std::vector<kafka::OffsetCommitted>> write_offsets(
     AskedBrokers& brokers, const Group& group, const std::string& what,
@@ -158,33 +193,43 @@ Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& g
             fmt::format("the group '{}' has no committed offsets; specify the topics with --topic",
                         group.name));
     }
-    const std::vector<Group> asked{Group{.name = group.name, .partitions = partitions}};
-    std::vector<std::string> gaps;
-    const auto begins = find_offsets(brokers, asked, kafka::kEarliestOffset, gaps);
-    const auto ends = find_offsets(brokers, asked, kafka::kLatestOffset, gaps);
-    const bool by_time = target.to == ResetTarget::To::time;
-    const auto times = by_time ? find_offsets(brokers, asked, target.number, gaps) : Offsets();
+    TRY(const auto ranges,
+        read_log_ranges(
+            brokers, partitions,
+            target.to == ResetTarget::To::time ? std::optional(target.number) : std::nullopt));
     std::vector<OffsetMove> moves;
-    for (const auto& partition : partitions) {
-        const std::pair where(partition.topic, partition.partition);
-        for (const auto* known : {&begins, &ends, by_time ? &times : &ends}) {
-            const auto offset = known->find(where);
-            if (offset == known->end() || !offset->second) {
-                return fail(
-                    ErrorKind::unreachable,
-                    fmt::format(
-                        "nothing was changed, because the offsets of {}-{} could not be read: {}",
-                        where.first, where.second,
-                        offset == known->end() ? "its leader did not respond"
-                                               : offset->second.error().message));
-            }
-        }
-        LogRange range{.begin = *begins.at(where), .end = *ends.at(where)};
-        if (by_time && *times.at(where) >= 0) {
-            range.at_time = *times.at(where);
-        }
-        TRY(auto move, plan_move(partition, target, range));
+    for (std::size_t i = 0; i < partitions.size(); ++i) {
+        TRY(auto move, plan_move(partitions[i], target, ranges[i]));
         moves.push_back(std::move(move));
+    }
+    return moves;
+}
+
+Result<std::vector<OffsetMove>> recheck_reset(AskedBrokers& brokers, const Group& group,
+                                              std::vector<OffsetMove> moves) {
+    std::map<std::pair<std::string, std::int32_t>, std::optional<std::int64_t>> committed;
+    for (const auto& partition : group.partitions) {
+        committed[{partition.topic, partition.partition}] = partition.committed;
+    }
+    std::vector<GroupPartition> partitions;
+    for (const auto& move : moves) {
+        const auto current = committed[{move.topic, move.partition}];
+        if (move.from && move.from != current) {
+            return fail(
+                ErrorKind::refused,
+                fmt::format("nothing was reset, because the committed offset of {}-{} is no "
+                            "longer {}; make sure that no consumer runs, and plan the "
+                            "reset again",
+                            move.topic, move.partition, *move.from),
+                "OFFSETS_CHANGED");
+        }
+        partitions.push_back(
+            {.topic = move.topic, .partition = move.partition, .committed = current});
+    }
+    TRY(const auto ranges, read_log_ranges(brokers, partitions, std::nullopt));
+    for (std::size_t i = 0; i < moves.size(); ++i) {
+        const ResetTarget target{.to = ResetTarget::To::offset, .number = moves[i].to};
+        TRY(moves[i], plan_move(partitions[i], target, ranges[i]));
     }
     return moves;
 }
@@ -219,4 +264,4 @@ Result<void> delete_group(AskedBrokers& brokers, const Group& group) {
     return {};
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

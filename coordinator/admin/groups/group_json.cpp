@@ -1,0 +1,146 @@
+#include "coordinator/admin/groups/group_json.hpp"
+
+#include <fmt/format.h>
+
+#include <limits>
+#include <tuple>
+#include <utility>
+
+namespace ballast {
+namespace {
+
+Json::Value offset_or_null(const std::optional<std::int64_t>& number) {
+    return number ? Json::Value(Json::Int64{*number}) : Json::Value();
+}
+
+// Java writes an address with its name, which is empty, in front.
+std::string host_of(const kafka::GroupMember& member) {
+    return member.host.starts_with('/') ? member.host.substr(1) : member.host;
+}
+
+std::int64_t assigned_count(const kafka::GroupMember& member) {
+    std::int64_t count = 0;
+    for (const auto& topic : member.assigned.value_or(std::vector<kafka::TopicPartitions>())) {
+        count += std::ssize(topic.partitions);
+    }
+    return count;
+}
+
+Json::Value group_member_json(const kafka::GroupMember& member) {
+    Json::Value out;
+    out["id"] = member.id;
+    out["instance_id"] = member.instance_id;
+    out["client_id"] = member.client_id;
+    out["host"] = host_of(member);
+    out["partitions"] =
+        member.assigned ? Json::Value(Json::Int64{assigned_count(member)}) : Json::Value();
+    return out;
+}
+
+Json::Value group_partition_json(const GroupPartition& partition) {
+    Json::Value out;
+    out["topic"] = partition.topic;
+    out["partition"] = partition.partition;
+    out["current_offset"] = offset_or_null(partition.committed);
+    out["log_end_offset"] = offset_or_null(partition.end);
+    out["lag"] = offset_or_null(lag_of(partition).records);
+    out["member"] = partition.member;
+    out["problem"] = partition.problem;
+    out["members"] = Json::arrayValue;
+    if (!partition.member.empty()) {
+        out["members"].append(partition.member);
+    }
+    for (const auto& other : partition.other_members) {
+        out["members"].append(other);
+    }
+    return out;
+}
+
+}  // namespace
+
+Json::Value group_summary_json(const Group& group) {
+    const auto lag = lag_of(group);
+    Json::Value out;
+    out["name"] = group.name;
+    out["state"] = group.state;
+    out["protocol_type"] = group.protocol_type;
+    out["coordinator"] = group.coordinator;
+    out["lag"] = offset_or_null(lag.records);
+    out["lag_known"] = !lag.unknown && !lag.more;
+    out["lag_unavailable"] = lag.unknown;
+    out["type"] = std::string(to_string(group.type));
+    out["members"] = Json::Int64{std::ssize(group.members)};
+    return out;
+}
+
+Json::Value group_json(const Group& group, const GroupPartitionPage& page) {
+    auto out = group_summary_json(group);
+    out["assignor"] = group.assignor;
+    out["members"] = Json::arrayValue;
+    for (const auto& member : group.members) {
+        out["members"].append(group_member_json(member));
+    }
+    out["partitions"] = Json::arrayValue;
+    out["next"] = Json::Value();
+    const GroupPartition* last = nullptr;
+    for (const auto& partition : group.partitions) {
+        if (std::tie(partition.topic, partition.partition) <=
+                std::tie(page.after_topic, page.after_partition) ||
+            (page.lag_above && !may_be_above(lag_of(partition), *page.lag_above))) {
+            continue;
+        }
+        if (last != nullptr && out["partitions"].size() >= page.most) {
+            out["next"] = fmt::format("{}:{}", last->topic, last->partition);
+            break;
+        }
+        out["partitions"].append(group_partition_json(partition));
+        last = &partition;
+    }
+    return out;
+}
+
+Json::Value reset_json(const std::string& group, const std::vector<OffsetMove>& moves, bool done) {
+    Json::Value out;
+    out["group"] = group;
+    out["reset"] = done;
+    out["partitions"] = Json::arrayValue;
+    for (const auto& move : moves) {
+        Json::Value entry;
+        entry["topic"] = move.topic;
+        entry["partition"] = move.partition;
+        entry["from"] = offset_or_null(move.from);
+        entry["to"] = Json::Int64{move.to};
+        out["partitions"].append(std::move(entry));
+    }
+    return out;
+}
+
+Result<std::vector<OffsetMove>> read_offset_moves(const JsonView& reset) {
+    TRY(const auto entries, reset.objects("partitions"));
+    std::vector<OffsetMove> moves;
+    for (const auto& entry : entries) {
+        TRY_VOID(entry.only({"topic", "partition", "from", "to"}));
+        OffsetMove move;
+        TRY(move.topic, entry.string("topic"));
+        TRY(const auto partition, entry.integer("partition"));
+        TRY(move.to, entry.integer("to"));
+        if (entry.has("from")) {
+            TRY(move.from, entry.integer("from"));
+        }
+        if (partition < 0 || partition > std::numeric_limits<std::int32_t>::max() || move.to < 0) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("/partitions/{}: the partition or the offset is out of range",
+                                    moves.size()));
+        }
+        move.partition = static_cast<std::int32_t>(partition);
+        moves.push_back(std::move(move));
+    }
+    if (moves.empty()) {
+        return fail(
+            ErrorKind::invalid,
+            "/partitions: must list the new offsets; POST /v1/plan/group/reset returns them");
+    }
+    return moves;
+}
+
+}  // namespace ballast

@@ -1,0 +1,32 @@
+// Consumer groups as the HTTP API returns them. Pure.
+#pragma once
+
+#include <json/value.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/base/json.hpp"
+#include "coordinator/admin/groups/group.hpp"
+#include "coordinator/admin/groups/offset_reset.hpp"
+
+namespace ballast {
+
+Json::Value group_summary_json(const Group& group);
+
+struct GroupPartitionPage {
+    std::optional<std::int64_t> lag_above;  // only partitions whose lag may be higher
+    std::string after_topic;                // empty: from the first partition
+    std::int32_t after_partition = 0;
+    std::size_t most = 10'000;
+};
+// The member `next` is "TOPIC:PARTITION" if more partitions follow, and null otherwise.
+Json::Value group_json(const Group& group, const GroupPartitionPage& page);
+
+Json::Value reset_json(const std::string& group, const std::vector<OffsetMove>& moves, bool done);
+// Reads the member `partitions` of what reset_json() makes. Errors: invalid.
+Result<std::vector<OffsetMove>> read_offset_moves(const JsonView& reset);
+
+}  // namespace ballast

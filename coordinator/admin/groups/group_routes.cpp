@@ -1,0 +1,244 @@
+// The routes for consumer groups. A group ID can be any text, so it is never part of the path.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/groups/group_changes.hpp"
+#include "coordinator/admin/groups/group_json.hpp"
+#include "coordinator/admin/groups/group_reader.hpp"
+
+namespace ballast {
+namespace {
+
+constexpr std::chrono::seconds kGroupLimit{5};
+constexpr std::int64_t kGroupsPerPage = 2'000;
+
+std::optional<std::int64_t> requested_lag(const http::Request& request) {
+    return parse_integer(coordinator::text_of(request, "lag_above"));
+}
+
+// Kafka would return an empty list for a misspelled state.
+Result<std::vector<std::string>> requested_states(const http::Request& request) {
+    std::vector<std::string> states;
+    const auto text = coordinator::text_of(request, "state");
+    if (text.empty()) {
+        return states;
+    }
+    const std::vector<std::string> known{
+        "Stable",      "Empty",   "PreparingRebalance", "CompletingRebalance", "Assigning",
+        "Reconciling", "NotReady"};
+    for (const auto state : split(text, ',')) {
+        states.emplace_back(state);
+        if (std::ranges::find(known, states.back()) == known.end()) {
+            return fail(ErrorKind::invalid,
+                        fmt::format("state={}: the states are {}", state, join(known, ", ")));
+        }
+    }
+    return states;
+}
+
+Result<AdminAnswer> get_groups(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(const auto states, requested_states(request.http));
+    const auto& query = request.http.query;
+    const auto after = query.contains("after") ? std::optional(query.at("after")) : std::nullopt;
+    const auto most = coordinator::integer_or(request.http, "limit", kGroupsPerPage);
+    GroupReader reader(broker_agents(cluster), kGroupLimit);
+    TRY(const auto groups, reader.list(states, after, static_cast<std::size_t>(most)));
+    const auto lag_above = requested_lag(request.http);
+    AdminAnswer answer;
+    answer.body["groups"] = Json::arrayValue;
+    for (const auto& group : groups) {
+        if (!lag_above || may_be_above(lag_of(group), *lag_above)) {
+            answer.body["groups"].append(group_summary_json(group));
+        }
+    }
+    answer.body["next"] = reader.next() ? Json::Value(*reader.next()) : Json::Value();
+    answer.body["warnings"] = text_array(reader.gaps());
+    return answer;
+}
+
+Result<AdminAnswer> get_group(const AdminCluster& cluster, const AdminRequest& request) {
+    GroupPartitionPage page{.lag_above = requested_lag(request.http)};
+    if (const auto after = coordinator::text_of(request.http, "after"); !after.empty()) {
+        const auto last = parse_reset_topic(after);
+        if (!last || last->partitions.size() != 1) {
+            return fail(
+                ErrorKind::invalid,
+                fmt::format("after={}: must be the `next` of the previous response", after));
+        }
+        page.after_topic = last->topic;
+        page.after_partition = last->partitions.front();
+    }
+    GroupReader reader(broker_agents(cluster), kGroupLimit);
+    TRY(const auto group, reader.describe(coordinator::text_of(request.http, "group")));
+    AdminAnswer answer{.body = group_json(group, page)};
+    answer.body["warnings"] = text_array(reader.gaps());
+    return answer;
+}
+
+// Errors: also refused, while it has members.
+Result<Group> idle_group(GroupReader& reader, const std::string& name, std::string_view deed) {
+    TRY(auto group, reader.describe(name));
+    TRY_VOID(check_without_members(group, deed));
+    return group;
+}
+
+Result<ResetTarget> requested_target(const JsonView& body) {
+    using To = ResetTarget::To;
+    using Named = std::pair<std::string_view, To>;
+    constexpr std::array kTargets{Named{"earliest", To::earliest}, Named{"latest", To::latest},
+                                  Named{"offset", To::offset}, Named{"timestamp", To::time},
+                                  Named{"shift", To::shift}};
+    TRY(const auto word, body.string("to"));
+    const auto* const found = std::ranges::find(kTargets, std::string_view(word), &Named::first);
+    if (found == kTargets.end()) {
+        return fail(ErrorKind::invalid,
+                    "/to: must be earliest, latest, offset, timestamp or shift");
+    }
+    ResetTarget target{.to = found->second};
+    if (target.to == To::earliest || target.to == To::latest) {
+        if (body.has("value")) {
+            return fail(ErrorKind::invalid, fmt::format("/value: {} takes no value", word));
+        }
+        return target;
+    }
+    TRY(target.number, body.integer("value"));
+    if (target.number < 0 && target.to != To::shift) {
+        return fail(ErrorKind::invalid, fmt::format("/value: the {} must not be negative", word));
+    }
+    return target;
+}
+
+Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"group", "topics", "to", "value"}));
+    TRY(const auto name, body.string("group"));
+    TRY(const auto target, requested_target(body));
+    TRY(const auto texts, body.strings("topics"));
+    std::vector<ResetTopic> topics;
+    for (const auto& text : texts) {
+        TRY(auto topic, parse_reset_topic(text));
+        topics.push_back(std::move(topic));
+    }
+    GroupReader reader(broker_agents(cluster), kGroupLimit);
+    TRY(const auto group, idle_group(reader, name, "reset"));
+    TRY(const auto moves, plan_reset(reader.brokers(), group, topics, target));
+    return AdminAnswer{.body = reset_json(name, moves, false)};
+}
+
+// It takes offsets instead of a target, so that it commits what the caller has reviewed, even if
+// the log has grown since.
+Result<AdminAnswer> post_group_reset(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"group", "partitions"}));
+    TRY(const auto name, body.string("group"));
+    TRY(auto planned, read_offset_moves(body));
+    GroupReader reader(broker_agents(cluster), kGroupLimit);
+    TRY(const auto group, idle_group(reader, name, "reset"));
+    TRY(const auto moves, recheck_reset(reader.brokers(), group, std::move(planned)));
+    TRY_VOID(commit_offsets(reader.brokers(), group, moves));
+    const auto costs = consequences(moves, false);
+    return AdminAnswer{.body = reset_json(name, moves, true),
+                       .event = fmt::format("reset the offsets of group {} in {} partition(s){}",
+                                            name, moves.size(), costs.empty() ? "" : ": " + costs)};
+}
+
+Json::Value deletion_json(const Group& group, bool done) {
+    Json::Value out;
+    out["group"] = group.name;
+    out["deleted"] = done;
+    out["partition_count"] = Json::Int64{std::ssize(group.partitions)};
+    return out;
+}
+
+Result<AdminAnswer> plan_group_deletion(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"group"}));
+    TRY(const auto name, body.string("group"));
+    GroupReader reader(broker_agents(cluster), kGroupLimit);
+    TRY(const auto group, idle_group(reader, name, "deleted"));
+    return AdminAnswer{.body = deletion_json(group, false)};
+}
+
+Result<AdminAnswer> remove_group(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY_VOID(JsonView(request.body).only({}));
+    const auto name = coordinator::text_of(request.http, "group");
+    if (!request.http.query.contains("confirm") || request.http.query.at("confirm") != name) {
+        return fail(ErrorKind::refused,
+                    "not confirmed: nothing was deleted; repeat the group ID in the parameter "
+                    "confirm to delete the group and its committed offsets",
+                    "NOT_CONFIRMED");
+    }
+    GroupReader reader(broker_agents(cluster), kGroupLimit);
+    TRY(const auto group, idle_group(reader, name, "deleted"));
+    TRY_VOID(delete_group(reader.brokers(), group));
+    return AdminAnswer{.body = deletion_json(group, true), .event = "deleted group " + name};
+}
+
+}  // namespace
+
+std::vector<AdminRoute> group_routes() {
+    using coordinator::Parameter;
+    using coordinator::ParameterType;
+    const Parameter group{.name = "group",
+                          .type = ParameterType::text,
+                          .description = "The group ID.",
+                          .required = true};
+    const Parameter after{.name = "after",
+                          .type = ParameterType::text,
+                          .description = "Continue with the `next` of the previous response."};
+    const Parameter lag{.name = "lag_above",
+                        .type = ParameterType::integer,
+                        .description = "Return only entries whose lag is higher or not known."};
+    auto list = admin_route("GET", "/v1/groups", get_groups, "listGroups",
+                            "Lists consumer groups and their lag in order of name", "GroupList");
+    list.api.query = {
+        {.name = "state",
+         .type = ParameterType::text,
+         .description = "Return only groups in these states, such as `Empty,Stable`."},
+        lag,
+        after,
+        {.name = "limit",
+         .type = ParameterType::integer,
+         .description = "The maximum number of groups to read, before `lag_above` is applied. The "
+                        "default is 2,000.",
+         .least = 1,
+         .most = kGroupsPerPage}};
+    auto describe = admin_route("GET", "/v1/group", get_group, "describeGroup",
+                                "Returns a consumer group's members, and its offsets and lag in up "
+                                "to 10,000 partitions",
+                                "GroupDescription");
+    describe.api.query = {group, lag, after};
+    auto plan = admin_route("POST", "/v1/plan/group/reset", plan_group_reset, "planGroupReset",
+                            "Computes the new offsets of a consumer group that has no members",
+                            "GroupReset", "GroupResetPlanRequest");
+    plan.api.route.only_reads = true;
+    auto reset = admin_route("POST", "/v1/group/reset", post_group_reset, "resetGroup",
+                             "Commits new offsets for a consumer group that has no members",
+                             "GroupReset", "GroupResetRequest");
+    reset.api.route.body_limit = std::size_t{16} << 20U;
+    auto check = admin_route("POST", "/v1/plan/group/delete", plan_group_deletion,
+                             "planGroupDeletion", "Checks whether a consumer group can be deleted",
+                             "GroupDeletion", "GroupDeletionPlanRequest");
+    check.api.route.only_reads = true;
+    auto removal = admin_route("DELETE", "/v1/group", remove_group, "deleteGroup",
+                               "Deletes a consumer group that has no members, and its offsets",
+                               "GroupDeletion");
+    removal.api.query = {
+        group,
+        {.name = "confirm",
+         .type = ParameterType::text,
+         .description = "The group ID again. Without it, the request is refused."}};
+    std::vector<AdminRoute> rows{list, describe, plan, reset, check, removal};
+    for (auto& row : rows) {
+        row.api.route.deadline = std::chrono::minutes{2};
+    }
+    return rows;
+}
+
+}  // namespace ballast

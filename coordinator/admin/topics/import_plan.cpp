@@ -1,0 +1,115 @@
+#include "coordinator/admin/topics/import_plan.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "common/document/secrets.hpp"
+#include "coordinator/admin/access/acl_words.hpp"
+#include "coordinator/admin/access/quota_words.hpp"
+
+namespace ballast {
+
+std::optional<std::string> keep_import_page(coordinator::InventoryChanges& changes,
+                                            const std::string& after, std::size_t most) {
+    std::vector<std::string> names;
+    const auto skip_earlier = [&](auto& topics) {
+        if (!after.empty()) {
+            topics.erase(topics.begin(), topics.upper_bound(after));
+        }
+        for (const auto& topic : topics) {
+            names.push_back(topic.first);
+        }
+    };
+    skip_earlier(changes.new_topics);
+    skip_earlier(changes.topics);
+    if (names.size() <= most) {
+        return std::nullopt;
+    }
+    std::ranges::sort(names);
+    const auto& last = names[most - 1];
+    coordinator::InventoryChanges page;
+    page.new_topics.insert(changes.new_topics.begin(), changes.new_topics.upper_bound(last));
+    page.topics.insert(changes.topics.begin(), changes.topics.upper_bound(last));
+    changes = std::move(page);
+    return last;
+}
+
+std::vector<std::string> describe_import(const coordinator::InventoryChanges& changes,
+                                         const std::vector<TopicPlan>& plans) {
+    std::vector<std::string> lines;
+    for (const auto& [name, topic] : changes.new_topics) {
+        lines.push_back(fmt::format(
+            "create topic {} (without its records): {} partitions, replication factor {}", name,
+            topic.partitions, topic.replicas));
+    }
+    for (const auto& plan : plans) {
+        lines.push_back("alter topic " + plan.name);
+        for (const auto& line : describe_topic_change(plan.change)) {
+            lines.push_back("  " + line);
+        }
+    }
+    for (const auto& change : changes.brokers) {
+        lines.push_back(change.operation == kafka::ConfigOperation::remove
+                            ? fmt::format("all brokers: remove {}", change.name)
+                            : fmt::format("all brokers: {} = {}", change.name,
+                                          document::shown_value(change.name, change.value)));
+    }
+    for (const auto& quota : changes.quotas) {
+        lines.push_back("quota for " + describe_quota_change(quota));
+    }
+    for (const auto& acl : changes.new_acls) {
+        lines.push_back("create ACL: " + describe_acl(acl));
+    }
+    for (const auto& acl : changes.old_acls) {
+        lines.push_back("remove ACL: " + describe_acl(acl));
+    }
+    for (const auto& words : changes.left) {
+        lines.push_back("not changed: " + words);
+    }
+    return lines;
+}
+
+Json::Value import_json(const coordinator::InventoryChanges& changes,
+                        const std::vector<TopicPlan>& plans) {
+    Json::Value json;
+    for (const char* list : {"create_topics", "alter_topics", "quotas", "not_changed"}) {
+        json[list] = Json::arrayValue;
+    }
+    for (const auto& [name, topic] : changes.new_topics) {
+        Json::Value entry;
+        entry["name"] = name;
+        entry["partitions"] = topic.partitions;
+        entry["replication_factor"] = topic.replicas;
+        json["create_topics"].append(std::move(entry));
+    }
+    for (const auto& [name, change] : plans) {
+        Json::Value entry;
+        entry["name"] = name;
+        entry["partitions"] = change.partitions_to;
+        entry["config"] = Json::objectValue;
+        for (const auto& setting : change.settings) {
+            entry["config"][setting.name] = setting.to ? Json::Value(*setting.to) : Json::Value();
+        }
+        json["alter_topics"].append(std::move(entry));
+    }
+    json["brokers"] = Json::objectValue;
+    for (const auto& change : changes.brokers) {
+        json["brokers"][change.name] =
+            change.operation == kafka::ConfigOperation::remove
+                ? Json::Value()
+                : Json::Value(std::string(document::shown_value(change.name, change.value)));
+    }
+    for (const auto& quota : changes.quotas) {
+        json["quotas"].append(quota_change_json(quota));
+    }
+    json["create_acls"] = acls_json(changes.new_acls);
+    json["remove_acls"] = acls_json(changes.old_acls);
+    for (const auto& words : changes.left) {
+        json["not_changed"].append(words);
+    }
+    return json;
+}
+
+}  // namespace ballast

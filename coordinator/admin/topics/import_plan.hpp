@@ -1,0 +1,32 @@
+// The changes that `ballast import` makes, as text and as JSON.
+#pragma once
+
+#include <json/value.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "coordinator/admin/topics/topic_change.hpp"
+#include "coordinator/inventory/inventory_changes.hpp"
+
+namespace ballast {
+
+// Each topic that differs, as `ballast topic alter` would change it.
+struct TopicPlan {
+    std::string name;
+    TopicChange change;
+};
+
+// Keeps the changes to the first `most` topics whose names sort after `after`. If more topics
+// remain, it returns the last name that it kept and leaves all other changes to the last page.
+std::optional<std::string> keep_import_page(coordinator::InventoryChanges& changes,
+                                            const std::string& after, std::size_t most);
+
+// One line for each change. Secret broker settings are hidden in both forms.
+std::vector<std::string> describe_import(const coordinator::InventoryChanges& changes,
+                                         const std::vector<TopicPlan>& plans);
+Json::Value import_json(const coordinator::InventoryChanges& changes,
+                        const std::vector<TopicPlan>& plans);
+
+}  // namespace ballast

@@ -1,0 +1,87 @@
+#include "coordinator/admin/topics/topic_json.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/json.hpp"
+
+namespace ballast {
+namespace {
+
+Json::Value broker_id_array(const std::vector<std::int32_t>& ids) {
+    Json::Value out(Json::arrayValue);
+    for (const auto id : ids) {
+        out.append(id);
+    }
+    return out;
+}
+
+bool is_wanted(const kafka::Partition& partition, std::optional<int> min_isr,
+               const PartitionFilter& filter) {
+    const auto replicas = std::ssize(partition.replicas);
+    const auto in_sync = std::ssize(partition.isr);
+    // One that has no more replicas than the minimum can never spare one: that is no news.
+    const auto minimum = std::min<std::ptrdiff_t>(min_isr.value_or(1), replicas);
+    const bool none_to_spare = in_sync < minimum || (in_sync == minimum && replicas > minimum);
+    return !filter.any() || (filter.under_replicated && in_sync < replicas) ||
+           (filter.at_min_isr && none_to_spare) || (filter.unavailable && partition.leader < 0);
+}
+
+}  // namespace
+
+Json::Value topic_summary_json(const kafka::Topic& topic) {
+    Json::Value out;
+    out["name"] = topic.name;
+    out["partitions"] = Json::Int64{std::ssize(topic.partitions)};
+    out["replication_factor"] =
+        Json::Int64{topic.partitions.empty() ? 0 : std::ssize(topic.partitions.front().replicas)};
+    out["internal"] = kafka::is_internal(topic);
+    return out;
+}
+
+Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter) {
+    auto out = topic_summary_json(description.topic);
+    out["partition_count"] = Json::Int64{std::ssize(description.topic.partitions)};
+    out["partitions"] = Json::arrayValue;
+    for (const auto& partition : description.topic.partitions) {
+        const auto min_isr = description.min_isr_of(partition);
+        if (!is_wanted(partition, min_isr, filter)) {
+            continue;
+        }
+        Json::Value entry;
+        entry["id"] = partition.index;
+        entry["leader"] = partition.leader;
+        entry["replicas"] = broker_id_array(partition.replicas);
+        entry["isr"] = broker_id_array(partition.isr);
+        entry["min_isr"] = min_isr ? Json::Value(*min_isr) : Json::Value();
+        out["partitions"].append(std::move(entry));
+    }
+    out["config"] = Json::objectValue;
+    for (const auto& [name, value] : description.config) {
+        out["config"][name] = value;
+    }
+    out["config_error"] = description.config_failure;
+    return out;
+}
+
+Json::Value topic_change_json(const std::string& topic, const TopicChange& change, bool done) {
+    Json::Value out;
+    out["topic"] = topic;
+    out["altered"] = done;
+    out["partitions"]["from"] = change.partitions_from;
+    out["partitions"]["to"] = change.partitions_to;
+    out["config"] = Json::arrayValue;
+    for (const auto& setting : change.settings) {
+        Json::Value entry;
+        entry["name"] = setting.name;
+        entry["from"] = setting.from;
+        entry["to"] = setting.to ? Json::Value(*setting.to) : Json::Value();
+        out["config"].append(std::move(entry));
+    }
+    out["summary"] = text_array(describe_topic_change(change));
+    out["losses"] = text_array(change.losses);
+    out["warnings"] = text_array(change.warnings);
+    return out;
+}
+
+}  // namespace ballast

@@ -1,0 +1,26 @@
+// Topics as the HTTP API returns them. Pure.
+#pragma once
+
+#include <json/value.h>
+
+#include <string>
+
+#include "coordinator/admin/topics/topic_change.hpp"
+#include "coordinator/admin/topics/topic_client.hpp"
+
+namespace ballast {
+
+// Selects what has any of these problems, or everything if none is set.
+struct PartitionFilter {
+    bool under_replicated = false;
+    bool at_min_isr = false;
+    bool unavailable = false;
+
+    bool any() const { return under_replicated || at_min_isr || unavailable; }
+};
+
+Json::Value topic_summary_json(const kafka::Topic& topic);
+Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter);
+Json::Value topic_change_json(const std::string& topic, const TopicChange& change, bool done);
+
+}  // namespace ballast

@@ -1,0 +1,282 @@
+// The routes that list, describe, create, alter and delete topics.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <utility>
+
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/document/config_values.hpp"
+#include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/topics/inventory_routes.hpp"
+#include "coordinator/admin/topics/topic_json.hpp"
+#include "coordinator/state/helm_release.hpp"
+
+namespace ballast {
+namespace {
+
+constexpr std::int64_t kTopicsPerPage = 10'000;
+constexpr std::int64_t kMostTopicPartitions = 1'000'000;
+
+Result<std::string> checked_topic_name(std::string name) {
+    if (!coordinator::is_name(name) || name == "." || name == "..") {
+        return fail(ErrorKind::invalid,
+                    "a topic name must have 1 to 249 letters, digits, '.', '_' or '-', and cannot "
+                    "be '.' or '..'");
+    }
+    return name;
+}
+
+Result<std::optional<int>> optional_count(const JsonView& body, const char* key,
+                                          std::int64_t most) {
+    if (!body.has(key)) {
+        return std::optional<int>();
+    }
+    TRY(const auto count, body.integer(key));
+    if (count < 1 || count > most) {
+        return fail(ErrorKind::invalid, fmt::format("/{}: must be from 1 to {}", key, most));
+    }
+    return std::optional(static_cast<int>(count));
+}
+
+Result<std::map<std::string, std::string>> requested_config(const Json::Value& body) {
+    std::map<std::string, std::string> config;
+    if (!JsonView(body).has("config")) {
+        return config;
+    }
+    TRY(const auto settings, JsonView(body).object("config"));
+    for (const auto& name : body["config"].getMemberNames()) {
+        TRY(config[name], settings.string(name.c_str()));
+    }
+    return config;
+}
+
+// After scaling, Kafka applies its old default until its nodes restart, so the default of the
+// cluster configuration is passed explicitly. Returns -1 to leave the choice to Kafka.
+int default_replication_factor(const AdminCluster& cluster) {
+    if (is_on_machines(cluster.folder)) {  // An operator's copy of the configuration can be stale.
+        return -1;
+    }
+    const auto in_force = cluster.document();
+    if (!in_force || in_force->kafka.config.contains("default.replication.factor") ||
+        in_force->kafka.replicas !=
+            std::ranges::count(cluster.nodes, Role::kafka, &NodeIdentity::role)) {
+        return -1;
+    }
+    return document::replication_of(in_force->kafka).factor;
+}
+
+Json::Value visibility_warnings(const TopicClient& client) {
+    Json::Value warnings(Json::arrayValue);
+    if (client.is_without_agents()) {
+        warnings.append(
+            "no agent is reachable, so the brokers were queried anonymously, and ACLs may "
+            "hide some topics; run `ballast status` to check the agents");
+    }
+    return warnings;
+}
+
+// Waits so that the next request sees the change at any broker. The change itself was made, so a
+// slow broker is only a warning.
+Json::Value propagation_warnings(TopicClient& client, const std::string& topic, bool exists) {
+    constexpr std::chrono::seconds kPatience{10};
+    Json::Value warnings(Json::arrayValue);
+    if (!client.wait_until_known(topic, exists, kPatience)) {
+        warnings.append("the change has not reached every broker yet");
+    }
+    return warnings;
+}
+
+Result<AdminAnswer> get_topic_list(const AdminCluster& cluster, const AdminRequest& request) {
+    TopicClient client(broker_agents(cluster), {});
+    TRY(const auto topics, client.list());
+    auto topic = std::ranges::upper_bound(topics, coordinator::text_of(request.http, "after"), {},
+                                          &kafka::Topic::name);
+    AdminAnswer answer;
+    answer.body["topics"] = Json::arrayValue;
+    for (auto left = coordinator::integer_or(request.http, "limit", kTopicsPerPage);
+         left > 0 && topic != topics.end(); --left, ++topic) {
+        answer.body["topics"].append(topic_summary_json(*topic));
+    }
+    answer.body["next"] =
+        topic == topics.end() ? Json::Value() : Json::Value(std::prev(topic)->name);
+    answer.body["warnings"] = visibility_warnings(client);
+    return answer;
+}
+
+Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(const auto name, checked_topic_name(request.http.parameters.at("topic")));
+    const PartitionFilter filter{
+        .under_replicated = coordinator::flag(request.http, "under_replicated"),
+        .at_min_isr = coordinator::flag(request.http, "at_min_isr"),
+        .unavailable = coordinator::flag(request.http, "unavailable")};
+    TopicClient client(broker_agents(cluster), {});
+    TRY(const auto topic, client.describe(name));
+    if (filter.at_min_isr && !topic.config_failure.empty()) {
+        return fail(ErrorKind::unreachable, topic.config_failure);
+    }
+    AdminAnswer answer{.body = topic_json(topic, filter)};
+    answer.body["warnings"] = visibility_warnings(client);
+    return answer;
+}
+
+Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"name", "partitions", "replication_factor", "config", "if_not_exists"}));
+    TRY(const auto name, body.string("name"));
+    TRY_VOID(checked_topic_name(name));
+    TRY(const auto partitions, optional_count(body, "partitions", kMostTopicPartitions));
+    TRY(const auto factor,
+        optional_count(body, "replication_factor", std::numeric_limits<std::int16_t>::max()));
+    TRY(auto config, requested_config(request.body));
+    TRY(const bool may_exist, body.boolean_or("if_not_exists", false));
+    const kafka::CreatableTopic topic{.name = name,
+                                      .partitions = partitions.value_or(-1),
+                                      .replication_factor = static_cast<std::int16_t>(
+                                          factor ? *factor : default_replication_factor(cluster)),
+                                      .assignments = {},
+                                      .configs = std::move(config)};
+    TopicClient client(broker_agents(cluster), {});
+    bool created = true;
+    if (may_exist) {
+        TRY(created, client.create_if_missing(topic));
+    } else {
+        TRY_VOID(client.create(topic));
+    }
+    AdminAnswer answer{.body = {}, .event = created ? "created topic " + name : ""};
+    answer.body["topic"] = name;
+    answer.body["created"] = created;
+    answer.body["warnings"] =
+        created ? propagation_warnings(client, name, true) : Json::Value(Json::arrayValue);
+    return answer;
+}
+
+// It names settings without their values, because a plugin's setting can be a secret.
+std::string alteration_event(const std::string& topic, const TopicChange& change) {
+    std::vector<std::string> parts;
+    if (change.adds_partitions()) {
+        parts.push_back(fmt::format("{} partitions", change.partitions_to));
+    }
+    for (const auto& setting : change.settings) {
+        parts.push_back((setting.to ? "set " : "unset ") + setting.name);
+    }
+    return fmt::format("altered topic {}: {}", topic, join(parts, ", "));
+}
+
+Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminRequest& request,
+                                  bool applies) {
+    TRY(const auto name, checked_topic_name(request.http.parameters.at("topic")));
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"partitions", "config", "unset", "accept_loss"}));
+    TopicAlterOptions options;
+    TRY(options.partitions, optional_count(body, "partitions", kMostTopicPartitions));
+    TRY(options.config, requested_config(request.body));
+    TRY(options.unset, body.strings("unset"));
+    TRY(const bool accepts_loss, body.boolean_or("accept_loss", false));
+    TopicClient client(broker_agents(cluster), {});
+    TRY(const auto topic, client.describe(name));
+    if (topic.in_force.empty()) {  // Without the current settings, a loss cannot be detected.
+        return fail(ErrorKind::unreachable, topic.config_failure);
+    }
+    TRY(const auto change, plan_change(topic, options));
+    const bool does = applies && !change.is_empty();
+    if (does && !change.losses.empty() && !accepts_loss) {
+        return fail(ErrorKind::refused,
+                    fmt::format("not confirmed: nothing was altered, because this may lose records "
+                                "({}); set accept_loss to true to alter the topic anyway",
+                                join(change.losses, "; ")),
+                    "NOT_CONFIRMED");
+    }
+    TRY_VOID(alter_topic(client, name, change, true));
+    if (does) {
+        TRY_VOID(alter_topic(client, name, change, false));
+    }
+    return AdminAnswer{.body = topic_change_json(name, change, does),
+                       .event = does ? alteration_event(name, change) : ""};
+}
+
+Result<AdminAnswer> plan_alteration(const AdminCluster& cluster, const AdminRequest& request) {
+    return alter_or_plan(cluster, request, false);
+}
+
+Result<AdminAnswer> post_alteration(const AdminCluster& cluster, const AdminRequest& request) {
+    return alter_or_plan(cluster, request, true);
+}
+
+Result<AdminAnswer> remove_topic(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(const auto name, checked_topic_name(request.http.parameters.at("topic")));
+    TRY_VOID(JsonView(request.body).only({}));
+    if (coordinator::text_of(request.http, "confirm") != name) {
+        return fail(
+            ErrorKind::refused,
+            fmt::format("not confirmed: nothing was deleted; add confirm={} to the query to "
+                        "delete the topic and all its records",
+                        name),
+            "NOT_CONFIRMED");
+    }
+    TopicClient client(broker_agents(cluster), {});
+    TRY_VOID(client.read(name));
+    TRY_VOID(client.remove(name));
+    AdminAnswer answer{.body = {}, .event = "deleted topic " + name};
+    answer.body["topic"] = name;
+    answer.body["deleted"] = true;
+    answer.body["warnings"] = propagation_warnings(client, name, false);
+    return answer;
+}
+
+}  // namespace
+
+std::vector<AdminRoute> topic_routes() {
+    using coordinator::ParameterType;
+    auto list = admin_route("GET", "/v1/topic-list", get_topic_list, "listKafkaTopics",
+                            "Lists all topics in order of name, as the brokers report them now",
+                            "TopicList");
+    list.api.query = {
+        {.name = "after", .description = "Continue with the `next` of the previous response."},
+        {.name = "limit",
+         .type = ParameterType::integer,
+         .description = "The maximum number of topics to return. The default is 10,000.",
+         .least = 1,
+         .most = kTopicsPerPage}};
+    const auto create = admin_route("POST", "/v1/topics", post_topic, "createTopic",
+                                    "Creates a topic", "TopicCreated", "TopicCreateRequest");
+    auto describe = admin_route("GET", "/v1/topics/{topic}", get_topic, "describeTopic",
+                                "Returns a topic's settings and partitions. With filters, it "
+                                "returns the partitions that match any of them",
+                                "TopicDescription");
+    describe.api.query = {{.name = "under_replicated",
+                           .type = ParameterType::boolean,
+                           .description = "Include under-replicated partitions."},
+                          {.name = "at_min_isr",
+                           .type = ParameterType::boolean,
+                           .description = "Include partitions at or under min ISR."},
+                          {.name = "unavailable",
+                           .type = ParameterType::boolean,
+                           .description = "Include partitions that have no leader."}};
+    auto plan =
+        admin_route("POST", "/v1/plan/topics/{topic}/alter", plan_alteration, "planTopicAlteration",
+                    "Validates a change to a topic and shows whether it may lose records",
+                    "TopicAlteration", "TopicAlterRequest");
+    plan.api.route.only_reads = true;
+    auto alter = admin_route("POST", "/v1/topics/{topic}/alter", post_alteration, "alterTopic",
+                             "Changes a topic's settings or adds partitions", "TopicAlteration",
+                             "TopicAlterRequest");
+    auto removal = admin_route("DELETE", "/v1/topics/{topic}", remove_topic, "deleteTopic",
+                               "Deletes a topic and its records", "TopicDeleted");
+    removal.api.query = {
+        {.name = "confirm",
+         .description = "The name of the topic again. Without it, the request is refused."}};
+    for (auto* const row : {&describe, &plan, &alter, &removal}) {
+        row->api.path = {{.name = "topic", .description = "The name of the topic."}};
+    }
+    std::vector<AdminRoute> rows{list, create, describe, plan, alter, removal};
+    for (auto& row : rows) {
+        row.api.route.deadline = std::chrono::minutes{2};
+    }
+    std::ranges::move(inventory_routes(), std::back_inserter(rows));
+    return rows;
+}
+
+}  // namespace ballast

@@ -1,0 +1,71 @@
+#include "coordinator/cli/topics/api_answers.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "coordinator/cli/output/display_width.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+
+namespace ballast::cli {
+
+Result<Json::Value> call_all_pages(const ClusterChoice& choice, AdminCall call,
+                                   std::initializer_list<const char*> arrays) {
+    TRY(auto all, call_admin(choice, call));
+    while (all["next"].isString()) {
+        call.query["after"] = all["next"].asString();
+        TRY(auto page, call_admin(choice, call));
+        add_page(all, std::move(page), arrays);
+    }
+    return all;
+}
+
+void add_page(Json::Value& all, Json::Value page, std::initializer_list<const char*> arrays) {
+    for (const auto* const name : arrays) {
+        const Json::Path path(name);
+        auto& earlier = path.make(all);
+        for (auto& entry : path.make(page)) {
+            earlier.append(std::move(entry));
+        }
+        path.make(page).swap(earlier);
+    }
+    auto& warnings = all["warnings"];
+    for (const auto& warning : page["warnings"]) {
+        if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end()) {
+            warnings.append(warning);
+        }
+    }
+    page["warnings"].swap(warnings);
+    all = std::move(page);
+}
+
+Answer::Members pick_members(const Json::Value& object, std::initializer_list<const char*> names) {
+    Answer::Members members;
+    for (const auto* const name : names) {
+        members.emplace_back(name, to_answer(object[name]));
+    }
+    return members;
+}
+
+Answer pick_from_each(const Json::Value& array, std::initializer_list<const char*> names) {
+    Answer::List list;
+    for (const auto& object : array) {
+        list.emplace_back(pick_members(object, names));
+    }
+    return list;
+}
+
+std::string structured_text(const Answer& answer, OutputFormat format) {
+    return format == OutputFormat::yaml ? answer.yaml() : answer.json();
+}
+
+std::string number_cell(const Json::Value& number) {
+    return number.isIntegral() ? std::to_string(number.asInt64()) : "-";
+}
+
+void print_each_warning(Terminal& terminal, const Json::Value& warnings) {
+    for (const auto& warning : warnings) {
+        print_warning(terminal, printable(warning.asString()));
+    }
+}
+
+}  // namespace ballast::cli

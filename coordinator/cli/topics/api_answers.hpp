@@ -1,0 +1,35 @@
+// What the topic, group and import commands do with the answers of their routes.
+#pragma once
+
+#include <json/value.h>
+
+#include <initializer_list>
+#include <string>
+
+#include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/output/answer.hpp"
+#include "coordinator/cli/output/terminal.hpp"
+
+namespace ballast::cli {
+
+// Follows `next` to the last page, and joins the pages with add_page(). Errors: as call_admin().
+Result<Json::Value> call_all_pages(const ClusterChoice& choice, AdminCall call,
+                                   std::initializer_list<const char*> arrays);
+
+// Takes the members of `page`, but appends to the named arrays and to `warnings`, in which each
+// text appears once. "a.b" names a member of a member.
+void add_page(Json::Value& all, Json::Value page, std::initializer_list<const char*> arrays);
+
+// The named members in this order. `-o json` prints fewer members than the API returns.
+Answer::Members pick_members(const Json::Value& object, std::initializer_list<const char*> names);
+Answer pick_from_each(const Json::Value& array, std::initializer_list<const char*> names);
+
+// JSON, unless the format is YAML.
+std::string structured_text(const Answer& answer, OutputFormat format);
+
+// "-" for null.
+std::string number_cell(const Json::Value& number);
+
+void print_each_warning(Terminal& terminal, const Json::Value& warnings);
+
+}  // namespace ballast::cli
