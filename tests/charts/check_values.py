@@ -37,6 +37,7 @@ REFUSED = [
     ("kafka.racks={a,b},kafka.rack.topologyKey=topology.kubernetes.io/zone", "kafka.racks and kafka.rack.topologyKey cannot both be set"),
     ("kafka.rack.topologykey=zone", "'/kafka/rack': additional properties 'topologykey' not allowed"),
     ("kafka.rack.topologyKey=a b", "'/kafka/rack/topologyKey'"),
+    ("fullnameOverride=a,kafka.secrets[0]=a-user-credentials", "kafka.secrets must not contain a-user-credentials"),
     ("kafka.replicas=0", "'/kafka/replicas'"),
     ("kafka.replicas=three", "'/kafka/replicas': got string, want integer"),
     ("zookeeper.replicas=2", "'/zookeeper/replicas': value must be one of 0, 1, 3, 5, 7, 9"),

@@ -23,6 +23,7 @@ VIOLATIONS = [
     (SET, f"{POD}.automountServiceAccountToken", None, "has a token"),
     (SET, f"{POD}.volumes.0.name", "other", "mounts secrets, which is no volume"),
     (SET, f"{POD}.volumes.0.name", "other", "nobody mounts other"),
+    (SET, f"{POD}.volumes.4.secret.secretName", "orders-user-credentials", "mounts the credentials of users"),
     (SET, f"{POD}.volumes.2.configMap.name", "other", "there is no ConfigMap other"),
     (SET, "spec.selector.matchLabels.app", "kafka", "selects no pod"),
     ("PodDisruptionBudget/orders", "spec.selector.matchLabels.app", "kafka", "selects no pod"),

@@ -83,6 +83,14 @@ def no_tokens(objects):
             yield key, "has a token for the API server"
 
 
+def no_user_credentials(objects):
+    """Only the coordinator reads them, and it does so through the API server."""
+    for key, _, spec, _ in pods(objects):
+        for volume in spec.get("volumes", []):
+            if volume.get("secret", {}).get("secretName", "").endswith("-user-credentials"):
+                yield key, "mounts the credentials of users"
+
+
 def volumes_exist(objects):
     for key, _, spec, claims in pods(objects):
         there = {volume["name"] for volume in spec.get("volumes", [])} | claims
@@ -192,5 +200,5 @@ def own_names(objects):
             yield key, "a hook, which Argo CD and kubectl do not run as Helm does"
 
 
-RULES = [restricted_pods, restricted_containers, bounded, exact_images, no_tokens, volumes_exist, selectors_match,
-         ports_exist, few_rights, few_rights_everywhere, rights_are_given, calm_sets, own_names]
+RULES = [restricted_pods, restricted_containers, bounded, exact_images, no_tokens, no_user_credentials, volumes_exist,
+         selectors_match, ports_exist, few_rights, few_rights_everywhere, rights_are_given, calm_sets, own_names]

@@ -20,9 +20,18 @@ secured() {
   check "a user is made in the coordinator's pod" ballast user create alice
   check "and has a password" ballast_says 'alice .* yes' user list
   check "its clients are told how" ballast_says 'SASL_SSL' client-config alice
+  check "a new coordinator pod has the same password" password_outlives_pod alice
   helm_demo upgrade
   check "removing the listener is refused, because that weakens security" health_tells "because it weakens security"
   check "an operator confirms it" ballast apply /cluster/cluster.yaml --allow-less-security --wait
+}
+
+password_outlives_pod() {
+  local before
+  before=$(ballast client-config "$1" --with-password) &&
+    kube delete pod --selector app.kubernetes.io/instance=demo,app.kubernetes.io/component=coordinator &&
+    ready && settled &&
+    [ "$(ballast client-config "$1" --with-password)" = "$before" ]
 }
 
 applied() { # the chart's document, everywhere

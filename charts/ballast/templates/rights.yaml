@@ -1,6 +1,9 @@
 {{- /* The coordinator's rights: what it makes itself, by name where Kubernetes can tell names apart. */ -}}
 {{- $name := include "ballast.name" . -}}
 {{- $part := list . "coordinator" -}}
+{{- if has (printf "%s-user-credentials" $name) (.Values.kafka.secrets | default list) -}}
+{{- fail (printf "kafka.secrets must not contain %s-user-credentials, because it holds the passwords and keys of all users" $name) -}}
+{{- end -}}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -17,7 +20,7 @@ rules:
     verbs: [create]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [{{ $name }}-ca, {{ $name }}-nodes]
+    resourceNames: [{{ $name }}-ca, {{ $name }}-nodes, {{ $name }}-user-credentials]
     verbs: [get, update, patch]
   - apiGroups: [""]
     resources: [configmaps]

@@ -142,6 +142,10 @@ std::string client_note(const ClientLogin& login, std::string_view format) {
                    : "";
 }
 
+bool is_client_format(std::string_view format) {
+    return std::ranges::any_of(kFormats, [&](const auto& one) { return one.first == format; });
+}
+
 std::string client_config(const ClientLogin& login, std::string_view format) {
     const auto* const row =
         std::ranges::find(kFormats, format, [](auto& one) { return one.first; });

@@ -31,6 +31,8 @@ struct ClientLogin {
 // What the user of this format must know beside the settings; usually empty.
 std::string client_note(const ClientLogin& login, std::string_view format);
 
+bool is_client_format(std::string_view format);
+
 // `format`: java, librdkafka, kcat or python.
 std::string client_config(const ClientLogin& login, std::string_view format);
 

@@ -10,7 +10,6 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
-#include "coordinator/admin/users/client_config.hpp"
 
 namespace ballast {
 namespace {
@@ -61,6 +60,37 @@ bool is_plain_user_name(std::string_view name) {
            });
 }
 
+Result<CredentialFiles> read_credential_files(const std::filesystem::path& directory) {
+    CredentialFiles files;
+    for (const auto* const name : kCredentialFiles) {
+        auto text = read_file(directory / name);
+        if (text) {
+            files[name] = *std::move(text);
+        } else if (text.error().kind != ErrorKind::not_found) {
+            return std::unexpected(std::move(text).error());
+        }
+    }
+    return files;
+}
+
+Result<void> write_credential_files(const std::filesystem::path& directory,
+                                    const CredentialFiles& files, FileCalls& calls) {
+    TRY_VOID(make_folders(directory, kPrivateFolder));
+    for (const auto* const name : kCredentialFiles) {
+        if (files.contains(name)) {
+            TRY_VOID(update_file_durably(directory / name, files.at(name), kPrivateFile, calls));
+        }
+    }
+    for (const auto* const name : kCredentialFiles) {
+        if (!files.contains(name)) {
+            calls.unlink(directory / name);
+        }
+    }
+    std::error_code not_empty;
+    std::filesystem::remove(directory, not_empty);
+    return {};
+}
+
 UserAccounts::UserAccounts(std::filesystem::path users, RequiredCredentials required,
                            CredentialIssuer& issuer, FileCalls& calls)
     : users_(std::move(users)), required_(std::move(required)), issuer_(issuer), calls_(calls) {}
@@ -104,11 +134,14 @@ Result<std::string> UserAccounts::create(const std::string& name) {
     const auto here = files(name);
     const bool was_interrupted = here.pending_password && !here.password;
     if (!in_kafka.empty() && !here.password && !was_interrupted) {
-        return fail(ErrorKind::refused,
-                    fmt::format("user {0} already exists in Kafka, and its password was not "
-                                "changed. This host does not have that password. `ballast user "
-                                "rotate {0}` replaces it, which locks out clients that use it",
-                                name));
+        return fail(
+            ErrorKind::refused,
+            fmt::format("user {0} already exists in Kafka, and its password was not "
+                        "changed. The coordinator does not have that password. If an earlier "
+                        "release of Ballast created the user, run `ballast secrets import` where "
+                        "it did. `ballast user "
+                        "rotate {0}` replaces the password, which locks out clients that use it",
+                        name));
     }
     // client.crt is written last. The other two files may have been moved to the client.
     const bool has_certificate = read_file(users_ / name / kUserCertificate).has_value();
@@ -121,8 +154,12 @@ Result<std::string> UserAccounts::create(const std::string& name) {
     if (auto done = issue(name, in_kafka, required_.certificate && !has_certificate); !done) {
         return std::unexpected(left_unfinished(std::move(done).error(), "create", name));
     }
-    return fmt::format("created user {0}; `ballast client-config {0}` prints its client settings\n",
-                       name);
+    // Kafka does not reveal whether its password is the one from the interrupted command.
+    return fmt::format(
+        "created user {0}{1}; `ballast client-config {0}` prints its client settings\n", name,
+        in_kafka.empty() ? ""
+                         : " by finishing an interrupted `user create`, whose password replaces "
+                           "any that was set in Kafka since");
 }
 
 Result<std::string> UserAccounts::rotate(const std::string& name) {
@@ -160,10 +197,14 @@ Result<std::string> UserAccounts::remove(const std::string& name) {
                 "; copies of its certificate are valid until {}, so remove its ACLs too",
                 to_rfc3339(*ends));
         }
+        TRY(const auto before, read_credential_files(folder));
         std::error_code error;
         if (std::filesystem::remove_all(folder, error); error) {
             return std::unexpected(left_unfinished(
                 system_error("cannot remove " + folder.string(), error.value()), "delete", name));
+        }
+        if (auto saved = save_or_restore(name, before); !saved) {
+            return std::unexpected(left_unfinished(std::move(saved).error(), "delete", name));
         }
     }
     return text + "\n";
@@ -173,12 +214,13 @@ Result<std::string> UserAccounts::remove(const std::string& name) {
 Result<void> UserAccounts::issue(const std::string& name, std::vector<ScramMechanism> mechanisms,
                                  bool with_certificate) {
     const auto folder = users_ / name;
+    TRY(const auto before, read_credential_files(folder));
     TRY_VOID(make_folders(folder, kPrivateFolder));
     if (with_certificate) {
         TRY_VOID(write_certificate(name));
     }
     if (required_.mechanisms.empty()) {
-        return {};
+        return save_or_restore(name, before);
     }
     for (const auto mechanism : required_.mechanisms) {
         if (std::ranges::find(mechanisms, mechanism) == mechanisms.end()) {
@@ -186,7 +228,9 @@ Result<void> UserAccounts::issue(const std::string& name, std::vector<ScramMecha
         }
     }
     TRY(auto password, pending_password(name));
-    Result<void> done;
+    TRY(const auto with_pending, read_credential_files(folder));
+    // Kafka must never get a password that would be lost with the coordinator.
+    auto done = save_or_restore(name, before);
     for (auto mechanism = mechanisms.begin(); done && mechanism != mechanisms.end(); ++mechanism) {
         done = issuer_.set_password(name, *mechanism, password);
     }
@@ -195,10 +239,18 @@ Result<void> UserAccounts::issue(const std::string& name, std::vector<ScramMecha
         done = write_file_durably(folder / kUserPassword, password + "\n", kPrivateFile, calls_);
     }
     OPENSSL_cleanse(password.data(), password.size());
-    if (done) {
-        calls_.unlink(folder / kUserPendingPassword);  // if it stays, files() knows it as confirmed
+    TRY_VOID(std::move(done));
+    calls_.unlink(folder / kUserPendingPassword);  // if it stays, files() knows it as confirmed
+    return save_or_restore(name, with_pending);
+}
+
+// A change that cannot be saved is undone, so that repeating the command saves it.
+Result<void> UserAccounts::save_or_restore(const std::string& name, const CredentialFiles& before) {
+    auto saved = issuer_.save();
+    if (!saved) {
+        TRY_VOID(write_credential_files(users_ / name, before, calls_));
     }
-    return done;
+    return saved;
 }
 
 Result<void> UserAccounts::write_certificate(const std::string& name) {

@@ -2,7 +2,9 @@
 // files in users/NAME. A command that fails or is killed at any step can be run again.
 #pragma once
 
+#include <array>
 #include <filesystem>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,6 +13,7 @@
 #include "common/base/result.hpp"
 #include "common/kafka/scram_users.hpp"
 #include "common/tls/authority.hpp"
+#include "coordinator/admin/users/client_config.hpp"
 
 namespace ballast {
 
@@ -19,6 +22,19 @@ constexpr const char* kUserPendingPassword = "password.pending";
 
 // Whether the name is safe in file names, certificates, JAAS and ACLs.
 bool is_plain_user_name(std::string_view name);
+
+// The files of a user, in the order in which they are written.
+inline constexpr std::array kCredentialFiles{kUserPendingPassword, kUserPair, kUserKey,
+                                             kUserPassword, kUserCertificate};
+// Their contents, by file name.
+using CredentialFiles = std::map<std::string, std::string>;
+// Empty if the directory does not exist. Errors: io.
+Result<CredentialFiles> read_credential_files(const std::filesystem::path& directory);
+// Writes these files with mode 0600, then removes the other credential files, and the directory if
+// that leaves it empty. Errors: io.
+Result<void> write_credential_files(const std::filesystem::path& directory,
+                                    const CredentialFiles& files,
+                                    FileCalls& calls = system_files());
 
 // What issues credentials: Kafka and the cluster's CA.
 class CredentialIssuer {
@@ -31,6 +47,8 @@ class CredentialIssuer {
     virtual Result<void> delete_password(const std::string& user,
                                          kafka::ScramMechanism mechanism) = 0;
     virtual Result<tls::Credentials> issue_certificate(const std::string& user) = 0;
+    // Stores the users' files where they outlive the coordinator.
+    virtual Result<void> save() = 0;
 };
 
 // What the cluster's listeners require of a user.
@@ -72,6 +90,7 @@ class UserAccounts {
     Result<std::vector<kafka::ScramMechanism>> check_and_look_up(const std::string& name);
     Result<void> issue(const std::string& name, std::vector<kafka::ScramMechanism> mechanisms,
                        bool with_certificate);
+    Result<void> save_or_restore(const std::string& name, const CredentialFiles& before);
     Result<void> write_certificate(const std::string& name);
     Result<std::string> pending_password(const std::string& name);
 };

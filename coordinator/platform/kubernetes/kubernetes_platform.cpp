@@ -60,7 +60,10 @@ std::unexpected<Error> kept_by_chart(std::string_view what) {
 class KubernetesPlatform final : public Platform {
   public:
     explicit KubernetesPlatform(PodInputs inputs)
-        : in_(std::move(inputs)), wish_(in_.window), number_(in_.window) {}
+        : in_(std::move(inputs)),
+          secrets_(ClusterFolder{in_.folder.parent_path()}),
+          wish_(in_.window),
+          number_(in_.window) {}
 
     Result<void> prepare() override {
         const SystemClock clock;
@@ -131,6 +134,15 @@ class KubernetesPlatform final : public Platform {
 
     NodePlatform& nodes() override { return *nodes_; }
 
+    Result<void> save_secrets() override {
+        if (is_replaced_) {
+            return fail(ErrorKind::unreachable,
+                        "the credentials were not saved, because another coordinator has taken "
+                        "control of this cluster");
+        }
+        return secrets_.save(*api_);
+    }
+
     Result<document::Document> document() override { return present_document(); }
 
     // To say yes to what the chart wants is all that is left to a person here.
@@ -186,6 +198,7 @@ class KubernetesPlatform final : public Platform {
 
   private:
     PodInputs in_;
+    SecretStore secrets_;
     std::unique_ptr<NodePlatform> nodes_ = make_external_nodes(NodeControl::chart);
     std::optional<KubernetesApi> api_;
     std::optional<PodKeeper> keeper_;
@@ -245,10 +258,10 @@ class KubernetesPlatform final : public Platform {
     }
 
     // Also renews certificates that end soon: pods take them at their next start.
-    Result<void> keep_files() const {
+    Result<void> keep_files() {
         const ClusterFolder folder{in_.folder.parent_path()};
         TRY_VOID(write_pod_folder(folder, files_, api_->name_space()));
-        return keep_secrets(*api_, files_.nodes, folder);
+        return secrets_.synchronize(*api_, files_.nodes);
     }
 
     document::Document present_document() const {

@@ -519,6 +519,7 @@ rules:
   resourceNames:
   - orders-ca
   - orders-nodes
+  - orders-user-credentials
   resources:
   - secrets
   verbs:

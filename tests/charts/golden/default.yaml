@@ -263,6 +263,7 @@ rules:
   resourceNames:
   - demo-ca
   - demo-nodes
+  - demo-user-credentials
   resources:
   - secrets
   verbs:

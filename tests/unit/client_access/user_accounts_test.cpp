@@ -5,6 +5,7 @@
 
 #include <cerrno>
 #include <cstdlib>
+#include <functional>
 #include <map>
 
 #include "common/base/text.hpp"
@@ -20,6 +21,7 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
     std::map<std::string, std::map<ScramMechanism, std::string>> passwords;
     int fails_at = -1;  // never
     int steps = 0;
+    std::function<Result<void>()> on_save = [] { return Result<void>{}; };
 
     Result<std::vector<ScramMechanism>> mechanisms(const std::string& user) override {
         TRY_VOID(step());
@@ -47,6 +49,10 @@ class FailingUserWorld : public CredentialIssuer, public FileCalls {
         made.certificate = "certificate " + std::to_string(++issued_);
         made.key = "key " + std::to_string(issued_);
         return made;
+    }
+    Result<void> save() override {
+        TRY_VOID(step());
+        return on_save();
     }
     int rename(const std::filesystem::path& from, const std::filesystem::path& to) override {
         return step() ? FileCalls::rename(from, to) : (errno = EIO, -1);
@@ -208,7 +214,45 @@ TEST_F(UserAccountChanges, AnInterruptedDeleteIsFinishedByTheNext) {
         EXPECT_TRUE(world_.passwords["ann"].empty());
         EXPECT_FALSE(accounts_.files("ann").folder);
     }
-    EXPECT_EQ(step, 5);
+    EXPECT_EQ(step, 6);
+}
+
+// Only what was saved survives, as when the coordinator's pod is replaced.
+TEST_F(UserAccountChanges, KafkaGetsOnlyPasswordsThatWereSaved) {
+    CredentialFiles saved;
+    world_.on_save = [&] {
+        saved = read_credential_files(folder_ / "ann").value();
+        return Result<void>{};
+    };
+    ASSERT_TRUE(accounts_.create("ann"));
+    for (int step = 0; interrupt(step, [&] { return accounts_.rotate("ann"); }); ++step) {
+        SCOPED_TRACE(step);
+        ASSERT_TRUE(write_credential_files(folder_ / "ann", saved));
+        for (const auto& [mechanism, password] : world_.passwords["ann"]) {
+            EXPECT_THAT(saved, testing::Contains(testing::Pair(testing::_, password + "\n")));
+        }
+        ASSERT_TRUE(accounts_.rotate("ann"));
+        expect_whole("ann");
+        EXPECT_EQ(saved, read_credential_files(folder_ / "ann").value());
+    }
+}
+
+TEST_F(UserAccountChanges, AChangeThatCannotBeSavedIsUndone) {
+    ASSERT_TRUE(accounts_.create("ann"));
+    const auto before = read_credential_files(folder_ / "ann").value();
+    world_.on_save = []() -> Result<void> { return fail(ErrorKind::refused, "it is full"); };
+    EXPECT_FALSE(accounts_.create("bob"));
+    EXPECT_TRUE(world_.passwords["bob"].empty());
+    EXPECT_FALSE(accounts_.files("bob").folder);
+    EXPECT_FALSE(accounts_.rotate("ann"));
+    EXPECT_EQ(read_credential_files(folder_ / "ann").value(), before);
+    expect_whole("ann");
+}
+
+TEST_F(UserAccountChanges, AFinishedCreateSaysThatItReplacedKafkasPassword) {
+    ASSERT_TRUE(write_credential_files(folder_ / "ann", {{kUserPendingPassword, "interrupted\n"}}));
+    world_.passwords["ann"][ScramMechanism::sha_512] = "unknown";
+    EXPECT_THAT(accounts_.create("ann").value(), testing::HasSubstr("replaces any"));
 }
 
 }  // namespace

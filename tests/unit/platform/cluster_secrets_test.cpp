@@ -5,6 +5,7 @@
 #include <atomic>
 
 #include "common/cluster/replication_password.hpp"
+#include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
@@ -24,6 +25,15 @@ class ClusterSecrets : public ::testing::Test {
     struct Pod {
         TemporaryFolder root;
         ClusterFolder folder{root.path() / "demo"};
+        mutable SecretStore store{folder};
+
+        void write(const std::string& path, const std::string& text) const {
+            ASSERT_TRUE(make_folders((folder.root / path).parent_path()));
+            ASSERT_TRUE(write_file_durably(folder.root / path, text));
+        }
+        std::string read(const std::string& path) const {
+            return read_file(folder.root / path).value_or("(none)");
+        }
     };
 
     FakeKubernetes server_;
@@ -32,7 +42,8 @@ class ClusterSecrets : public ::testing::Test {
                           .nodes = {{"kafka-0", Role::kafka, 0, "demo-kafka-0.demo-kafka.svc"},
                                     {"zookeeper-1", Role::zookeeper, 1, "demo-zookeeper-1.z.svc"}}};
 
-    Result<void> keep(const Pod& pod) { return keep_secrets(server_.api(), cluster_, pod.folder); }
+    Result<void> keep(const Pod& pod) { return pod.store.synchronize(server_.api(), cluster_); }
+    Result<void> save(const Pod& pod) { return pod.store.save(server_.api()); }
 
     std::string key(const std::string& secret, const std::string& name) const {
         return server_.secret("demo-" + secret, name);
@@ -172,6 +183,72 @@ TEST_F(ClusterSecrets, GetAPairForANewNode) {
     ASSERT_TRUE(keep(Pod()));
     EXPECT_THAT(key("nodes", "demo-kafka-1.crt"), HasSubstr("BEGIN CERTIFICATE"));
     EXPECT_EQ(key("nodes", "demo-kafka-0.crt"), first);
+}
+
+TEST_F(ClusterSecrets, BringUsersAndTokensToTheNextPod) {
+    const Pod first;
+    ASSERT_TRUE(keep(first));
+    first.write("users/my_app_/password", "one\n");
+    first.write("users/gone/password.pending", "two\n");
+    first.write("users/gone/.password.tmp", "three\n");
+    first.write("pki/tokens.json", "{}");
+    ASSERT_TRUE(save(first));
+    EXPECT_THAT(server_.object("secrets/demo-user-credentials")["data"].getMemberNames(),
+                UnorderedElementsAre("my__app___password", "gone_password.pending"));
+    std::filesystem::remove_all(first.folder.root / "users/gone");
+    ASSERT_TRUE(save(first));
+
+    const Pod second;
+    ASSERT_TRUE(keep(second));
+    EXPECT_EQ(second.read("users/my_app_/password"), "one\n");
+    EXPECT_EQ(second.read("pki/tokens.json"), "{}");
+    EXPECT_FALSE(std::filesystem::exists(second.folder.root / "users/gone"));
+    EXPECT_EQ(key("ca", "pki.tokens.json"), "{}");
+    expect_sound();
+}
+
+TEST_F(ClusterSecrets, KeepUnsavedFilesAndTheChangesOfOthers) {
+    const Pod pod;
+    ASSERT_TRUE(keep(pod));
+    auto secret = server_.object("secrets/demo-ca");
+    secret["stringData"]["token"] = "operator:edited\n";
+    secret["stringData"]["pki.x_.._.._outside"] = "x";
+    server_.put("secrets/demo-ca", secret);
+    pod.write("pki/tokens.json", "{}");
+    ASSERT_TRUE(keep(pod));
+    EXPECT_EQ(key("ca", "pki.tokens.json"), "{}");
+    EXPECT_EQ(pod.read("coordinator/token"), "operator:edited\n");
+    EXPECT_EQ(pod.read("outside"), "(none)");
+}
+
+TEST_F(ClusterSecrets, FollowEachStepOfACaRotationInAnotherPod) {
+    ASSERT_TRUE(keep(Pod()));
+    const auto old_ca = key("ca", "ca.crt");
+    const auto node_key = key("nodes", "demo-kafka-0.key");
+    for (const auto step : {AuthorityStep::trust, AuthorityStep::sign, AuthorityStep::forget}) {
+        const Pod pod;
+        ASSERT_TRUE(keep(pod));
+        ASSERT_EQ(next_authority_step(pod.folder), step);
+        ASSERT_TRUE(take_authority_step(pod.folder, "demo", SystemClock().wall()));
+        // The coordinator dies between the two Secrets.
+        const auto nodes = server_.object("secrets/demo-nodes");
+        ASSERT_TRUE(save(pod));
+        server_.put("secrets/demo-nodes", nodes);
+    }
+    ASSERT_TRUE(keep(Pod()));
+    expect_sound();
+    EXPECT_FALSE(key("ca", "ca.crt").contains(old_ca));
+    EXPECT_FALSE(server_.object("secrets/demo-ca")["data"].isMember("pki.next-ca.key"));
+    EXPECT_EQ(key("nodes", "demo-kafka-0.key"), node_key);
+}
+
+TEST_F(ClusterSecrets, RefuseMoreUsersThanASecretHolds) {
+    const Pod pod;
+    ASSERT_TRUE(keep(pod));
+    pod.write("users/ann/client.pem", std::string((1U << 20U) + 1, 'x'));
+    const auto saved = save(pod);
+    ASSERT_FALSE(saved);
+    EXPECT_EQ(saved.error().code, "SECRET_FULL");
 }
 
 }  // namespace

@@ -1,0 +1,53 @@
+// The client users of a cluster, as Kafka and the cluster directory know them.
+#pragma once
+
+#include <json/value.h>
+
+#include <filesystem>
+#include <string>
+
+#include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/admin/users/user_accounts.hpp"
+
+namespace ballast {
+
+inline std::filesystem::path users_folder(const ClusterFolder& folder) {
+    return folder.root / "users";
+}
+
+// The names of the user directories in `folder`, sorted.
+std::vector<std::string> stored_users(const ClusterFolder& folder);
+
+// The directory whose pki/ca.crt the cluster trusts. Until the CA key is imported, a coordinator on
+// a host has that file only in its own directory.
+ClusterFolder folder_with_ca(const ClusterFolder& folder);
+
+// Any broker that answers, and the CA in the cluster's folder. Its calls block.
+class ClusterIssuer : public CredentialIssuer {
+  public:
+    explicit ClusterIssuer(const AdminCluster& cluster) : cluster_(cluster) {}
+
+    Result<std::vector<kafka::ScramMechanism>> mechanisms(const std::string& user) override;
+    Result<void> set_password(const std::string& user, kafka::ScramMechanism mechanism,
+                              std::string_view password) override;
+    Result<void> delete_password(const std::string& user, kafka::ScramMechanism mechanism) override;
+    Result<tls::Credentials> issue_certificate(const std::string& user) override;
+    Result<void> save() override { return cluster_.save_secrets(); }
+
+  private:
+    const AdminCluster& cluster_;
+
+    Result<void> alter(std::string request, const std::string& user,
+                       kafka::ScramMechanism mechanism, bool exists_afterwards);
+};
+
+// The warning for a user that has a pending password.
+std::string unfinished_change(const std::string& name, const UserFiles& files);
+
+// The schema UserList. Errors: as ask_any_broker().
+Result<Json::Value> list_users(const AdminCluster& cluster);
+
+// The schema UserCredentialFiles.
+Json::Value credential_files_json(const CredentialFiles& files);
+
+}  // namespace ballast

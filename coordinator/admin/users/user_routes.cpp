@@ -1,0 +1,160 @@
+// The routes for users, their client settings, and the import of older credentials.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/users/client_settings.hpp"
+#include "coordinator/admin/users/secret_import.hpp"
+#include "coordinator/admin/users/user_directory.hpp"
+
+namespace ballast {
+namespace {
+
+RequiredCredentials required_credentials(const document::Document& document) {
+    const auto asks_for = [&](std::string_view login) {
+        return std::ranges::any_of(document.kafka.listeners, [&](const document::Listener& one) {
+            return one.authentication == login;
+        });
+    };
+    RequiredCredentials required;
+    required.certificate = asks_for("mtls") && document.security.certificates.empty();
+    if (asks_for("scram-sha-256")) {
+        required.mechanisms.push_back(kafka::ScramMechanism::sha_256);
+    }
+    if (asks_for("scram-sha-512")) {
+        required.mechanisms.push_back(kafka::ScramMechanism::sha_512);
+    }
+    return required;
+}
+
+using UserChange = Result<std::string> (UserAccounts::*)(const std::string& name);
+
+Result<AdminAnswer> issue_user(const AdminCluster& cluster, const AdminRequest& request,
+                               UserChange change, std::string_view event) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"name"}));
+    TRY(const auto name, body.string("name"));
+    TRY(const auto document, cluster.document());
+    // Two requests at once could leave one password in Kafka and another in the file.
+    TRY(const auto lock, lock_state(cluster.folder));
+    auto required = required_credentials(document);
+    std::error_code error;
+    if (required.certificate && !std::filesystem::exists(cluster.folder.ca_key(), error)) {
+        return fail(ErrorKind::refused,
+                    "a listener uses mTLS, but the coordinator does not have the CA key that signs "
+                    "client certificates; run `ballast secrets import` on the host that has "
+                    "pki/ca.key, which is where `ballast nodes prepare` first ran",
+                    "CA_KEY_MISSING");
+    }
+    ClusterIssuer issuer(cluster);
+    UserAccounts accounts(users_folder(cluster.folder), std::move(required), issuer);
+    TRY(const auto text, (accounts.*change)(name));
+    TRY(const auto files, read_credential_files(users_folder(cluster.folder) / name));
+    AdminAnswer answer;
+    answer.body["user"] = name;
+    answer.body["message"] = std::string(trim(text));
+    answer.body["files"] = credential_files_json(files);
+    answer.event = fmt::format("{} {}", event, name);
+    return answer;
+}
+
+Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRequest& request) {
+    return issue_user(cluster, request, &UserAccounts::create, "created user");
+}
+
+Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRequest& request) {
+    return issue_user(cluster, request, &UserAccounts::rotate, "rotated the credentials of user");
+}
+
+Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY_VOID(JsonView(request.body).only({}));
+    const auto name = coordinator::text_of(request.http, "name");
+    TRY(const auto lock, lock_state(cluster.folder));
+    ClusterIssuer issuer(cluster);
+    UserAccounts accounts(users_folder(cluster.folder), {}, issuer);
+    TRY(const auto text, accounts.remove(name));
+    AdminAnswer answer;
+    answer.body["user"] = name;
+    answer.body["message"] = std::string(trim(text));
+    answer.event = "deleted user " + name;
+    return answer;
+}
+
+Result<AdminAnswer> serve_user_list(const AdminCluster& cluster, const AdminRequest& /*request*/) {
+    TRY(auto users, list_users(cluster));
+    return AdminAnswer{.body = std::move(users)};
+}
+
+Result<AdminAnswer> serve_client_settings(const AdminCluster& cluster,
+                                          const AdminRequest& request) {
+    const auto text = [&](const char* name) { return coordinator::text_of(request.http, name); };
+    const ClientConfigOptions options{
+        .user = text("user"),
+        .listener = text("listener"),
+        .format = text("format").empty() ? "java" : text("format"),
+        .with_password = coordinator::flag(request.http, "with_password"),
+        .with_files = coordinator::flag(request.http, "with_files"),
+        .directory = text("directory")};
+    TRY(auto settings, client_settings(cluster, options));
+    return AdminAnswer{.body = std::move(settings)};
+}
+
+}  // namespace
+
+std::vector<AdminRoute> user_routes() {
+    using coordinator::ParameterType;
+    constexpr std::size_t kLargestImport = std::size_t{4} << 20U;
+
+    auto rotate =
+        admin_route("POST", "/v1/users/rotate", serve_user_rotate, "rotateUser",
+                    "Issue a new password and certificate for a user", "UserChange", "UserRequest");
+    rotate.api.refusals.push_back(404);
+
+    auto remove = admin_route("DELETE", "/v1/users", serve_user_delete, "deleteUser",
+                              "Delete a user and its credentials", "UserChange");
+    remove.api.query = {{"name", ParameterType::text, "The user name.", true}};
+    remove.api.refusals.push_back(404);
+
+    auto settings =
+        admin_route("GET", "/v1/client-config", serve_client_settings, "getClientConfig",
+                    "Get the client settings for a listener", "ClientSettings");
+    settings.api.route.least = http::Role::operator_;
+    settings.api.refusals.push_back(404);
+    settings.api.query = {
+        {"user", ParameterType::text, "The user, if the listener requires authentication."},
+        {"listener", ParameterType::text,
+         "The listener. The default is the first with authentication, then the first with TLS."},
+        {"format", ParameterType::text, "`java` (the default), `librdkafka`, `kcat` or `python`."},
+        {"with_password", ParameterType::boolean,
+         "Put the SCRAM password into the settings instead of a placeholder."},
+        {"with_files", ParameterType::boolean,
+         "Also return the CA certificate and the user's files, including its key and password."},
+        {"directory", ParameterType::text,
+         "The client's directory, in which the settings expect `pki/ca.crt` and `users/NAME/`. The "
+         "default is the coordinator's cluster directory."}};
+
+    auto secrets = admin_route("POST", "/v1/secrets/import", import_secrets, "importSecrets",
+                               "Import the CA key and the credentials of users", "SecretImport",
+                               "SecretImportRequest");
+    secrets.api.route.body_limit = kLargestImport;
+
+    std::vector<AdminRoute> routes{
+        admin_route("GET", "/v1/users", serve_user_list, "listUsers",
+                    "List the users that can authenticate", "UserList"),
+        admin_route("POST", "/v1/users", serve_user_create, "createUser",
+                    "Create a user with SCRAM or mTLS credentials", "UserChange", "UserRequest"),
+        std::move(rotate),
+        std::move(remove),
+        std::move(settings),
+        std::move(secrets)};
+    for (auto& route : routes) {
+        route.needs_coordinator_state = true;
+    }
+    return routes;
+}
+
+}  // namespace ballast

@@ -1,0 +1,97 @@
+#include "coordinator/cli/security/user_copies.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/state/helm_release.hpp"
+
+namespace ballast::cli {
+namespace {
+
+constexpr const char* kUserCopyMarker = ".copy";
+
+}  // namespace
+
+bool is_user_copy(const ClusterFolder& folder, const std::string& name) {
+    std::error_code error;
+    return std::filesystem::exists(users_folder(folder) / name / kUserCopyMarker, error);
+}
+
+Result<void> mark_user_copy(const ClusterFolder& folder, const std::string& name) {
+    const auto directory = users_folder(folder) / name;
+    TRY_VOID(make_folders(directory, kPrivateFolder));
+    TRY_VOID(update_file_durably(directory / kUserCopyMarker,
+                                 "These files are a copy of the coordinator's.\n", kPrivateFile));
+    return {};
+}
+
+Result<Json::Value> users_to_import(const ClusterFolder& folder,
+                                    const std::vector<std::string>& names) {
+    Json::Value users(Json::arrayValue);
+    for (const auto& name : names) {
+        TRY(const auto files, read_credential_files(users_folder(folder) / name));
+        if (!files.empty()) {
+            Json::Value user;
+            user["name"] = name;
+            user["files"] = credential_files_json(files);
+            users.append(std::move(user));
+        }
+    }
+    return users;
+}
+
+Result<std::vector<std::string>> users_not_imported(const ClusterChoice& choice,
+                                                    const ClusterFolder& folder,
+                                                    std::vector<std::string> names) {
+    std::erase_if(names, [&](const std::string& name) {
+        return !is_on_machines(folder) || !is_plain_user_name(name) || is_user_copy(folder, name);
+    });
+    Json::Value body;
+    body["dry_run"] = true;
+    TRY(body["users"], users_to_import(folder, names));
+    std::vector<std::string> lacking;
+    if (body["users"].empty()) {
+        return lacking;
+    }
+    TRY(const auto answer,
+        call_admin(choice, {.method = "POST", .path = "/v1/secrets/import", .body = body}));
+    for (const auto& item : answer["items"]) {
+        if (item["result"].asString() == "imported") {
+            lacking.push_back(item["name"].asString());
+        }
+    }
+    return lacking;
+}
+
+Result<void> write_user_copy(const ClusterFolder& folder, const std::string& name,
+                             const Json::Value& files, Terminal& terminal) {
+    if (files.empty() || !is_plain_user_name(name)) {
+        return {};
+    }
+    CredentialFiles current;
+    for (const auto& file : files.getMemberNames()) {
+        current[file] = files[file].asString();
+    }
+    const auto directory = users_folder(folder) / name;
+    if (!is_user_copy(folder, name)) {
+        TRY(const auto originals, read_credential_files(directory));
+        for (const auto& [file, text] : originals) {
+            if (!current.contains(file) || current.at(file) != text) {
+                const auto kept = directory / (file + ".replaced");
+                TRY_VOID(write_file_durably(kept, text, kPrivateFile));
+                print_warning(terminal, fmt::format("this host's {} of user {} differed from the "
+                                                    "coordinator's and was saved as {}",
+                                                    file, name, kept.string()));
+            }
+        }
+        TRY_VOID(mark_user_copy(folder, name));
+    }
+    return write_credential_files(directory, current);
+}
+
+}  // namespace ballast::cli
