@@ -4,12 +4,16 @@
 #include <openssl/crypto.h>
 
 #include <algorithm>
+#include <array>
+#include <utility>
 
 #include "common/tls/authority.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 
 namespace ballast {
 namespace {
+
+constexpr std::array<std::string_view, 3> kAuthoritySteps{"trust", "sign", "forget"};
 
 // Of the new authority, until it signs.
 std::filesystem::path next_key(const ClusterFolder& folder) {
@@ -60,12 +64,27 @@ Result<Authorities> read_authorities(const ClusterFolder& folder) {
     return found;
 }
 
+std::string_view to_string(AuthorityStep step) {
+    return kAuthoritySteps.at(std::to_underlying(step));
+}
+
+std::optional<AuthorityStep> parse_authority_step(std::string_view text) {
+    const auto* const found = std::ranges::find(kAuthoritySteps, text);
+    return found == kAuthoritySteps.end()
+               ? std::nullopt
+               : std::optional(static_cast<AuthorityStep>(found - kAuthoritySteps.begin()));
+}
+
 AuthorityStep next_authority_step(const ClusterFolder& folder) {
     const auto authorities = read_authorities(folder);
-    std::error_code error;
-    return !authorities || authorities->others.empty()        ? AuthorityStep::trust
-           : std::filesystem::exists(next_key(folder), error) ? AuthorityStep::sign
-                                                              : AuthorityStep::forget;
+    if (!authorities || authorities->others.empty()) {
+        return AuthorityStep::trust;
+    }
+    // A copy of the key can outlive the step `sign`, for example in a Kubernetes Secret.
+    auto key = read_file(next_key(folder)).value_or("");
+    const auto look = look_at_certificate(authorities->others.back(), key, "");
+    OPENSSL_cleanse(key.data(), key.size());
+    return look && look->has_its_key ? AuthorityStep::sign : AuthorityStep::forget;
 }
 
 Result<void> take_authority_step(const ClusterFolder& folder, const std::string& cluster,

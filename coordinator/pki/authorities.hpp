@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/base/clock.hpp"
@@ -23,6 +25,9 @@ struct Authorities {
 Result<Authorities> read_authorities(const ClusterFolder& folder);
 
 enum class AuthorityStep : std::uint8_t { trust, sign, forget };
+// As requests and the journal have it.
+std::string_view to_string(AuthorityStep step);
+std::optional<AuthorityStep> parse_authority_step(std::string_view text);
 // The next one; each file is replaced whole, so that a broken-off step is taken again.
 AuthorityStep next_authority_step(const ClusterFolder& folder);
 // Changes the authority's own files; the certificates of nodes and others follow by

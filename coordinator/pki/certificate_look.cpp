@@ -6,7 +6,9 @@
 #include <time.h>
 
 #include <algorithm>
+#include <array>
 
+#include "common/base/bytes.hpp"
 #include "common/tls/handles.hpp"
 
 namespace ballast {
@@ -45,6 +47,17 @@ bool has_names(std::string_view certificate, const std::vector<std::string>& nam
                return X509_check_host(leaf.get(), name.data(), name.size(), 0, nullptr) == 1 ||
                       X509_check_ip_asc(leaf.get(), name.c_str(), 0) == 1;
            });
+}
+
+std::string key_fingerprint(std::string_view certificate) {
+    constexpr std::size_t kBytes = 8;
+    const auto leaf = tls::parse_certificate(certificate);
+    std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
+    unsigned size = 0;
+    if (!leaf || X509_pubkey_digest(leaf.get(), EVP_sha256(), digest.data(), &size) != 1) {
+        return {};
+    }
+    return to_hex(std::string(digest.begin(), digest.begin() + kBytes));
 }
 
 bool is_renewal_due(const CertificateLook& certificate, WallTime now) {

@@ -121,6 +121,28 @@ class Issuer {
     }
 };
 
+Result<Issuer> make_issuer(const ClusterFolder& folder, WallTime now, FileCalls& calls) {
+    TRY(auto authorities, read_authorities(folder));
+    TRY(const auto ca_ends, tls::not_after(authorities.signing));
+    return Issuer(folder, std::move(authorities), ca_ends, now, calls);
+}
+
+Result<void> ensure_coordinator(Issuer& issuer, const ClusterFolder& folder,
+                                const std::string& address, FileCalls& calls) {
+    const auto coordinator = folder.coordinator();
+    std::vector<std::string> names{"coordinator", "localhost"};
+    if (address != "localhost") {
+        names.push_back(address);
+    }
+    TRY_VOID(issuer.ensure(
+        {.name = "coordinator", .role = tls::Role::coordinator, .addresses = std::move(names)},
+        coordinator.certificate(), coordinator.key()));
+    TRY(const auto ca_certificate, read_file(folder.ca_certificate()));
+    TRY([[maybe_unused]] const bool updated,
+        update_file_durably(coordinator.ca_certificate(), ca_certificate, kPrivateFile, calls));
+    return {};
+}
+
 }  // namespace
 
 NodeNames names_for_clients(const document::Document& document,
@@ -147,21 +169,10 @@ Result<int> ensure_certificates(const ClusterFolder& folder, const std::string& 
         TRY_VOID(create_authority(folder, cluster, nodes, calls));
     }
     TRY(const auto ca_certificate, read_file(folder.ca_certificate()));
-    TRY(auto authorities, read_authorities(folder));
-    TRY(const auto ca_ends, tls::not_after(authorities.signing));
-    Issuer issuer(folder, std::move(authorities), ca_ends, now, calls);
+    TRY(auto issuer, make_issuer(folder, now, calls));
     TRY_VOID(issuer.ensure({.name = "operator", .role = tls::Role::operator_},
                            folder.operator_certificate(), folder.operator_key()));
-    const auto coordinator = folder.coordinator();
-    std::vector<std::string> names{"coordinator", "localhost"};
-    if (coordinator_address != "localhost") {
-        names.push_back(coordinator_address);
-    }
-    TRY_VOID(issuer.ensure(
-        {.name = "coordinator", .role = tls::Role::coordinator, .addresses = std::move(names)},
-        coordinator.certificate(), coordinator.key()));
-    TRY([[maybe_unused]] const bool updated,
-        update_file_durably(coordinator.ca_certificate(), ca_certificate, kPrivateFile, calls));
+    TRY_VOID(ensure_coordinator(issuer, folder, coordinator_address, calls));
     for (const auto& node : nodes) {
         const auto files = folder.node(node.name);
         std::vector<std::string> addresses{node.name, node.address};
@@ -174,6 +185,13 @@ Result<int> ensure_certificates(const ClusterFolder& folder, const std::string& 
         TRY([[maybe_unused]] const bool written,
             update_file_durably(files.ca_certificate(), ca_certificate, kPrivateFile, calls));
     }
+    return issuer.made();
+}
+
+Result<int> ensure_coordinator_certificate(const ClusterFolder& folder, const std::string& address,
+                                           WallTime now) {
+    TRY(auto issuer, make_issuer(folder, now, system_files()));
+    TRY_VOID(ensure_coordinator(issuer, folder, address, system_files()));
     return issuer.made();
 }
 

@@ -36,6 +36,11 @@ Result<int> ensure_certificates(const ClusterFolder& folder, const std::string& 
                                 const std::string& coordinator = "localhost",
                                 const NodeNames& more_names = {});
 
+// The same for the coordinator's certificate and trusted CAs alone, where hosts make their own
+// keys.
+Result<int> ensure_coordinator_certificate(const ClusterFolder& folder, const std::string& address,
+                                           WallTime now);
+
 // Errors: not_found, io, invalid; each names the file or its folder.
 Result<tls::Authority> load_authority(const ClusterFolder& folder);
 

@@ -1,8 +1,13 @@
 #include "coordinator/admin/certificates/served_certificates.hpp"
 
 #include <algorithm>
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/io_context.hpp>
 #include <chrono>
+#include <exception>
 #include <iterator>
+#include <map>
+#include <utility>
 
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
@@ -11,10 +16,11 @@
 #include "common/document/listeners.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/document/vault.hpp"
-#include "common/net/run_here.hpp"
+#include "common/tls/authority.hpp"
 #include "common/tls/node_files.hpp"
 #include "common/tls/served_certificate.hpp"
 #include "common/tls/server_pair.hpp"
+#include "coordinator/platform/hosts/host_nodes.hpp"
 
 namespace ballast {
 namespace {
@@ -31,12 +37,43 @@ std::vector<TlsPort> listeners_with_tls(const document::Document& document,
     return ports;
 }
 
+void ask_ports(const tls::Files& client, std::vector<KeptCertificate>& certificates) {
+    constexpr std::chrono::seconds kEach{2};
+    constexpr std::size_t kAtOnce = 128;
+    std::map<std::filesystem::path, tls::Context> contexts;
+    boost::asio::io_context io{1};
+    std::size_t started = 0;
+    for (auto& certificate : certificates) {
+        auto& context = contexts[certificate.authority];
+        if (!context) {
+            auto files = client;
+            files.ca = certificate.authority;
+            context = tls::client_context(files).value_or(nullptr);
+        }
+        if (!context) {
+            continue;
+        }
+        for (auto& port : certificate.ports) {
+            boost::asio::co_spawn(io,
+                                  tls::served_certificate(port.address, port.port, context, kEach),
+                                  [&port](const std::exception_ptr&, Result<std::string> shown) {
+                                      port.presented = std::move(shown).value_or("");
+                                  });
+            if (++started % kAtOnce == 0) {
+                io.run();
+                io.restart();
+            }
+        }
+    }
+    io.run();
+}
+
 }  // namespace
 
 std::vector<KeptCertificate> kept_certificates(const ClusterFolder& folder,
                                                const std::vector<NodeIdentity>& nodes,
                                                const document::Document& document) {
-    const auto authority = folder.ca_certificate();
+    const auto authority = trusted_authorities(folder);
     std::vector<KeptCertificate> kept{
         {"authority", authority, authority, {}},
         {"operator", folder.operator_certificate(), authority, {}},
@@ -54,7 +91,8 @@ std::vector<KeptCertificate> kept_certificates(const ClusterFolder& folder,
                 own.ports.push_back({to_lower(listener.name), node.address, listener.port});
             }
         }
-        if (node.quorum.has_controller(node.id) && security.replication_tls) {
+        if ((node.role == Role::controller || node.quorum.has_controller(node.id)) &&
+            security.replication_tls) {
             own.ports.push_back({"controller", node.address, ports::kController});
         }
         if (node.role == Role::zookeeper && has_zookeeper_tls(security, node.role)) {
@@ -80,23 +118,70 @@ std::vector<KeptCertificate> kept_certificates(const ClusterFolder& folder,
     return kept;
 }
 
-void ask_ports(const ClusterFolder& folder, std::vector<KeptCertificate>& certificates) {
-    constexpr std::chrono::seconds kEach{2};
-    for (auto& certificate : certificates) {
-        const auto kept = read_file(certificate.file).value_or("");
-        const auto context = tls::client_context({.ca = certificate.authority,
-                                                  .certificate = folder.operator_certificate(),
-                                                  .key = folder.operator_key()});
-        for (auto& port : certificate.ports) {
-            const auto shown =
-                context
-                    ? run_here(tls::served_certificate(port.address, port.port, *context, kEach))
-                    : std::unexpected(context.error());
-            port.served = !shown                  ? Served::unknown
-                          : kept.contains(*shown) ? Served::yes
-                                                  : Served::another;
+Result<std::vector<NodeIdentity>> described_nodes(const AdminCluster& cluster) {
+    TRY(auto nodes, read_nodes(cluster.folder));
+    std::erase_if(nodes, [&](const NodeIdentity& node) {
+        return std::ranges::count(cluster.nodes, node.name, &NodeIdentity::name) == 0;
+    });
+    for (const auto& member : cluster.nodes) {
+        if (std::ranges::count(nodes, member.name, &NodeIdentity::name) == 0) {
+            nodes.push_back(member);
         }
     }
+    return nodes;
+}
+
+std::filesystem::path trusted_authorities(const ClusterFolder& folder) {
+    std::error_code error;
+    return std::filesystem::exists(folder.ca_certificate(), error) ||
+                   !coordinator::is_host_installation(folder)
+               ? folder.ca_certificate()
+               : folder.coordinator().ca_certificate();
+}
+
+Result<std::vector<KeptCertificate>> inspect_certificates(const AdminCluster& cluster) {
+    const auto& folder = cluster.folder;
+    const bool on_hosts = coordinator::is_host_installation(folder);
+    TRY(const auto document, cluster.document());
+    TRY(const auto nodes, described_nodes(cluster));
+    auto certificates = kept_certificates(folder, nodes, document);
+    if (on_hosts) {  // each workstation has its own
+        std::erase_if(certificates,
+                      [](const KeptCertificate& one) { return one.whose == "operator"; });
+    }
+    ask_ports(on_hosts ? tls::files_of(folder.coordinator())
+                       : tls::Files{.ca = {},
+                                    .certificate = folder.operator_certificate(),
+                                    .key = folder.operator_key()},
+              certificates);
+    for (auto& certificate : certificates) {
+        if (!on_hosts || std::ranges::count(nodes, certificate.whose, &NodeIdentity::name) == 0) {
+            certificate.text = read_file(certificate.file).value_or("");
+            continue;
+        }
+        certificate.file.clear();
+        for (const auto& port : certificate.ports) {
+            if (certificate.text.empty()) {
+                certificate.text = port.presented;
+            }
+        }
+    }
+    return certificates;
+}
+
+Json::Value certificate_value(const KeptCertificate& certificate) {
+    Json::Value entry;
+    const auto ends = tls::not_after(certificate.text);
+    entry["name"] = certificate.whose;
+    entry["from"] = tls::issuer_name(certificate.text);
+    entry["ends"] = ends ? to_rfc3339(*ends) : "";
+    entry["file"] = certificate.file.string();
+    for (const auto& port : certificate.ports) {
+        entry["served"][port.name] = port.presented.empty()              ? "unknown"
+                                     : certificate.is_presented_by(port) ? "yes"
+                                                                         : "another";
+    }
+    return entry;
 }
 
 }  // namespace ballast

@@ -1,53 +1,34 @@
 // `ballast certificates`: who has which, until when, and new ones for all nodes while they run.
 #include <fmt/format.h>
-#include <json/value.h>
+#include <json/json.h>
 
-#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <utility>
 
-#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/admin/certificates/served_certificates.hpp"
+#include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/admin/node_choice.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/cli/security/authority_rotation.hpp"
-#include "coordinator/pki/certificates.hpp"
+#include "coordinator/cli/security/certificate_refresh.hpp"
+#include "coordinator/platform/hosts/host_nodes.hpp"
+#include "coordinator/reconcile/rotation_stages.hpp"
 #include "coordinator/state/cluster_index.hpp"
-#include "coordinator/state/file_lock.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 namespace {
 
-constexpr const char* served_word(Served served) {
-    return served == Served::yes ? "yes" : served == Served::another ? "another" : "unknown";
-}
-
-Json::Value to_json_value(const std::vector<KeptCertificate>& certificates) {
-    Json::Value out;
-    out["certificates"] = Json::Value(Json::arrayValue);
-    for (const auto& certificate : certificates) {
-        Json::Value entry;
-        const auto text = read_file(certificate.file).value_or("");
-        const auto ends = tls::not_after(text);
-        entry["name"] = certificate.whose;
-        entry["from"] = tls::issuer_name(text);
-        entry["ends"] = ends ? to_rfc3339(*ends) : "";
-        entry["file"] = certificate.file.string();
-        for (const auto& port : certificate.ports) {
-            entry["served"][port.name] = served_word(port.served);
-        }
-        out["certificates"].append(std::move(entry));
-    }
-    return out;
-}
+constexpr std::chrono::seconds kRotationWait{60};
 
 std::string served_in_words(const Json::Value& served) {
     std::vector<std::string> words;
@@ -74,117 +55,247 @@ std::string certificates_page(const Json::Value& answer, const Terminal& termina
     return table.render(terminal);
 }
 
-Result<std::vector<KeptCertificate>> look(const ClusterFolder& folder,
-                                          const std::vector<NodeIdentity>& nodes) {
-    TRY(const auto document, read_cluster_document(folder));
-    auto certificates = kept_certificates(folder, nodes, document);
-    ask_ports(folder, certificates);
-    return certificates;
-}
-
-// A broken-off one is completed by `ballast up`.
-Result<int> make_anew(const ClusterFolder& folder, const std::vector<NodeIdentity>& nodes,
-                      const Reader& read) {
-    if (runs_elsewhere(folder)) {
-        return fail(ErrorKind::refused,
-                    "cannot rotate the certificates of a cluster that does not run on this host: "
-                    "in Kubernetes the coordinator renews them automatically, and on hosts you "
-                    "issue new ones with `ballast nodes prepare`");
+// The coordinator does not know the operator certificate of a workstation.
+Result<Json::Value> fetch_certificates(const ClusterChoice& choice) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    TRY(auto answer, call_admin(choice, {.path = "/v1/certificates"}));
+    auto& list = answer["certificates"];
+    if (is_on_machines(folder) && list.size() > 1 && list[1]["name"] != "operator") {
+        const auto file = folder.operator_certificate();
+        list.insert(1, certificate_value({.whose = "operator",
+                                          .file = file,
+                                          .authority = {},
+                                          .ports = {},
+                                          .text = read_file(file).value_or("")}));
     }
-    TRY(const auto lock, FileLock::take(folder.lock()));
-    TRY(const auto record, read_record(folder));
-    TRY(const auto document, read_cluster_document(folder));
-    if (read.flag("ca")) {
-        TRY_VOID(check_authority_step(folder, nodes));
-        TRY_VOID(take_authority_step(folder, record.name, SystemClock().wall()));
-    } else {
-        TRY(const auto meant, choose_nodes(nodes, read.texts("node")));
-        for (const auto& node : meant) {
-            std::error_code error;
-            std::filesystem::remove(folder.node(node.name).certificate(), error);
-        }
-    }
-    return ensure_certificates(folder, record.name, nodes, SystemClock().wall(), system_files(),
-                               "localhost", names_for_clients(document, nodes));
-}
-
-// True once every port that answered before shows what is kept; nodes that are down are asked in
-// vain.
-bool wait_until_shown(const ClusterFolder& folder, std::vector<KeptCertificate>& certificates,
-                      std::optional<std::chrono::milliseconds> timeout) {
-    constexpr std::chrono::seconds kLimit{60};
-    constexpr std::chrono::milliseconds kPause{300};
-    for (auto& certificate : certificates) {
-        std::erase_if(certificate.ports,
-                      [](const TlsPort& port) { return port.served == Served::unknown; });
-    }
-    const auto is_shown = [](const KeptCertificate& certificate) {
-        return std::ranges::all_of(certificate.ports,
-                                   [](const TlsPort& port) { return port.served == Served::yes; });
-    };
-    InterruptWait interrupts;
-    const SystemClock clock;
-    const auto end = clock.steady() + timeout.value_or(kLimit);
-    do {
-        ask_ports(folder, certificates);
-        if (std::ranges::all_of(certificates, is_shown)) {
-            return true;
-        }
-    } while (clock.steady() < end && !interrupts.wait(kPause));
-    return false;
+    return answer;
 }
 
 int run_certificates(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto folder = find_cluster(choice.name, choice.dir);
-    const auto nodes = folder ? read_nodes(*folder) : std::unexpected(folder.error());
-    const auto certificates = nodes ? look(*folder, *nodes) : std::unexpected(nodes.error());
-    if (!certificates) {
-        return report_error(terminal, certificates.error());
+    const auto answer = fetch_certificates(choice);
+    if (!answer) {
+        return report_error(terminal, answer.error());
     }
-    print(to_json_value(*certificates), read.output(), certificates_page, terminal);
+    print(*answer, read.output(), certificates_page, terminal);
     return kExitDone;
 }
 
-int run_certificates_rotate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+int run_certificates_refresh(const Reader& /*read*/, const ClusterChoice& choice,
+                             Terminal& terminal) {
     const auto folder = find_cluster(choice.name, choice.dir);
-    const auto nodes = folder ? read_nodes(*folder) : std::unexpected(folder.error());
-    auto certificates = nodes ? look(*folder, *nodes) : std::unexpected(nodes.error());
-    if (!certificates) {
-        return report_error(terminal, certificates.error());
+    if (!folder) {
+        return report_error(terminal, folder.error());
     }
-    const auto step = next_authority_step(*folder);
-    const auto made = make_anew(*folder, *nodes, read);
-    if (!made) {
-        return report_error(terminal, made.error());
+    const auto issued =
+        is_on_machines(*folder) ? refresh_workstation(choice, *folder) : Result<bool>(false);
+    if (!issued) {
+        return report_error(terminal, issued.error());
     }
-    terminal.write(
-        read.flag("ca")
-            ? in_words(step, *folder)
-            : fmt::format("issued {} new certificate(s); agents and brokers load them within "
-                          "seconds, without a restart (check with `ballast certificates`)\n",
-                          *made));
-    auto& result = terminal.result();
-    result["issued"] = *made;
-    result["ca_step"] = read.flag("ca") ? Json::Value(std::to_underlying(step) + 1) : Json::Value();
-    result["ca_file"] = folder->ca_certificate().string();
-    if (!read_wait(read)) {
-        return kExitDone;
+    terminal.result()["issued"] = *issued ? 1 : 0;
+    terminal.result()["ca_file"] = folder->ca_certificate().string();
+    terminal.write(fmt::format("{} has the CAs that the cluster trusts{}\n",
+                               folder->ca_certificate().string(),
+                               *issued ? ", and the operator certificate was renewed" : ""));
+    return kExitDone;
+}
+
+std::string authority_step_text(AuthorityStep step, const ClusterFolder& folder) {
+    switch (step) {
+        case AuthorityStep::trust:
+            return fmt::format(
+                "Step 1 of 3: all nodes trust both the new CA and the old CA. Add {} to the "
+                "truststore of every TLS client, then run this command again.\n",
+                folder.ca_certificate().string());
+        case AuthorityStep::sign:
+            return fmt::format(
+                "Step 2 of 3: all nodes have certificates signed by the new CA. Reissue each "
+                "client certificate with `ballast user rotate NAME`, {}then run this command "
+                "again.\n",
+                is_on_machines(folder)
+                    ? "run `ballast certificates refresh` on every other workstation, "
+                    : "");
+        case AuthorityStep::forget:
+            return "Step 3 of 3: the old CA is no longer trusted.\n";
     }
-    const bool in_use = wait_until_shown(*folder, *certificates, read_deadline(read).timeout);
-    const auto state = to_json_value(*certificates);
-    result["in_use"] = in_use;
-    result["certificates"] = state["certificates"];
-    if (!in_use) {
-        print(state, OutputFormat::table, certificates_page, terminal);
+    std::unreachable();
+}
+
+// One run of `ballast certificates rotate`.
+class RotateCommand {
+  public:
+    RotateCommand(const Reader& read, const ClusterChoice& choice, ClusterFolder folder,
+                  Terminal& terminal)
+        : read_(read), choice_(choice), folder_(std::move(folder)), terminal_(terminal) {}
+
+    int run() {
+        constexpr std::chrono::seconds kAnswers{2};
+        const bool is_local =
+            !runs_elsewhere(folder_) && !coordinator::is_host_installation(folder_);
+        const auto found = find_coordinator(folder_);
+        const auto alive = found ? ask_coordinator(*found, {.target = "/healthz"}, kAnswers)
+                                 : std::unexpected(found.error());
+        const auto code = alive      ? through_coordinator(*found)
+                          : is_local ? directly()
+                                     : Result<int>(std::unexpected(alive.error()));
+        return code ? *code : report_not_begun(code.error(), terminal_);
+    }
+
+  private:
+    const Reader& read_;
+    const ClusterChoice& choice_;
+    ClusterFolder folder_;
+    Terminal& terminal_;
+    std::optional<AuthorityStep> step_;
+
+    std::chrono::milliseconds limit() const {
+        return read_deadline(read_).timeout.value_or(kRotationWait);
+    }
+
+    void set_result(int issued) {
+        auto& result = terminal_.result();
+        result["issued"] = issued;
+        result["ca_step"] = step_ ? Json::Value(std::to_underlying(*step_) + 1) : Json::Value();
+        result["ca_file"] = folder_.ca_certificate().string();
+    }
+
+    void report_rotated(int issued) {
+        set_result(issued);
+        terminal_.write(step_ ? authority_step_text(*step_, folder_)
+                              : fmt::format("issued {} new certificate(s); {} (check with `ballast "
+                                            "certificates`)\n",
+                                            issued,
+                                            runs_in_pods(folder_)
+                                                ? "pods load them in a rolling restart"
+                                                : "agents and brokers load them within "
+                                                  "seconds, without a restart"));
+    }
+
+    Result<int> end_wait(bool in_use, const std::string& next) {
+        TRY(const auto state, fetch_certificates(choice_));
+        terminal_.result()["in_use"] = in_use;
+        terminal_.result()["certificates"] = state["certificates"];
+        if (in_use) {
+            terminal_.write("every port presents its current certificate\n");
+            return kExitDone;
+        }
+        print(state, OutputFormat::table, certificates_page, terminal_);
         return report_error(
-            terminal,
+            terminal_,
             {ErrorKind::timed_out,
              "the certificates were rotated, but not every port presents its new certificate yet",
              {}},
-            "run `ballast certificates` to check again");
+            next);
     }
-    terminal.write("every port presents its current certificate\n");
-    return kExitDone;
+
+    // `ballast up` completes a rotation that is interrupted here.
+    Result<int> directly() {
+        TRY(const auto cluster, direct_cluster(choice_));
+        TRY([[maybe_unused]] const auto known, choose_nodes(cluster.nodes, read_.texts("node")));
+        if (read_.flag("ca")) {
+            step_ = next_authority_step(folder_);
+        }
+        const Rotation rotation{.step = step_,
+                                .nodes = step_ ? std::vector<std::string>() : read_.texts("node")};
+        TRY(const auto baseline, read_baseline(cluster, rotation));
+        TRY(const int issued, rotate_files(cluster, rotation, baseline));
+        report_rotated(issued);
+        if (!read_wait(read_)) {
+            return kExitDone;
+        }
+        const bool in_use = repeat_until(std::chrono::ceil<std::chrono::seconds>(limit()), [&] {
+            const auto progress = rotation_progress(cluster, rotation, baseline);
+            return progress && progress->outdated.empty() && progress->silent.empty();
+        });
+        return end_wait(in_use, "run `ballast certificates` to check again");
+    }
+
+    Result<void> follow_authority() const {
+        if (!step_ || !is_on_machines(folder_)) {
+            return {};
+        }
+        const auto refreshed = refresh_workstation(choice_, folder_);
+        return refreshed ? Result<void>()
+                         : std::unexpected(in_context(
+                               refreshed.error(),
+                               "cannot update the certificates of this workstation, which `ballast "
+                               "certificates refresh` does too"));
+    }
+
+    Result<Json::Value> start_operation(const Coordinator& server) {
+        Json::Value request;
+        request["kind"] = read_.flag("ca") ? "rotate-ca" : "rotate-certificates";
+        request["allow_unavailable"] = read_.flag("allow-unavailable");
+        if (!read_.flag("ca")) {
+            request["nodes"] = text_array(read_.texts("node"));
+        }
+        TRY(const auto plan, plan_staged(request, choice_));
+        TRY_VOID(check_staged_plan(plan));
+        step_ = parse_authority_step(plan["goal"]["step"].asString());
+        if (step_) {
+            request["step"] = plan["goal"]["step"];
+        }
+        // The previous step may have ended without this workstation.
+        TRY_VOID(follow_authority());
+        return begin_operation(server, request, terminal_);
+    }
+
+    static std::optional<int> issued_by(const Json::Value& operation) {
+        for (const auto& stage : operation["stages"]) {
+            if (stage["name"].asString() == coordinator::kIssueCertificatesStage &&
+                !stage["items"].empty()) {
+                return static_cast<int>(parse_integer(stage["items"][0].asString()).value_or(0));
+            }
+        }
+        return std::nullopt;
+    }
+
+    // It also follows the operation without --wait, because the next command would be refused.
+    Result<int> through_coordinator(const Coordinator& server) {
+        constexpr std::chrono::seconds kUsuallyEnds{30};
+        TRY(const auto started, start_operation(server));
+        const auto id = started["id"].asString();
+        const Deadline deadline{.timeout = read_wait(read_) ? limit() : kUsuallyEnds};
+        const auto end = watch_operation(
+            server, id, terminal_, [](const Json::Value&) {}, {},
+            [&](const Json::Value&) { return deadline.has_expired(); });
+        if (!end) {
+            return end.error();
+        }
+        const bool is_done = (*end)["state"] == "DONE";
+        if (!is_done && !is_moving(*end)) {
+            report_error(terminal_,
+                         {ErrorKind::refused,
+                          fmt::format("{} is {}: {}", id, to_lower((*end)["state"].asString()),
+                                      (*end)["message"].asString()),
+                          (*end)["code"].asString()},
+                         "ballast operations explain " + id);
+            return kExitNo;
+        }
+        const auto issued = issued_by(*end);
+        const auto watch = "ballast operations watch " + id;
+        if (issued && (is_done || !step_)) {
+            report_rotated(*issued);
+        } else {
+            set_result(issued.value_or(0));
+        }
+        if (!is_done) {
+            terminal_.write(fmt::format("{} is still running; follow it with `{}`\n", id, watch));
+        }
+        TRY_VOID(follow_authority());
+        if (!read_wait(read_)) {
+            return kExitDone;
+        }
+        return issued
+                   ? end_wait(is_done, watch)
+                   : Result<int>(report_error(
+                         terminal_, timeout_error(deadline, id, "the operation continues"), watch));
+    }
+};
+
+int run_certificates_rotate(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto folder = find_cluster(choice.name, choice.dir);
+    return folder ? RotateCommand(read, choice, *folder, terminal).run()
+                  : report_error(terminal, folder.error());
 }
 
 CommandSpec certificates_spec() {
@@ -208,7 +319,8 @@ CommandSpec certificates_rotate_spec() {
             .text =
                 "The nodes get new keys and certificates, signed by the same CA, without a "
                 "restart. Existing connections stay open, and new connections get the new "
-                "certificates.\nTo rotate the CA, run the command three times with --ca. After the "
+                "certificates. In Kubernetes the pods are replaced in a rolling restart.\nTo "
+                "rotate the CA, run the command three times with --ca. After the "
                 "first run, add the new CA to the client truststores. After the second, reissue "
                 "the client certificates. The third run removes the old CA.",
             .options = {{.name = "ca",
@@ -218,6 +330,10 @@ CommandSpec certificates_rotate_spec() {
                          .value = value(ValueKind::node, "NODE"),
                          .help = "Rotate only this node's certificate; can be repeated",
                          .repeatable = true},
+                        {.name = "allow-unavailable",
+                         .value = flag(),
+                         .help = "Remove the old CA although a host is down; in Kubernetes, also "
+                                 "restart brokers with partitions that can never spare a replica"},
                         {.name = "wait",
                          .value = flag(),
                          .help = "Wait until every port presents its new certificate, for up to "
@@ -229,16 +345,31 @@ CommandSpec certificates_rotate_spec() {
                          {"ballast certificates rotate --ca", "Start or continue a CA rotation"}},
             .exit_codes = {
                 {0, "the certificates were rotated"},
-                {4, "the cluster does not run on this host, or a node or user would be locked out"},
+                {1, "the operation was cancelled, paused or halted"},
+                {4, "a node or user would be locked out, or another operation is running"},
                 {5,
                  "the certificates were rotated, but the wait ended before every port presented "
                  "them"}}};
 }
 
+CommandSpec certificates_refresh_spec() {
+    return {.path = "certificates refresh",
+            .run = run_certificates_refresh,
+            .summary = "Update this workstation's CA and operator certificate",
+            .text =
+                "For a cluster on several hosts, the command fetches the CA certificates that the "
+                "cluster trusts. It also gets a new operator certificate if the current one "
+                "expires soon or the CA has changed. Run it on every workstation between the "
+                "second and the third step of a CA rotation. Elsewhere there is nothing to update.",
+            .options = {result_output()},
+            .examples = {{"ballast certificates refresh", "Follow a CA rotation"}},
+            .exit_codes = {{0, "the certificates are up to date"}}};
+}
+
 }  // namespace
 
 std::vector<CommandSpec> certificate_rows() {
-    return {certificates_spec(), certificates_rotate_spec()};
+    return {certificates_spec(), certificates_rotate_spec(), certificates_refresh_spec()};
 }
 
 }  // namespace ballast::cli

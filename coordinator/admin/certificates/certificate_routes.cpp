@@ -1,0 +1,78 @@
+// Lists the certificates, and lets an operator's workstation follow a CA rotation.
+#include <json/json.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/json.hpp"
+#include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/certificates/rotation.hpp"
+
+namespace ballast {
+namespace {
+
+Result<AdminAnswer> list_certificates(const AdminCluster& cluster,
+                                      const AdminRequest& /*request*/) {
+    TRY(const auto certificates, inspect_certificates(cluster));
+    AdminAnswer answer;
+    answer.body["certificates"] = Json::arrayValue;
+    for (const auto& certificate : certificates) {
+        answer.body["certificates"].append(certificate_value(certificate));
+    }
+    return answer;
+}
+
+Result<AdminAnswer> show_authorities(const AdminCluster& cluster, const AdminRequest& /*request*/) {
+    const auto& folder = cluster.folder;
+    AdminAnswer answer;
+    TRY(const auto trusted, read_file(trusted_authorities(folder)));
+    const auto authorities = read_authorities(folder);
+    answer.body["trusted"] = trusted;
+    answer.body["signing"] = authorities ? authorities->signing : trusted;
+    answer.body["next_step"] = std::string(to_string(next_authority_step(folder)));
+    return answer;
+}
+
+Result<AdminAnswer> sign_for_operator(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView view(request.body);
+    TRY_VOID(view.only({"signing_request"}));
+    TRY(const auto text, view.string("signing_request"));
+    if (text.empty()) {
+        return fail(ErrorKind::invalid,
+                    "/signing_request: must be a PKCS#10 request in PEM format");
+    }
+    TRY(const auto lock, lock_state(cluster.folder));
+    TRY_VOID(check_rotation(cluster, {}));  // the CA has its key and has not expired
+    TRY(const auto authority, signing_authority(cluster.folder));
+    TRY(const auto authorities, read_authorities(cluster.folder));
+    TRY(const auto expires, tls::not_after(authorities.signing));
+    tls::CertificateRequest wanted{
+        .name = "operator", .role = tls::Role::operator_, .signing_request = text};
+    wanted.valid_for = std::min(
+        wanted.valid_for, std::chrono::floor<std::chrono::seconds>(expires - SystemClock().wall()));
+    TRY(const auto issued, authority.issue(wanted));
+    AdminAnswer answer;
+    answer.body["certificate"] = issued.certificate;
+    answer.event = "issued an operator certificate";
+    return answer;
+}
+
+}  // namespace
+
+std::vector<AdminRoute> certificate_routes() {
+    auto authorities =
+        admin_route("GET", "/v1/certificates/ca", show_authorities, "getTrustedCas",
+                    "Returns the CA certificates that the cluster trusts", "TrustedCas");
+    authorities.needs_coordinator_state = true;
+    auto sign = admin_route("POST", "/v1/certificates/operator", sign_for_operator,
+                            "signOperatorCertificate",
+                            "Issues an operator certificate for a certificate signing request",
+                            "OperatorCertificate", "OperatorCertificateRequest");
+    sign.needs_coordinator_state = true;
+    return {admin_route("GET", "/v1/certificates", list_certificates, "listCertificates",
+                        "Lists the certificates, their expiry, and the ports that present them",
+                        "Certificates"),
+            std::move(authorities), std::move(sign)};
+}
+
+}  // namespace ballast

@@ -1,0 +1,179 @@
+// Runs admin/certificates/rotation.hpp for the stages of a certificate or CA rotation.
+#include <fmt/format.h>
+#include <json/json.h>
+
+#include <utility>
+
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/admin/certificates/rotation.hpp"
+#include "coordinator/admin/node_choice.hpp"
+#include "coordinator/platform/hosts/host_nodes.hpp"
+#include "coordinator/reconcile/actions/action.hpp"
+#include "coordinator/reconcile/rotation_stages.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+Rotation rotation_of(const Goal& goal) {
+    return {.step = parse_authority_step(goal.step),
+            .nodes = goal.nodes,
+            .allow_unavailable = goal.allow_unavailable};
+}
+
+// Each item is "NODE KEY PORT...", where KEY is "-" if it is not known.
+RotationBaseline journaled_baseline(const Operation& operation) {
+    RotationBaseline baseline;
+    for (const auto& item : operation.staged->find(kInspectCertificatesStage)->items) {
+        const auto fields = split(item, ' ');
+        if (fields.size() >= 2) {
+            baseline[std::string(fields[0])] = {
+                .key = fields[1] == "-" ? std::string() : std::string(fields[1]),
+                .ports = std::vector<std::string>(fields.begin() + 2, fields.end())};
+        }
+    }
+    return baseline;
+}
+
+Result<ActionReport> read_certificates(const ActionContext& context, const Operation& operation,
+                                       const Action& /*action*/) {
+    TRY(const auto baseline, read_baseline(context.cluster, rotation_of(operation.staged->goal)));
+    ActionReport report;
+    std::vector<std::string> down;
+    for (const auto& [name, node] : baseline) {
+        std::vector<std::string> fields{name, node.key.empty() ? "-" : node.key};
+        fields.insert(fields.end(), node.ports.begin(), node.ports.end());
+        report.items.push_back(join(fields, " "));
+        if (node.ports.empty()) {
+            down.push_back(name);
+        }
+    }
+    if (!down.empty()) {
+        report.notes.push_back(fmt::format(
+            "these nodes do not answer and get the change when {}: {}",
+            runs_in_pods(context.cluster.folder) ? "you delete their pods" : "they are back",
+            join(down, ", ")));
+    }
+    return report;
+}
+
+Result<ActionReport> report_issued(const Result<int>& issued) {
+    if (issued) {
+        return ActionReport{.items = {std::to_string(*issued)}};
+    }
+    return issued.error().code == kPlatformBusy
+               ? Result<ActionReport>(ActionReport{.pending = issued.error().message})
+               : std::unexpected(issued.error());
+}
+
+Result<ActionReport> leave_old_ca(const ActionContext& context, const Operation& /*operation*/,
+                                  const Action& /*action*/) {
+    return report_issued(leave_old_authority(context.cluster));
+}
+
+Result<ActionReport> rotate_certificate_files(const ActionContext& context,
+                                              const Operation& operation,
+                                              const Action& /*action*/) {
+    return report_issued(rotate_files(context.cluster, rotation_of(operation.staged->goal),
+                                      journaled_baseline(operation)));
+}
+
+Result<ActionReport> complete_certificate_files(const ActionContext& context,
+                                                const Operation& /*operation*/,
+                                                const Action& /*action*/) {
+    return report_issued(complete_files(context.cluster));
+}
+
+// A rolling restart refuses nodes whose agents do not answer.
+Result<ActionReport> find_pods_to_replace(const ActionContext& context, const Operation& operation,
+                                          const Action& /*action*/) {
+    ActionReport report;
+    if (runs_in_pods(context.cluster.folder)) {
+        for (const auto& [name, node] : journaled_baseline(operation)) {
+            if (!node.ports.empty()) {
+                report.items.push_back(name);
+            }
+        }
+    }
+    return report;
+}
+
+Result<ActionReport> await_ports(const ActionContext& context, const Operation& operation,
+                                 const Action& action) {
+    TRY(const auto progress, rotation_progress(context.cluster, rotation_of(operation.staged->goal),
+                                               journaled_baseline(operation)));
+    if (!progress.outdated.empty()) {
+        return ActionReport{.pending = "these nodes have not loaded the change yet: " +
+                                       join(progress.outdated, ", ")};
+    }
+    if (progress.silent.empty()) {
+        return ActionReport{};
+    }
+    const auto silent =
+        "a port of these nodes has stopped answering: " + join(progress.silent, ", ");
+    return action.name == kAwaitAllPorts ? ActionReport{.pending = silent}
+                                         : ActionReport{.notes = {silent}};
+}
+
+Result<PreparedGoal> checked_rotation(const ActionContext& context, Goal goal) {
+    const auto& folder = context.cluster.folder;
+    TRY([[maybe_unused]] const auto signer, signing_authority(folder));
+    if (is_host_installation(folder) && !context.instances.is_managed()) {
+        return fail(ErrorKind::refused,
+                    "cannot send new certificates to hosts that have not joined the cluster; run "
+                    "`ballast join` on each host first",
+                    "HOSTS_NOT_JOINED");
+    }
+    const auto checked = check_rotation(context.cluster, rotation_of(goal));
+    if (!checked && checked.error().kind != ErrorKind::refused) {
+        return std::unexpected(checked.error());
+    }
+    return PreparedGoal{.goal = std::move(goal),
+                        .refusal = checked ? std::nullopt : std::optional(checked.error())};
+}
+
+}  // namespace
+
+std::vector<ActionRow> rotation_actions() {
+    return {
+        {kReadCertificates, read_certificates},     {kLeaveOldCa, leave_old_ca},
+        {kRotateFiles, rotate_certificate_files},   {kCompleteFiles, complete_certificate_files},
+        {kFindPodsToReplace, find_pods_to_replace}, {kAwaitAllPorts, await_ports},
+        {kAwaitAnsweringPorts, await_ports}};
+}
+
+Result<PreparedGoal> prepare_certificate_rotation(const ActionContext& context,
+                                                  const Json::Value& request) {
+    const JsonView view(request);
+    TRY_VOID(view.only({"nodes", "allow_unavailable"}));
+    Goal goal;
+    TRY(goal.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    TRY(const auto names, view.strings("nodes"));
+    TRY(const auto nodes, choose_nodes(context.cluster.nodes, names));
+    for (const auto& node : nodes) {
+        goal.nodes.push_back(node.name);
+    }
+    return checked_rotation(context, std::move(goal));
+}
+
+Result<PreparedGoal> prepare_ca_rotation(const ActionContext& context, const Json::Value& request) {
+    const JsonView view(request);
+    TRY_VOID(view.only({"step", "allow_unavailable"}));
+    Goal goal;
+    goal.step = to_string(next_authority_step(context.cluster.folder));
+    TRY(goal.allow_unavailable, view.boolean_or("allow_unavailable", false));
+    TRY(const auto expected, view.string_or("step", goal.step));
+    if (!parse_authority_step(expected)) {
+        return fail(ErrorKind::invalid, "/step: must be trust, sign or forget");
+    }
+    if (expected != goal.step) {
+        return fail(ErrorKind::refused,
+                    fmt::format("the next step of the CA rotation is {}, not {}; `ballast "
+                                "operations list` shows the steps that were taken",
+                                goal.step, expected),
+                    "WRONG_STEP");
+    }
+    return checked_rotation(context, std::move(goal));
+}
+
+}  // namespace ballast::coordinator
