@@ -83,13 +83,15 @@ Result<Credentials> to_pem(X509* certificate, const EVP_PKEY* key) {
     const Buffer key_text(BIO_new(BIO_s_secmem()));
     if (!certificate_text || !key_text ||
         PEM_write_bio_X509(certificate_text.get(), certificate) != 1 ||
-        PEM_write_bio_PKCS8PrivateKey(key_text.get(), key, nullptr, nullptr, 0, nullptr, nullptr) !=
-            1) {
+        (key != nullptr && PEM_write_bio_PKCS8PrivateKey(key_text.get(), key, nullptr, nullptr, 0,
+                                                         nullptr, nullptr) != 1)) {
         return crypto_failed("cannot write a certificate as PEM");
     }
     Credentials credentials;
     TRY(credentials.certificate, text_of(certificate_text.get()));
-    TRY(credentials.key, text_of(key_text.get()));
+    if (key != nullptr) {
+        TRY(credentials.key, text_of(key_text.get()));
+    }
     return credentials;
 }
 
@@ -104,6 +106,24 @@ Result<void> check_name(std::string_view name) {
 
 int refuse_pass_phrase(char*, int, int, void*) {
     return -1;
+}
+
+// The signature proves that the sender has the private key.
+Result<Key> key_of_request(std::string_view text) {
+    constexpr int kLeastSecurityBits = 112;  // RSA 2048
+    const Buffer buffer(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
+    const std::unique_ptr<X509_REQ, Release<&X509_REQ_free>> request(
+        PEM_read_bio_X509_REQ(buffer.get(), nullptr, refuse_pass_phrase, nullptr));
+    Key key(request ? X509_REQ_get_pubkey(request.get()) : nullptr);
+    const bool is_valid = key && EVP_PKEY_get_security_bits(key.get()) >= kLeastSecurityBits &&
+                          X509_REQ_verify(request.get(), key.get()) == 1;
+    ERR_clear_error();
+    if (!is_valid) {
+        return fail(ErrorKind::invalid,
+                    "the signing request must be PKCS#10 in PEM, signed by its own key, and that "
+                    "key must be at least as strong as RSA 2048");
+    }
+    return key;
 }
 
 }  // namespace
@@ -224,7 +244,12 @@ Result<Credentials> Authority::issue(const CertificateRequest& request) const {
     TRY_VOID(check_name(request.name));
     TRY(const auto names, alternative_names(request.addresses));
     X509* ca = impl_->certificate.get();
-    const Key key = request.key.empty() ? Key(EVP_EC_gen("P-256")) : parse_key(request.key);
+    Key key;
+    if (request.signing_request.empty()) {
+        key = request.key.empty() ? Key(EVP_EC_gen("P-256")) : parse_key(request.key);
+    } else {
+        TRY(key, key_of_request(request.signing_request));
+    }
     const Certificate certificate =
         key ? new_certificate(key.get(), request.name, role_name(request.role),
                               request.valid_for.count())
@@ -242,7 +267,7 @@ Result<Credentials> Authority::issue(const CertificateRequest& request) const {
         X509_sign(leaf, impl_->key.get(), EVP_sha256()) == 0) {
         return crypto_failed("cannot issue a certificate for " + request.name);
     }
-    return to_pem(leaf, key.get());
+    return to_pem(leaf, request.signing_request.empty() ? key.get() : nullptr);
 }
 
 Result<Credentials> Authority::credentials() const {

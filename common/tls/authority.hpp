@@ -35,6 +35,8 @@ struct CertificateRequest {
     std::string_view key;
     // From now; the certificate is valid since one hour ago, for clocks that differ.
     std::chrono::seconds valid_for = std::chrono::days(730);
+    // PKCS#10 in PEM, in place of `key`. Only its public key is used, and no key is returned.
+    std::string_view signing_request = {};
 };
 
 struct Validity {

@@ -11,8 +11,10 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/tls/authority.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/platform/hosts/bundle_keys.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -59,6 +61,41 @@ bool has_other_ca(const MachineFiles& bundle, const std::filesystem::path& home)
     return !offered.empty() && !installed.empty() && !share_certificate(offered, installed);
 }
 
+Result<void> check_keeps_members(const MachineFiles& bundle, const ClusterFolder& folder) {
+    if (!is_present(folder.root / kMembersChanged)) {
+        return {};
+    }
+    TRY(const auto offered, cluster_in(bundle));
+    TRY(const auto members, read_members(folder));
+    return has_same_placement(offered, members)
+               ? Result<void>()
+               : fail(
+                     ErrorKind::refused,
+                     "nothing was changed: the coordinator has added or removed nodes, and this "
+                     "bundle would undo that. Add and remove nodes with `ballast scale`; for other "
+                     "changes, create new bundles with `ballast nodes prepare`");
+}
+
+// The coordinator renews certificates and rotates the CA, so those of a bundle can be outdated.
+void keep_renewed_certificates(MachineFiles& bundle, const std::filesystem::path& home) {
+    std::vector<std::string> outdated;
+    for (const auto& [name, content] : bundle) {
+        if (name.ends_with("ca.crt") && is_present(home / name)) {
+            outdated.push_back(name);
+        } else if (name.ends_with("/node.crt")) {
+            const auto installed = tls::validity(read_file(home / name).value_or(""));
+            const auto offered = tls::validity(content);
+            if (installed && offered && installed->from >= offered->from) {
+                outdated.push_back(name);
+                outdated.push_back(std::filesystem::path(name).replace_extension(".key").string());
+            }
+        }
+    }
+    for (const auto& name : outdated) {
+        bundle.erase(name);
+    }
+}
+
 Result<HostUser> user_named(const std::string& name) {
     if (const auto* entry = ::getpwnam(name.c_str())) {
         return HostUser{.name = name, .id = entry->pw_uid};
@@ -88,8 +125,21 @@ Result<MachineFiles> files_to_install(MachineFiles bundle, const std::filesystem
     bundle.try_emplace(kBundleFile, to_json(BundleSet{}));
     TRY(const auto offered, parse_bundle_set(bundle.at(kBundleFile)));
     TRY(const auto installed, read_bundle_set(home));
+    const ClusterFolder folder{home};
+    const bool coordinator_has_ca =
+        is_present(folder.ca_key()) || is_present(home / kHostServiceFolder);
     if (!has_other_ca(bundle, home)) {
         TRY_VOID(check_not_older(offered, installed));
+        TRY_VOID(check_keeps_members(bundle, folder));
+        if (coordinator_has_ca) {
+            keep_renewed_certificates(bundle, home);
+        }
+    } else if (coordinator_has_ca) {
+        return fail(
+            ErrorKind::refused,
+            "nothing was changed: the bundle has another CA than this host, whose "
+            "certificates come from the coordinator. The bundle belongs to another cluster, "
+            "or its cluster directory predates a CA rotation; see docs/install-hosts.md");
     } else if (!replace_ca) {
         return fail(
             ErrorKind::refused,
@@ -99,7 +149,6 @@ Result<MachineFiles> files_to_install(MachineFiles bundle, const std::filesystem
                         "replaced the CA on purpose, add --replace-ca",
                         home.string(), record.cluster));
     }
-    const ClusterFolder folder{home};
     auto& text = bundle.at("cluster.yaml");
     bundle[kInstalledDocument] = text;
     // A coordinator that moves back to a host finds an outdated configuration there.

@@ -58,6 +58,14 @@ Result<document::Document> ask_in_force(const ClusterFolder& folder) {
     return document_in_force({.dir = folder.root});
 }
 
+// If the coordinator does not answer, the hosts still refuse bundles with other members.
+std::optional<ClusterNodes> ask_changed_members(const ClusterFolder& folder) {
+    const auto hosts = ask({.dir = folder.root}, {.target = "/v1/hosts"});
+    const auto members =
+        parse_cluster_nodes(hosts ? JsonView(*hosts).string("changed_members").value_or("") : "");
+    return members ? std::optional(*members) : std::nullopt;
+}
+
 void report_bundles(const PreparedMachines& made, Terminal& terminal) {
     terminal.result() = bundles_result(made);
     if (!made.warning.empty()) {
@@ -96,7 +104,8 @@ int run_nodes_prepare(const Reader& read, const ClusterChoice& choice, Terminal&
                                         .check_empty = release_brokers,
                                         .in_force = ask_in_force,
                                         .confirm = confirm,
-                                        .generation = read.integer("generation").value_or(0)});
+                                        .generation = read.integer("generation").value_or(0),
+                                        .changed_members = ask_changed_members});
     if (!made) {
         return report_error(terminal, made.error());
     }
@@ -130,7 +139,8 @@ int run_coordinator_move(const Reader& read, const ClusterChoice& choice, Termin
                                         .dir = folder->root,
                                         .coordinator = read.argument(),
                                         .without_journal = read.flag("without-journal"),
-                                        .in_force = ask_in_force});
+                                        .in_force = ask_in_force,
+                                        .changed_members = ask_changed_members});
     if (!made) {
         return report_error(terminal, made.error());
     }

@@ -8,10 +8,10 @@
 #include "common/base/text.hpp"
 #include "common/cluster/partition_name.hpp"
 #include "common/kafka/canary_topic_name.hpp"
-#include "coordinator/cli/scaling/departure.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/local/log_directory.hpp"
+#include "coordinator/state/removed_nodes.hpp"
 
 namespace ballast::cli {
 namespace {

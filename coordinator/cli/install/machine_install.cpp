@@ -239,18 +239,7 @@ Result<Installation> put_in_place(const InstallInputs& inputs) {
     TRY(auto files, read_machine_archive(inputs.archive));
     Installation made;
     TRY(made.record, record_in(files));
-    if (!inputs.user.empty() && !has_systemd()) {
-        return fail(ErrorKind::refused,
-                    "this host does not run systemd, which is needed to start the nodes as " +
-                        inputs.user + ": run this command as that user, with --dir");
-    }
-    if (inputs.dir.empty() && ::geteuid() != 0) {
-        return fail(
-            ErrorKind::refused,
-            "only root can write to /var/lib/ballast: use sudo, or specify a directory with --dir");
-    }
-    made.home = inputs.dir.empty() ? std::filesystem::path(kHome) / made.record.cluster
-                                   : canonical_folder(inputs.dir);
+    TRY(made.home, choose_home(made.record.cluster, inputs.dir, inputs.user));
     TRY(made.document, document_in(files));
     const auto& document = made.document;
     TRY(made.cluster, cluster_in(files));
@@ -281,22 +270,13 @@ Result<Installation> put_in_place(const InstallInputs& inputs) {
     add_accepted_log_dirs(made);
     // Before the list of nodes is replaced: a broker that is not in it cannot start again.
     TRY_VOID(check_former_brokers(made.home, made.cluster, document));
-    TRY_VOID(open_way_to(made.home.parent_path()));
-    TRY_VOID(make_folders(made.home, kPrivateFolder));
-    // Its owner is the user of every later installation, even if this one fails.
-    if (has_systemd() && ::chown(made.home.c_str(), made.user.id, kSameGroup) != 0) {
-        return std::unexpected(
-            system_error("cannot change the owner of " + made.home.string(), errno));
-    }
+    TRY_VOID(make_home(made.home, made.user));
     OwnedFiles calls(made.user.id);
     TRY_VOID(unpack(files, made.record, made.home, calls));
     programs.archives = made.home / "archives";
     SystemProcesses processes;
     make_machine_archives(made.record, programs, processes);
-    auto secrets = std::filesystem::path("/run/ballast") / made.record.cluster;
-    if (!has_systemd()) {
-        TRY(secrets, secrets_folder(made.record.cluster, 0));
-    }
+    TRY(const auto secrets, secrets_on_host(made.record.cluster, has_systemd()));
     made.programs = programs.programs;
     made.services = services_of(made.record, made.home, secrets, programs);
     return made;
@@ -305,19 +285,7 @@ Result<Installation> put_in_place(const InstallInputs& inputs) {
 Result<std::vector<std::string>> give_to_systemd(const Installation& made) {
     TRY(const auto units, units_of(made.record, made.services, made.programs, made.user.name,
                                    made.document.kafka.storage_dirs));
-    std::vector<std::string> names;
-    for (const auto& unit : units) {
-        TRY_VOID(write_file_durably(std::filesystem::path(kUnits) / unit.name, unit.text));
-        names.push_back(unit.name);
-    }
-    if (names.empty()) {
-        return names;
-    }
-    TRY_VOID(run_tool({"/usr/bin/systemctl", "daemon-reload"}));
-    std::vector<std::string> enable{"/usr/bin/systemctl", "enable", "--now"};
-    enable.insert(enable.end(), names.begin(), names.end());
-    TRY_VOID(run_tool(enable));
-    return names;
+    return start_units(units);
 }
 
 Result<InstalledMachine> update_nodes(const Installation& made, Processes& processes) {
@@ -335,6 +303,53 @@ Result<InstalledMachine> update_nodes(const Installation& made, Processes& proce
 }
 
 }  // namespace
+
+Result<std::filesystem::path> choose_home(const std::string& cluster,
+                                          const std::filesystem::path& dir,
+                                          const std::string& user) {
+    if (!user.empty() && !has_systemd()) {
+        return fail(ErrorKind::refused,
+                    "this host does not run systemd, which is needed to start the nodes as " +
+                        user + ": run this command as that user, with --dir");
+    }
+    if (dir.empty() && ::geteuid() != 0) {
+        return fail(
+            ErrorKind::refused,
+            "only root can write to /var/lib/ballast: use sudo, or specify a directory with --dir");
+    }
+    return dir.empty() ? std::filesystem::path(kHome) / cluster : canonical_folder(dir);
+}
+
+Result<void> make_home(const std::filesystem::path& home, const HostUser& user) {
+    TRY_VOID(open_way_to(home.parent_path()));
+    TRY_VOID(make_folders(home, kPrivateFolder));
+    // Its owner is the user of every later installation, even if this one fails.
+    if (has_systemd() && ::chown(home.c_str(), user.id, kSameGroup) != 0) {
+        return std::unexpected(system_error("cannot change the owner of " + home.string(), errno));
+    }
+    return {};
+}
+
+Result<std::filesystem::path> secrets_on_host(const std::string& cluster, bool with_systemd) {
+    return with_systemd ? std::filesystem::path("/run/ballast") / cluster
+                        : secrets_folder(cluster, 0);
+}
+
+Result<std::vector<std::string>> start_units(const std::vector<MachineUnit>& units) {
+    std::vector<std::string> names;
+    for (const auto& unit : units) {
+        TRY_VOID(write_file_durably(std::filesystem::path(kUnits) / unit.name, unit.text));
+        names.push_back(unit.name);
+    }
+    if (names.empty()) {
+        return names;
+    }
+    TRY_VOID(run_tool({"/usr/bin/systemctl", "daemon-reload"}));
+    std::vector<std::string> enable{"/usr/bin/systemctl", "enable", "--now"};
+    enable.insert(enable.end(), names.begin(), names.end());
+    TRY_VOID(run_tool(enable));
+    return names;
+}
 
 Result<InstalledMachine> install_machine(const InstallInputs& inputs) {
     TRY(const auto made, put_in_place(inputs));

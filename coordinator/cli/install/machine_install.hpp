@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/base/files.hpp"
+#include "coordinator/cli/install/install_checks.hpp"
 #include "coordinator/platform/hosts/machine_services.hpp"
 #include "coordinator/platform/local/processes.hpp"
 
@@ -33,6 +34,18 @@ Result<std::vector<MachineUnit>> units_of(const MachineRecord& record,
                                           const std::filesystem::path& programs,
                                           const std::string& user,
                                           const std::vector<std::string>& log_dirs);
+
+// Writes, enables and starts the units, and returns their names. Errors: io.
+Result<std::vector<std::string>> start_units(const std::vector<MachineUnit>& units);
+
+// The cluster directory on this host, from --dir and --user. Errors: refused.
+Result<std::filesystem::path> choose_home(const std::string& cluster,
+                                          const std::filesystem::path& dir,
+                                          const std::string& user);
+// Creates that directory for the nodes' user. Errors: io.
+Result<void> make_home(const std::filesystem::path& home, const HostUser& user);
+// The directory in memory that holds the secrets of running nodes. Errors: io.
+Result<std::filesystem::path> secrets_on_host(const std::string& cluster, bool with_systemd);
 
 // Starts what does not run, where nothing else does that at each boot. The names of those that were
 // started. Errors: refused (a node cannot join), io.

@@ -8,13 +8,13 @@
 #include "common/base/files.hpp"
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
-#include "common/kafka/uuid.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/install/journal_copy.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/plan/document_steps.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/platform/hosts/bundle_keys.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -219,35 +219,18 @@ Result<ClusterNodes> placed_nodes(const ClusterFolder& folder) {
     return parse_cluster_nodes(text);
 }
 
-// Its id, and which brokers vote, stay as the cluster was born.
-Result<void> add_quorum(const ClusterNodes& before, const std::string& running_id,
-                        MachineLayout& layout) {
-    const auto& document = layout.document;
-    if (has_zookeeper(document) && !is_migrating(document)) {
+Result<void> check_same_members(const document::Document& document, const Machines& machines,
+                                const ClusterNodes& members) {
+    const auto layout = lay_out(document, machines, members);
+    if (layout && has_same_placement(layout->cluster, members)) {
         return {};
     }
-    auto& cluster = layout.cluster;
-    if (before.nodes.empty()) {
-        cluster.cluster_id = kafka::Uuid::random().text();
-        cluster.voting_brokers =
-            document.controllers.replicas > 0 ? 0 : first_controllers(document.kafka.replicas);
-        return {};
-    }
-
-    cluster.cluster_id = before.cluster_id.empty() ? running_id : before.cluster_id;
-    if (cluster.cluster_id.empty()) {
-        return fail(ErrorKind::refused,
-                    "this cluster directory predates the cluster's KRaft migration: import the "
-                    "newest operator bundle with `ballast context add`, then try again");
-    }
-    cluster.voting_brokers = before.voting_brokers;
-    if (cluster.voting_brokers > document.kafka.replicas) {
-        return fail(ErrorKind::refused,
-                    fmt::format("kafka.replicas: {} brokers are also KRaft controllers (combined "
-                                "mode) and cannot be removed",
-                                cluster.voting_brokers));
-    }
-    return {};
+    return fail(ErrorKind::refused,
+                fmt::format("no bundles were written: the coordinator has added or removed nodes, "
+                            "and these files would undo that. Set kafka.replicas to {} and list "
+                            "the hosts and nodes that `ballast hosts` shows; to add or remove "
+                            "nodes, use `ballast scale`",
+                            members.of_role(Role::kafka).size()));
 }
 
 // Machines that the cluster had until now get an archive, too: it ends there what runs.
@@ -274,7 +257,13 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     PreparedMachines made{
         .folder = folder, .layout = {}, .archives = {}, .warning = source.warning};
     auto& layout = made.layout;
-    TRY(const auto before, placed_nodes(folder));
+    TRY(auto before, placed_nodes(folder));
+    if (const auto changed = inputs.changed_members && !before.nodes.empty()
+                                 ? inputs.changed_members(folder)
+                                 : std::nullopt) {
+        before = *changed;
+        TRY_VOID(check_same_members(source.bundled, hosts.machines, before));
+    }
     TRY(layout, lay_out(source.bundled, hosts.machines, before));
     TRY_VOID(add_quorum(before, inputs.cluster_id, layout));
     TRY(const auto set,

@@ -32,6 +32,8 @@ struct PrepareInputs {
     // Confirms what the bundles change in that configuration. Errors: refused.
     std::function<Result<void>(const ballast::coordinator::DocumentChange&)> confirm = {};
     std::int64_t generation = 0;  // 0: the next one
+    // Asks for the members if the coordinator has changed them. Bundles must keep those.
+    std::function<std::optional<ClusterNodes>(const ClusterFolder&)> changed_members = {};
 };
 
 struct PreparedMachines {

@@ -19,14 +19,6 @@ constexpr const char* kExample = "for example, hosts: {a: {address: kafka-a.exam
 constexpr std::size_t kLongestName = 63;
 constexpr std::string_view kOperator = "operator";  // whose archive has this name
 
-// Part of file names and units.
-bool is_name(std::string_view text) {
-    return text != kOperator && !text.empty() && text.size() <= kLongestName &&
-           text.front() != '-' && std::ranges::all_of(text, [](char c) {
-               return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
-           });
-}
-
 class HostsReader {
   public:
     explicit HostsReader(const std::string& file) : out_(file) {}
@@ -85,7 +77,7 @@ class HostsReader {
         }
         for (const auto& entry : hosts.entries) {
             const auto key = "hosts." + entry.key;
-            if (!is_name(entry.key)) {
+            if (!is_host_name(entry.key)) {
                 out_.add(
                     entry.position, key, "is not a valid host name",
                     "use at most 63 characters from a-z, 0-9 and -; the name operator is reserved");
@@ -258,6 +250,13 @@ Result<std::string> with_coordinator(std::string_view text, const std::string& m
                                 value));
     }
     return edited;
+}
+
+bool is_host_name(std::string_view text) {
+    return text != kOperator && !text.empty() && text.size() <= kLongestName &&
+           text.front() != '-' && std::ranges::all_of(text, [](char c) {
+               return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
+           });
 }
 
 }  // namespace ballast

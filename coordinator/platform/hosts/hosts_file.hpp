@@ -35,4 +35,7 @@ std::expected<Machines, std::vector<document::Problem>> read_hosts_file(std::str
 // is. Fails if the edit would be invalid or would change another value, as through an alias.
 Result<std::string> with_coordinator(std::string_view text, const std::string& machine);
 
+// Part of file names and units.
+bool is_host_name(std::string_view text);
+
 }  // namespace ballast

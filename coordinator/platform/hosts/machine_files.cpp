@@ -42,18 +42,6 @@ Result<void> add_all(MachineFiles& files, const std::string& prefix,
     return {};
 }
 
-std::string to_json_text(const MachineRecord& record) {
-    Json::Value root;
-    root["cluster"] = record.cluster;
-    root["machine"] = record.machine;
-    root["nodes"] = Json::Value(Json::arrayValue);
-    for (const auto& node : record.nodes) {
-        root["nodes"].append(node);
-    }
-    root["coordinator"] = record.coordinator;
-    return to_json(root, true) + "\n";
-}
-
 Result<MachineFiles> common_files(const ClusterFolder& folder, const MachineLayout& layout) {
     TRY(const auto set, read_bundle_set(folder.root));
     return MachineFiles{{"cluster.yaml", document::to_yaml(layout.document)},
@@ -191,6 +179,18 @@ Result<MachineRecord> record_in(const MachineFiles& files) {
     TRY(record.nodes, view.strings("nodes"));
     TRY(record.coordinator, view.boolean_or("coordinator", false));
     return record;
+}
+
+std::string to_json_text(const MachineRecord& record) {
+    Json::Value root;
+    root["cluster"] = record.cluster;
+    root["machine"] = record.machine;
+    root["nodes"] = Json::Value(Json::arrayValue);
+    for (const auto& node : record.nodes) {
+        root["nodes"].append(node);
+    }
+    root["coordinator"] = record.coordinator;
+    return to_json(root, true) + "\n";
 }
 
 }  // namespace ballast

@@ -23,6 +23,7 @@ struct MachineRecord {
     std::vector<std::string> nodes;
     bool coordinator = false;
 };
+std::string to_json_text(const MachineRecord& record);
 
 // Errors: io (a key is missing in the cluster's folder).
 Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const MachineLayout& layout,

@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/migration.hpp"
+#include "common/kafka/uuid.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 
 namespace ballast {
@@ -151,6 +152,36 @@ Result<MachineLayout> lay_out(const document::Document& document, const Machines
         std::ranges::find(machines.all, machines.coordinator, &Machine::name)->address;
     TRY_VOID(take_racks(machines, layout.cluster, layout.document));
     return layout;
+}
+
+Result<void> add_quorum(const ClusterNodes& before, const std::string& running_id,
+                        MachineLayout& layout) {
+    const auto& document = layout.document;
+    if (has_zookeeper(document) && !is_migrating(document)) {
+        return {};
+    }
+    auto& cluster = layout.cluster;
+    if (before.nodes.empty()) {
+        cluster.cluster_id = kafka::Uuid::random().text();
+        cluster.voting_brokers =
+            document.controllers.replicas > 0 ? 0 : first_controllers(document.kafka.replicas);
+        return {};
+    }
+
+    cluster.cluster_id = before.cluster_id.empty() ? running_id : before.cluster_id;
+    if (cluster.cluster_id.empty()) {
+        return fail(ErrorKind::refused,
+                    "this cluster directory predates the cluster's KRaft migration: import the "
+                    "newest operator bundle with `ballast context add`, then try again");
+    }
+    cluster.voting_brokers = before.voting_brokers;
+    if (cluster.voting_brokers > document.kafka.replicas) {
+        return fail(ErrorKind::refused,
+                    fmt::format("kafka.replicas: {} brokers are also KRaft controllers (combined "
+                                "mode) and cannot be removed",
+                                cluster.voting_brokers));
+    }
+    return {};
 }
 
 }  // namespace ballast

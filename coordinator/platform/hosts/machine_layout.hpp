@@ -25,4 +25,8 @@ struct MachineLayout {
 Result<MachineLayout> lay_out(const document::Document& document, const Machines& machines,
                               const ClusterNodes& before = {});
 
+// Its id, and which brokers vote, stay as the cluster was born. Errors: refused.
+Result<void> add_quorum(const ClusterNodes& before, const std::string& running_id,
+                        MachineLayout& layout);
+
 }  // namespace ballast

@@ -63,6 +63,28 @@ SystemCallArchitectures=native
 WantedBy=multi-user.target
 )";
 
+constexpr const char* kHostUnit = R"([Unit]
+Description=Ballast: host service of cluster {}
+Wants=network-online.target
+After=network-online.target
+RequiresMountsFor={}
+StartLimitIntervalSec=0
+
+[Service]
+Type=exec
+# It starts as root to manage the units of the nodes, and does all other work as their user. No node
+# depends on this unit.
+ExecStart={} hosts serve --dir {}
+WorkingDirectory=/
+Restart=on-failure
+RestartSec=5s
+Environment=LC_ALL=C.UTF-8
+LimitCORE=0
+
+[Install]
+WantedBy=multi-user.target
+)";
+
 // systemd ignores a line that is no UTF-8.
 bool fits_in_line(std::string_view text) {
     return is_valid_utf8(text) && std::ranges::none_of(text, [](char c) {
@@ -130,6 +152,7 @@ Result<std::string> render_unit(const UnitInput& input) {
                                    input.user,          input.node_dir.string(),
                                    input.init.string(), input.agent.string()};
     texts.insert(texts.end(), input.log_dirs.begin(), input.log_dirs.end());
+    texts.insert(texts.end(), input.before.begin(), input.before.end());
     for (const auto& text : texts) {
         if (text.empty() || !fits_in_line(text)) {
             return fail(ErrorKind::invalid,
@@ -149,6 +172,19 @@ Result<std::string> render_unit(const UnitInput& input) {
         fmt::arg("init", quote_for_systemd(input.init.string(), SystemdWord::program)),
         fmt::arg("node_dir", quote_for_systemd(input.node_dir.string())),
         fmt::arg("agent", quote_for_systemd(input.agent.string())));
+}
+
+Result<std::string> render_host_unit(const std::string& cluster,
+                                     const std::filesystem::path& program,
+                                     const std::filesystem::path& home) {
+    if (!fits_in_line(cluster + program.string() + home.string())) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("'{}' cannot be used in a systemd unit", home.string()));
+    }
+    return fmt::format(kHostUnit, plain(cluster),
+                       quote_for_systemd(home.string(), SystemdWord::program),
+                       quote_for_systemd(program.string(), SystemdWord::program),
+                       quote_for_systemd(home.string()));
 }
 
 }  // namespace ballast

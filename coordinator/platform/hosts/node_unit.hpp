@@ -27,6 +27,11 @@ struct UnitInput {
 // The unit's text. Errors: invalid where a path or name cannot stand in a unit (a line feed).
 Result<std::string> render_unit(const UnitInput& input);
 
+// The unit of the host service. `program` is `ballast`. Errors: as render_unit().
+Result<std::string> render_host_unit(const std::string& cluster,
+                                     const std::filesystem::path& program,
+                                     const std::filesystem::path& home);
+
 // A word of ExecStart=, quoted so that systemd reads it back unchanged (systemd.service(5),
 // "Command lines": quotes, backslashes, % specifiers and $ variables, which it knows only in the
 // arguments).

@@ -1,0 +1,22 @@
+// The handlers of the requests that hosts send, and what they share with the operator's routes.
+#pragma once
+
+#include <string>
+
+#include "coordinator/admin/admin_route.hpp"
+
+namespace ballast {
+
+Result<AdminAnswer> create_join_token(const AdminCluster& cluster, const AdminRequest& request);
+Result<AdminAnswer> get_join_authority(const AdminCluster& cluster, const AdminRequest& request);
+Result<AdminAnswer> join_host(const AdminCluster& cluster, const AdminRequest& request);
+Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequest& request);
+Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminRequest& request);
+
+// Errors: refused.
+Result<void> check_runs_on_hosts(const ClusterFolder& folder);
+
+// Identifies a CA certificate in PEM.
+std::string authority_digest(const std::string& certificate);
+
+}  // namespace ballast

@@ -1,0 +1,250 @@
+#include "coordinator/platform/hosts/joined_hosts.hpp"
+
+#include <fcntl.h>
+#include <json/value.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <cerrno>
+
+#include "common/base/bytes.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "coordinator/platform/hosts/hosts_file.hpp"
+
+namespace ballast {
+namespace {
+
+constexpr std::chrono::seconds kSilentAfter{60};
+constexpr std::size_t kMostReportEntries = 64;
+constexpr std::size_t kLongestProblem = 4096;
+constexpr std::int64_t kHighestJava = 1000;
+
+std::filesystem::path record_file(const ClusterFolder& folder, const std::string& name) {
+    return folder.root / "hosts" / (name + ".json");
+}
+
+// The time at which this file was last modified is the time of the last contact.
+std::filesystem::path report_file(const ClusterFolder& folder, const std::string& name) {
+    return folder.coordinator().run() / "hosts" / (name + ".json");
+}
+
+Result<JoinedHost> parse_joined_host(const std::string& name, const std::string& text) {
+    TRY(const auto root, parse_json(text));
+    const JsonView view(root);
+    JoinedHost host{.name = name, .address = {}};
+    TRY(host.address, view.string("address"));
+    TRY(host.rack, view.string("rack"));
+    TRY(host.subject, view.string("subject"));
+    TRY(host.issuer, view.string("issuer"));
+    TRY(host.requests, requests_in(view, "requests"));
+    return host;
+}
+
+}  // namespace
+
+Json::Value to_json_value(const RequestsByNode& requests) {
+    Json::Value out(Json::arrayValue);
+    for (const auto& [node, one] : requests) {
+        auto& entry = out.append(Json::objectValue);
+        entry["node"] = node;
+        entry["state"] = one.state;
+        entry["state_id"] = one.state_id;
+        entry["purge"] = one.purge;
+        entry["loss_id"] = one.loss_id;
+        entry["renewal_id"] = one.renewal_id;
+    }
+    return out;
+}
+
+Result<RequestsByNode> requests_in(const JsonView& object, const char* key) {
+    TRY(const auto entries, object.objects(key));
+    RequestsByNode requests;
+    for (const auto& entry : entries) {
+        TRY(const auto node, entry.string("node"));
+        if (!is_host_name(node)) {  // it becomes part of paths and unit names
+            return fail(ErrorKind::invalid, "a request has an invalid node name");
+        }
+        auto& one = requests[node];
+        TRY(one.state, entry.string_or("state", ""));
+        TRY(one.state_id, entry.string_or("state_id", ""));
+        TRY(one.purge, entry.boolean_or("purge", false));
+        TRY(one.loss_id, entry.string_or("loss_id", ""));
+        TRY(one.renewal_id, entry.string_or("renewal_id", ""));
+    }
+    return requests;
+}
+
+Json::Value to_json_value(const HostReport& report) {
+    Json::Value out;
+    out["kafka_versions"] = text_array(report.kafka_versions);
+    out["java_version"] = report.java_version;
+    out["done"] = to_json_value(report.done);
+    out["running"] = text_array(report.running);
+    out["problem"] = report.problem;
+    return out;
+}
+
+// Unknown members are ignored, because a host can be upgraded before the coordinator.
+Result<HostReport> parse_host_report(const JsonView& view) {
+    HostReport report;
+    TRY(report.kafka_versions, view.strings("kafka_versions"));
+    TRY(const auto java, view.integer_or("java_version", 0));
+    TRY(report.done, requests_in(view, "done"));
+    TRY(report.running, view.strings("running"));
+    TRY(report.problem, view.string_or("problem", ""));
+    if (java < 0 || java > kHighestJava || report.problem.size() > kLongestProblem ||
+        std::max({report.kafka_versions.size(), report.done.size(), report.running.size()}) >
+            kMostReportEntries) {
+        return fail(ErrorKind::invalid, "the host's report has a value that is out of range");
+    }
+    report.java_version = static_cast<int>(java);
+    return report;
+}
+
+bool JoinedHost::has_done(const std::string& node) const {
+    const auto wanted = requests.find(node);
+    const auto done = report.done.find(node);
+    return wanted == requests.end() || wanted->second.state_id.empty() ||
+           (done != report.done.end() && done->second.state_id == wanted->second.state_id);
+}
+
+bool JoinedHost::is_responding(WallTime now) const {
+    return last_contact && now - *last_contact < kSilentAfter;
+}
+
+Result<FileLock> lock_hosts(const ClusterFolder& folder) {
+    TRY_VOID(make_folders(folder.coordinator().run(), kPrivateFolder));
+    return FileLock::wait(folder.coordinator().run() / "hosts.lock");
+}
+
+Result<JoinedHost> read_host(const ClusterFolder& folder, const std::string& name) {
+    const auto file = record_file(folder, name);
+    if (!is_host_name(name) || !is_present(file)) {
+        return fail(ErrorKind::not_found,
+                    "no host named " + name + " has joined; `ballast hosts` lists the hosts");
+    }
+    TRY(const auto text, read_file(file));
+    const auto host = parse_joined_host(name, text);
+    return host ? host : std::unexpected(in_context(host.error(), file.string()));
+}
+
+void add_report(const ClusterFolder& folder, JoinedHost& host) {
+    const auto file = report_file(folder, host.name);
+    const auto root = parse_json(read_file(file).value_or(""));
+    struct stat status{};
+    if (!root || ::stat(file.c_str(), &status) != 0) {
+        return;
+    }
+    if (auto report = parse_host_report(JsonView(*root))) {
+        host.report = *std::move(report);
+        host.last_contact = std::chrono::system_clock::from_time_t(status.st_mtime);
+    }
+}
+
+Result<std::vector<JoinedHost>> read_joined_hosts(const ClusterFolder& folder) {
+    std::vector<JoinedHost> hosts;
+    std::error_code error;
+    for (const auto& entry : std::filesystem::directory_iterator(folder.root / "hosts", error)) {
+        if (entry.path().extension() != ".json") {
+            continue;
+        }
+        auto host = read_host(folder, entry.path().stem().string());
+        if (host) {
+            add_report(folder, *host);
+            hosts.push_back(*std::move(host));
+        } else if (host.error().kind != ErrorKind::not_found) {
+            return std::unexpected(host.error());
+        }
+    }
+    if (error && error != std::errc::no_such_file_or_directory) {
+        return std::unexpected(system_error("cannot list the joined hosts", error.value()));
+    }
+    std::ranges::sort(hosts, {}, &JoinedHost::name);
+    return hosts;
+}
+
+Result<void> save_host(const ClusterFolder& folder, const JoinedHost& host) {
+    Json::Value root;
+    root["address"] = host.address;
+    root["rack"] = host.rack;
+    root["subject"] = host.subject;
+    root["issuer"] = host.issuer;
+    root["requests"] = to_json_value(host.requests);
+    const auto file = record_file(folder, host.name);
+    TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
+    TRY_VOID(update_file_durably(file, to_json(root, true) + "\n", kPrivateFile));
+    return {};
+}
+
+Result<void> forget_host(const ClusterFolder& folder, const std::string& name) {
+    // Unlike a plain removal, the rename is durable.
+    const auto file = record_file(folder, name);
+    const auto aside = file.parent_path() / ".removed.tmp";
+    TRY_VOID(rename_durably(file, aside));
+    std::error_code ignored;
+    std::filesystem::remove(aside, ignored);
+    std::filesystem::remove(report_file(folder, name), ignored);
+    return {};
+}
+
+Result<void> save_report(const ClusterFolder& folder, const std::string& name,
+                         const HostReport& report) {
+    const auto file = report_file(folder, name);
+    TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
+    TRY_VOID(update_file_durably(file, to_json(to_json_value(report)), kPrivateFile));
+    if (::utimensat(AT_FDCWD, file.c_str(), nullptr, 0) != 0) {
+        return std::unexpected(system_error("cannot update " + file.string(), errno));
+    }
+    return {};
+}
+
+Result<ClusterNodes> read_members(const ClusterFolder& folder) {
+    TRY(const auto text, read_file(folder.root / "nodes.json"));
+    return parse_cluster_nodes(text);
+}
+
+std::vector<std::string> members_at(const ClusterNodes& members, const std::string& address) {
+    std::vector<std::string> names;
+    for (const auto& node : members.nodes) {
+        if (node.address == address) {
+            names.push_back(node.name);
+        }
+    }
+    return names;
+}
+
+bool has_same_placement(const ClusterNodes& one, const ClusterNodes& other) {
+    return one.nodes.size() == other.nodes.size() &&
+           std::ranges::all_of(one.nodes, [&](const ClusterNode& node) {
+               const auto* const same = other.named(node.name);
+               return same != nullptr && same->address == node.address;
+           });
+}
+
+Result<std::string> find_replication_password(const ClusterFolder& folder) {
+    if (auto imported = read_file(folder.pki() / kReplicationPassword)) {
+        return imported;
+    }
+    std::error_code error;
+    for (const auto& keys : std::filesystem::directory_iterator(folder.root / "keys", error)) {
+        if (auto installed = read_file(keys.path() / kReplicationPassword)) {
+            return installed;
+        }
+    }
+    return fail(ErrorKind::refused,
+                "the coordinator does not have the replication password that new nodes need; run "
+                "`ballast secrets import` where you created the host bundles");
+}
+
+std::string new_request_id() {
+    constexpr std::size_t kIdBytes = 8;
+    return random_hex(kIdBytes);
+}
+
+bool is_present(const std::filesystem::path& path) {
+    std::error_code error;
+    return std::filesystem::exists(path, error);
+}
+
+}  // namespace ballast

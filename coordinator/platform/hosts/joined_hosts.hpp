@@ -1,0 +1,101 @@
+// The hosts that have joined: what the coordinator asks of each, and what each reports.
+#pragma once
+
+#include <json/forwards.h>
+
+#include <chrono>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/base/clock.hpp"
+#include "common/base/json.hpp"
+#include "common/cluster/cluster_nodes.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+#include "coordinator/state/file_lock.hpp"
+
+namespace ballast {
+
+// In a cluster directory. The coordinator has changed the members, so no bundle may change them.
+inline constexpr const char* kMembersChanged = "members-changed";
+// In a cluster directory. It holds the files of the host service, and exists once the host joins.
+inline constexpr const char* kHostServiceFolder = "host-service";
+
+inline constexpr const char* kWantRunning = "running";
+inline constexpr const char* kWantStopped = "stopped";
+inline constexpr const char* kWantRemoved = "removed";
+
+// A host carries out each request once and then reports its random ID. It therefore never fights an
+// administrator who stops or starts a unit by hand. Empty members request nothing.
+struct NodeRequests {
+    std::string state = {};
+    std::string state_id = {};
+    bool purge = false;           // with kWantRemoved
+    std::string loss_id = {};     // to accept the loss of partitions that have no other replica
+    std::string renewal_id = {};  // to make a new key
+};
+using RequestsByNode = std::map<std::string, NodeRequests>;
+
+Json::Value to_json_value(const RequestsByNode& requests);
+// Reads an array that the function above wrote. Errors: invalid.
+Result<RequestsByNode> requests_in(const JsonView& object, const char* key);
+
+struct HostReport {
+    std::vector<std::string> kafka_versions = {};
+    int java_version = 0;  // 0: the host has no Java
+    RequestsByNode done = {};
+    std::vector<std::string> running = {};
+    std::string problem = {};
+};
+Json::Value to_json_value(const HostReport& report);
+// Errors: invalid.
+Result<HostReport> parse_host_report(const JsonView& view);
+
+struct JoinedHost {
+    std::string name;
+    std::string address;
+    std::string rack = {};
+    std::string subject = {};  // the CN of its certificate; each join makes a new one
+    std::string issuer = {};   // the digest of the CA certificate that signed it
+    RequestsByNode requests = {};
+
+    // Only add_report() fills these, and save_host() does not store them.
+    HostReport report = {};
+    std::optional<WallTime> last_contact = {};
+
+    // Whether the host has carried out the last request for the state of this node.
+    bool has_done(const std::string& node) const;
+    bool is_responding(WallTime now) const;
+};
+
+// Held while a host's record is read and written back. It may be taken after lock_state().
+Result<FileLock> lock_hosts(const ClusterFolder& folder);
+
+// Errors: not_found, invalid, io.
+Result<JoinedHost> read_host(const ClusterFolder& folder, const std::string& name);
+void add_report(const ClusterFolder& folder, JoinedHost& host);
+// Sorted by name, with their reports. Errors: invalid, io.
+Result<std::vector<JoinedHost>> read_joined_hosts(const ClusterFolder& folder);
+// Both are durable when they return. Errors: io.
+Result<void> save_host(const ClusterFolder& folder, const JoinedHost& host);
+Result<void> forget_host(const ClusterFolder& folder, const std::string& name);
+// Records the contact, and writes the report only if it has changed. Errors: io.
+Result<void> save_report(const ClusterFolder& folder, const std::string& name,
+                         const HostReport& report);
+
+// Of the nodes.json in a host's cluster directory. Errors: not_found, invalid, io.
+Result<ClusterNodes> read_members(const ClusterFolder& folder);
+std::vector<std::string> members_at(const ClusterNodes& members, const std::string& address);
+// Whether both have the same nodes at the same addresses.
+bool has_same_placement(const ClusterNodes& one, const ClusterNodes& other);
+
+// From the imported secrets, or else from the keys of a node on this host. Errors: refused.
+Result<std::string> find_replication_password(const ClusterFolder& folder);
+
+// A new value for an ID of NodeRequests.
+std::string new_request_id();
+bool is_present(const std::filesystem::path& path);
+
+}  // namespace ballast

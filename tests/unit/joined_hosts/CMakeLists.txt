@@ -1,0 +1,1 @@
+ballast_test(joined_hosts_test SOURCES joined_hosts_test.cpp DEPS ballast_cli jsoncpp_lib)

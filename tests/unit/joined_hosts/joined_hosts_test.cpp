@@ -1,0 +1,274 @@
+// The routes, the platform and the host service together, on files alone. No process starts.
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "common/document/members.hpp"
+#include "common/tls/signing_request.hpp"
+#include "coordinator/admin/hosts/host_requests.hpp"
+#include "coordinator/cli/hosts/host_service.hpp"
+#include "coordinator/cli/hosts/host_setup.hpp"
+#include "coordinator/cli/install/machine_install.hpp"
+#include "coordinator/cli/install/machine_prepare.hpp"
+#include "coordinator/pki/authorities.hpp"
+#include "coordinator/platform/hosts/host_certificates.hpp"
+#include "coordinator/platform/hosts/host_nodes.hpp"
+#include "coordinator/platform/placed_cluster.hpp"
+#include "tests/unit/cli_cluster/temporary_folder.hpp"
+
+namespace ballast::cli {
+namespace {
+
+using ::testing::Contains;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+template <class T>
+std::string error_of(const Result<T>& result) {
+    return result ? "" : result.error().message;
+}
+
+class JoinedHosts : public testing::Test {
+  protected:
+    test::TemporaryFolder root_;
+    test::ScopedVariable data_{"XDG_DATA_HOME", root_.path().c_str()};
+    ClusterFolder home_ = host("a");
+    std::unique_ptr<coordinator::NodePlatform> platform_ = coordinator::make_host_nodes(home_);
+    SystemProcesses processes_;
+
+    void SetUp() override {
+        const auto path = root_.path();
+        std::ofstream(path / "cluster.yaml")
+            << "apiVersion: ballast/v1\nname: demo\nkafka: {version: 3.9.2, replicas: 3}\n";
+        std::ofstream(path / "hosts.yaml")
+            << "hosts:\n  a: {address: a.example, rack: r1}\n  b: {address: b.example, rack: r2}\n"
+               "  c: {address: c.example, rack: r3}\n";
+        ASSERT_EQ(error_of(prepare_machines({.document = path / "cluster.yaml",
+                                             .hosts = path / "hosts.yaml",
+                                             .output = path / "bundles",
+                                             .dir = path / "operator"})),
+                  "");
+        for (const auto* name : {"a", "b", "c"}) {
+            ASSERT_EQ(error_of(install(name)), "");
+        }
+        std::filesystem::copy(path / "operator" / "pki", home_.pki());
+    }
+
+    ClusterFolder host(const std::string& name) const { return {root_.path() / name}; }
+
+    Result<void> install(const std::string& name) const {
+        TRY(const auto bundle,
+            read_machine_archive(root_.path() / "bundles" / fmt::format("demo-{}.tar.gz", name)));
+        TRY(const auto record, record_in(bundle));
+        TRY(const auto files, files_to_install(bundle, host(name).root));
+        return unpack(files, record, host(name).root);
+    }
+
+    Result<Json::Value> call(AdminHandler handler, Json::Value body,
+                             const std::string& subject = "") const {
+        const AdminCluster cluster{.name = "demo",
+                                   .folder = home_,
+                                   .nodes = node_identities(read_members(home_).value()),
+                                   .document = [this] { return read_cluster_document(home_); }};
+        const http::Request request{.peer = {.name = subject}};
+        TRY(auto answer, handler(cluster, {.http = request, .body = std::move(body)}));
+        return answer.body;
+    }
+
+    std::string secret(const std::string& replaces = "") const {
+        Json::Value body;
+        body["replace"] = replaces;
+        const auto token = call(create_join_token, body).value()["token"].asString();
+        return token.substr(token.find('.') + 1);
+    }
+
+    Result<void> join_as(const std::string& name, const std::string& with,
+                         const std::string& version = "3.9.2") const {
+        TRY(const auto request, tls::make_signing_request({"host"}, tls::KeyKind::ec));
+        const bool is_new = name > "c";
+        Json::Value body;
+        body["secret"] = with;
+        body["host"] = name;
+        body["address"] = name + ".example";
+        body["rack"] = is_new ? "r9" : "";
+        body["installed"] = !is_new;
+        body["signing_request"] = request.text;
+        body["report"] = to_json_value(HostReport{.kafka_versions = {version}, .java_version = 17});
+        TRY(const auto answer, call(join_host, body));
+        const HostServiceFiles files(host(name).root);
+        TRY_VOID(make_folders(files.root));
+        if (is_new) {
+            std::ofstream(host(name).root / "machine.json")
+                << to_json_text({.cluster = "demo", .machine = name});
+        }
+        return write_file_durably(files.credentials(),
+                                  answer["certificate"].asString() + request.key);
+    }
+
+    void join_all(std::initializer_list<const char*> names) const {
+        for (const auto* name : names) {
+            ASSERT_EQ(error_of(join_as(name, secret())), "");
+        }
+    }
+
+    AskAsHost as_host(const std::string& name) const {
+        return [this, name, subject = read_host(home_, name).value().subject](
+                   const std::string& path, Json::Value body) {
+            body["host"] = name;
+            return call(path.ends_with("assignment") ? pull_assignment : sign_for_host,
+                        std::move(body), subject);
+        };
+    }
+
+    // The second step reports what the first one did.
+    void serve(const std::string& name) {
+        HostNodeControl nodes(host(name), {}, false, processes_);
+        HostService service(host(name), nodes, as_host(name), [](const std::string&) {});
+        service.step();
+        service.step();
+    }
+
+    coordinator::MemberChange brokers(int count) const {
+        return {.document =
+                    with_replicas(read_cluster_document(home_).value(), Role::kafka, count)};
+    }
+
+    std::string key_file(const std::string& name, const std::string& file) const {
+        return read_file(host(name).root / "keys" / file).value_or("");
+    }
+};
+
+TEST_F(JoinedHosts, ATokenNeedsTheCaKey) {
+    std::filesystem::remove(home_.ca_key());
+    EXPECT_THAT(error_of(call(create_join_token, Json::objectValue)),
+                HasSubstr("ballast secrets import"));
+}
+
+TEST_F(JoinedHosts, ATokenWorksOnceAndDoesNotTakeOverAHost) {
+    const auto first = secret();
+    EXPECT_THAT(error_of(join_as("a", "wrong")), HasSubstr("token is wrong"));
+    EXPECT_EQ(error_of(join_as("a", first)), "");
+    EXPECT_THAT(error_of(join_as("b", first)), HasSubstr("already used"));
+    const auto second = secret();
+    EXPECT_THAT(error_of(join_as("a", second)), HasSubstr("--replace a"));
+    EXPECT_EQ(error_of(join_as("b", second)), "");
+}
+
+TEST_F(JoinedHosts, AHostGetsOnlyItsOwnAssignmentAndNodes) {
+    join_all({"a", "b"});
+    const auto ask = as_host("b");
+    Json::Value sign;
+    sign["signing_request"] = tls::make_signing_request({"x"}, tls::KeyKind::ec).value().text;
+    sign["node"] = "kafka-0";
+    EXPECT_THAT(error_of(ask("certificate", sign)), HasSubstr("not a node of host b"));
+    sign["host"] = "a";
+    EXPECT_THAT(error_of(call(sign_for_host, sign, read_host(home_, "b").value().subject)),
+                HasSubstr("does not belong"));
+    sign["node"] = "kafka-1";
+    EXPECT_EQ(error_of(ask("certificate", sign)), "");
+    sign["signing_request"] = "nonsense";
+    EXPECT_THAT(error_of(ask("certificate", sign)), HasSubstr("PKCS#10"));
+    ASSERT_EQ(error_of(join_as("b", secret("b"))), "");
+    EXPECT_THAT(error_of(ask("certificate", sign)), HasSubstr("removed or replaced"));
+}
+
+TEST_F(JoinedHosts, AnUnchangedAssignmentIsNotSentAgain) {
+    join_all({"b"});
+    Json::Value body;
+    body["report"] = to_json_value(HostReport{});
+    const auto first = as_host("b")("assignment", body).value();
+    EXPECT_TRUE(first.isMember("assignment"));
+    body["version"] = first["version"];
+    EXPECT_FALSE(as_host("b")("assignment", body).value().isMember("assignment"));
+}
+
+TEST_F(JoinedHosts, BundlesControlTheNodesUntilAllHostsHaveJoined) {
+    EXPECT_TRUE(coordinator::is_host_installation(home_));
+    join_all({"a", "b"});
+    EXPECT_EQ(platform_->observe().value().control, coordinator::NodeControl::bundles);
+    EXPECT_FALSE(platform_->set_members(brokers(4)));
+    join_all({"c"});
+    EXPECT_TRUE(platform_->observe().value().is_managed());
+}
+
+TEST_F(JoinedHosts, ANewBrokerNeedsAFreeHostWithTheKafkaVersion) {
+    join_all({"a", "b", "c"});
+    EXPECT_THAT(error_of(platform_->check_members(brokers(4))), HasSubstr("join-token create"));
+    ASSERT_EQ(error_of(join_as("d", secret(), "3.7.0")), "");
+    EXPECT_THAT(error_of(platform_->check_members(brokers(4))),
+                HasSubstr("host d does not have Kafka 3.9.2"));
+    join_all({"e"});
+    auto change = brokers(4);
+    change.hosts["kafka-3"] = "b";
+    EXPECT_THAT(error_of(platform_->check_members(change)), HasSubstr("already runs kafka-1"));
+    ASSERT_EQ(error_of(platform_->set_members(brokers(4))), "");
+    ASSERT_EQ(error_of(platform_->set_members(brokers(4))), "");
+    EXPECT_EQ(read_members(home_).value().named("kafka-3")->address, "e.example");
+    EXPECT_THAT(read_cluster_document(home_).value().kafka.racks,
+                testing::ElementsAre("r1", "r2", "r3", "r9"));
+    EXPECT_THAT(read_file(home_.coordinator_identity()).value(), HasSubstr("kafka-3"));
+    serve("b");
+    EXPECT_THAT(error_of(install("a")), HasSubstr("would undo"));
+    EXPECT_THAT(error_of(install("b")), HasSubstr("would undo"));
+}
+
+TEST_F(JoinedHosts, ABrokerIsRemovedOnlyWithoutPartitions) {
+    join_all({"a", "b", "c", "d"});
+    ASSERT_EQ(error_of(platform_->set_members(brokers(4))), "");
+    serve("d");
+    EXPECT_EQ(key_file("d", "kafka-3/replication.password"),
+              key_file("a", "kafka-0/replication.password"));
+    const auto partition = host("d").node("kafka-3").volume() /
+                           brokers(4).document.kafka.storage_dirs.front() / "orders-0";
+    ASSERT_TRUE(make_folders(partition));
+    ASSERT_EQ(error_of(platform_->set_members(brokers(3))), "");
+    ASSERT_EQ(error_of(platform_->remove_node("kafka-3", false)), "");
+    serve("d");
+    EXPECT_THAT(platform_->observe().value().present, Contains("kafka-3"));
+    EXPECT_THAT(read_joined_hosts(home_).value().back().report.problem, HasSubstr("orders-0"));
+    std::filesystem::remove(partition);
+    serve("d");
+    EXPECT_THAT(platform_->observe().value().present, Not(Contains("kafka-3")));
+    EXPECT_TRUE(is_present(host("d").root / "removed" / "kafka-3"));
+    EXPECT_EQ(key_file("d", "kafka-3/node.key"), "");
+    EXPECT_EQ(error_of(platform_->remove_node("kafka-3", false)), "");
+}
+
+TEST_F(JoinedHosts, KeysChangeOnRequestAndWithTheCa) {
+    EXPECT_THAT(error_of(request_new_certificates(home_, {"kafka-1"})), HasSubstr("not joined"));
+    join_all({"b"});
+    const auto bundled = key_file("b", "kafka-1/node.key");
+    serve("b");
+    EXPECT_EQ(key_file("b", "kafka-1/node.key"), bundled);
+    ASSERT_TRUE(request_new_certificates(home_, {"kafka-1"}));
+    serve("b");
+    const auto renewed = key_file("b", "kafka-1/node.key");
+    EXPECT_NE(renewed, bundled);
+    serve("b");
+    ASSERT_EQ(error_of(install("b")), "");
+    EXPECT_EQ(key_file("b", "kafka-1/node.key"), renewed);
+
+    const auto now = SystemClock().wall();
+    ASSERT_TRUE(take_authority_step(home_, "demo", now));
+    ASSERT_TRUE(take_authority_step(home_, "demo", now));
+    serve("b");
+    const auto signing = read_authorities(home_).value().signing;
+    EXPECT_TRUE(is_of_any(key_file("b", "kafka-1/node.crt"), {signing}));
+    const auto own = read_file(HostServiceFiles(host("b").root).credentials()).value();
+    EXPECT_FALSE(needs_certificate(own, signing, {}, now));
+    EXPECT_TRUE(needs_certificate(own, signing, {"other.example"}, now));
+    EXPECT_TRUE(needs_certificate(own, signing, {}, now + std::chrono::days(700)));
+}
+
+TEST(CoordinatorUrl, HasAnAddressAndAnOptionalPort) {
+    EXPECT_EQ(parse_coordinator_url("https://a.example/").value().port, 8443);
+    EXPECT_EQ(parse_coordinator_url("https://[::1]:1").value().address, "::1");
+    for (const auto* url : {"", "http://a:1", "https://", "https://a:0", "https://a:1/x"}) {
+        EXPECT_FALSE(parse_coordinator_url(url)) << url;
+    }
+}
+
+}  // namespace
+}  // namespace ballast::cli
