@@ -55,6 +55,16 @@ AccessOptions access_options(const Coordinator::Inputs& inputs, net::thread_pool
     return options;
 }
 
+// A pod copies its certificates when it is created, so a rotation needs new pods.
+WallTime pods_needed_since(const OperationBook& book) {
+    const auto* const roll = book.worker();
+    const auto* const parent = roll == nullptr ? nullptr : book.find(roll->parent);
+    return parent != nullptr && (parent->work.kind == OperationKind::rotate_certificates ||
+                                 parent->work.kind == OperationKind::rotate_ca)
+               ? roll->created
+               : WallTime{};
+}
+
 void rethrow_failure(const std::exception_ptr& thrown) {
     if (thrown) {
         std::rethrow_exception(thrown);
@@ -141,7 +151,9 @@ Coordinator::Coordinator(Inputs inputs)
            .features = [this] { return read_features(); },
            .agent = [this](const std::string& node) { return keeper_.agent(node); },
            .administer = [this](AdminWork work) { return administer(std::move(work)); },
-           .nodes = &in_.platform->nodes()} {}
+           .nodes = &in_.platform->nodes(),
+           .agent_endpoint = [this](const std::string& node) { return agent_endpoint(node); },
+           .agent_context = in_.agents} {}
 
 RunnerParts Coordinator::runner_parts() {
     return {
@@ -155,7 +167,8 @@ RunnerParts Coordinator::runner_parts() {
         .log = [this](const std::string& line) { tell(line); },
         .replace =
             [this](const std::string& node, Platform::Preparing first) {
-                return in_.platform->replace(node, std::move(first));
+                return in_.platform->replace(node, std::move(first),
+                                             pods_needed_since(operations_.book()));
             },
         .accept_document = [this](const Operation& done, const std::string& text) -> Result<void> {
             auto document = document::read_accepted(text, "the new cluster configuration");

@@ -96,6 +96,7 @@ class Coordinator {
                         const tls::Context& context);
     Result<void> listen_on_all();
     void attend_to_platform();
+    std::optional<http::Endpoint> agent_endpoint(const std::string& name) const;
     void reload_identity(const std::string& text);
     boost::asio::awaitable<Result<void>> administer(AdminWork work);
     void talk_to_init(int fd);

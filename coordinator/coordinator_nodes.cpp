@@ -1,6 +1,7 @@
 // The coordinator's list of nodes, and blocking work on them.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "common/net/blocking.hpp"
@@ -22,6 +23,13 @@ std::vector<WatchedNode> Coordinator::watched_nodes() const {
              .port = node.ports.control});
     }
     return nodes;
+}
+
+std::optional<http::Endpoint> Coordinator::agent_endpoint(const std::string& name) const {
+    const auto node = std::ranges::find(in_.identity.nodes, name, &ClusterNode::name);
+    return node == in_.identity.nodes.end()
+               ? std::nullopt
+               : std::optional(http::Endpoint{node->address, node->ports.control});
 }
 
 void Coordinator::reload_identity(const std::string& text) {

@@ -16,7 +16,7 @@ std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster) {
 }
 
 Result<FileLock> lock_state(const ClusterFolder& folder) {
-    return FileLock::wait(folder.root / "state.lock");
+    return FileLock::wait(folder.state_lock());
 }
 
 }  // namespace ballast

@@ -29,7 +29,7 @@ struct AdminAnswer {
 };
 
 // Blocks, and every remote call in it has a deadline. An error after a partial change must say what
-// was changed, because it is recorded as an event too.
+// was "already applied", because it is then recorded as an event too.
 using AdminHandler = Result<AdminAnswer> (*)(const AdminCluster& cluster,
                                              const AdminRequest& request);
 

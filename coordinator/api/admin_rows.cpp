@@ -10,19 +10,21 @@
 namespace ballast::coordinator {
 namespace {
 
-// A request that was refused or invalid has changed nothing. Any other failure may have.
+// A refused or invalid request has changed nothing, unless it says so. Any other failure may have.
 std::string event_of(const AdminRoute& route, const http::Request& request,
                      const Result<AdminAnswer>& answer) {
     if (answer) {
         return answer->event;
     }
-    const auto kind = answer.error().kind;
-    const bool only_reads = request.method == "GET" || route.api.route.only_reads;
-    return only_reads || kind == ErrorKind::invalid || kind == ErrorKind::refused ||
-                   kind == ErrorKind::not_found
-               ? ""
-               : fmt::format("{} {} failed and may have been applied in part: {}", request.method,
-                             request.path, answer.error().message);
+    const auto& error = answer.error();
+    const bool is_rejected = error.kind == ErrorKind::invalid || error.kind == ErrorKind::refused ||
+                             error.kind == ErrorKind::not_found;
+    if (request.method == "GET" || route.api.route.only_reads ||
+        (is_rejected && !error.message.contains("already applied"))) {
+        return {};
+    }
+    return fmt::format("{} {} failed and may have been applied in part: {}", request.method,
+                       request.path, error.message);
 }
 
 boost::asio::awaitable<http::Response> serve_admin(ApiParts& parts, const AdminRoute& route,

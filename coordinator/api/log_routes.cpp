@@ -136,14 +136,15 @@ std::vector<ApiOperation> make_log_rows(ApiParts& parts) {
                          "Keeps sending new entries for 15 minutes, with an empty line after 15 "
                          "seconds of silence. To resume, pass the last `ts` as `since`."});
     const auto streams = std::make_shared<int>(0);
-    const auto row = [&](const std::string& subject, const char* id, const char* summary) {
+    const auto row = [&](const std::string& subject, http::Role least, const char* id,
+                         const char* summary) {
         http::StreamHandler handler = [&parts, streams, subject](http::Request request,
                                                                  http::BodyWriter& body) {
             return relay_log(parts, streams, "/v1/" + subject, std::move(request), body);
         };
         return ApiOperation{.route = {.method = "GET",
                                       .pattern = "/v1/nodes/{name}/" + subject,
-                                      .least = http::Role::viewer,
+                                      .least = least,
                                       .handler = std::move(handler)},
                             .id = id,
                             .summary = summary,
@@ -151,9 +152,10 @@ std::vector<ApiOperation> make_log_rows(ApiParts& parts) {
                             .content_type = "application/x-ndjson",
                             .refusals = {409, 502}};
     };
-    return {row("logs", "getNodeLogs",
+    // `grep` sees a log before its secrets are masked, so a viewer could guess them with it.
+    return {row("logs", http::Role::operator_, "getNodeLogs",
                 "Streams the log of a node, oldest first, as one JSON object per line"),
-            row("events", "getNodeEvents",
+            row("events", http::Role::viewer, "getNodeEvents",
                 "Streams the events of a node, oldest first, as one JSON object per line")};
 }
 

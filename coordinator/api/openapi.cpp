@@ -43,9 +43,9 @@ constexpr std::array kRefusals{
     RefusalRow{431, "HeadersTooLarge", "The request headers are larger than 8 KiB"},
     RefusalRow{500, "Internal", "An internal error occurred in the coordinator"},
     RefusalRow{501, "NotImplemented", "The request uses a transfer encoding other than chunked"},
-    RefusalRow{
-        502, "Unreachable",
-        "A service that the request depends on, such as the Kubernetes API, did not respond"},
+    RefusalRow{502, "Unreachable",
+               "A service that the request depends on, such as a broker or the Kubernetes API, did "
+               "not respond"},
     RefusalRow{503, "NoView",
                "The coordinator has not read the cluster state yet; retry after the seconds in "
                "Retry-After"},

@@ -21,12 +21,7 @@ class ExternalNodes final : public NodePlatform {
     }
     Result<void> confirm_started(const std::vector<std::string>& /*names*/) override { return {}; }
 
-    Result<void> accept_loss(const std::string& name) override {
-        return fail(ErrorKind::refused,
-                    "partitions with no other replica must be given up on the broker's own host; "
-                    "`ballast node show " +
-                        name + "` names the file to create there");
-    }
+    Result<void> accept_loss(const std::string& /*name*/) override { return refusal(); }
 
   private:
     NodeControl control_;

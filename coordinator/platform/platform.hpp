@@ -54,8 +54,10 @@ class Platform {
     virtual boost::asio::awaitable<void> attend(Coordinator coordinator) = 0;
 
     // Restarts a node that can be spared, together with what it runs in, where that has changed;
-    // `first` is done before. False: it has not, and its agent restarts the JVM.
-    virtual boost::asio::awaitable<Result<bool>> replace(std::string node, Preparing first) = 0;
+    // `first` is done before. False: it has not, and its agent restarts the JVM. A pod from before
+    // `not_before` counts as changed.
+    virtual boost::asio::awaitable<Result<bool>> replace(std::string node, Preparing first,
+                                                         WallTime not_before) = 0;
 
     // Starts, stops and removes nodes. It lives as long as this platform.
     virtual NodePlatform& nodes() = 0;

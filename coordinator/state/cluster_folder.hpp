@@ -27,6 +27,8 @@ struct ClusterFolder {
     // Of a cluster on machines of its own, whose nodes nobody here starts.
     std::filesystem::path hosts() const { return root / "hosts.yaml"; }
     std::filesystem::path lock() const { return root / "up.lock"; }
+    // Held while keys, credentials, tokens or members change.
+    std::filesystem::path state_lock() const { return root / "state.lock"; }
     std::filesystem::path pki() const { return root / "pki"; }
     std::filesystem::path ca_certificate() const { return pki() / "ca.crt"; }
     std::filesystem::path ca_key() const { return pki() / "ca.key"; }

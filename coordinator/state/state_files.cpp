@@ -18,10 +18,12 @@ constexpr std::size_t kLongestStateName = 250;  // leaves room for the name of t
 // Each pattern also excludes everything below it.
 constexpr std::array kNotState{// Kafka data, and what earlier commands set aside.
                                "nodes/*/volume", "removed", kReplacedState,
+                               // One person's API token, and one host's key.
+                               "cli-token", "host-service",
                                // Logs.
                                "nodes/*/log", "coordinator/log",
                                // Run-time files, which the next start writes again.
-                               "up.lock", "users/.lock", "coordinator/run",
+                               "up.lock", "state.lock", "users/.lock", "coordinator/run",
                                "coordinator/stopped.json", "nodes/*/run", "nodes/*/config",
                                "nodes/*/environment.json", "nodes/*/rack.json",
                                "nodes/*/pki/replication.password",

@@ -42,6 +42,7 @@ Result<void> check_not_in_kubernetes(const ClusterFolder& folder, bool restores)
                        release->name, release->name_space)
                  : fmt::format(
                        "save them with `(umask 077; kubectl get secret -n {1} {0}-ca {0}-nodes "
+                       "{0}-user-credentials --ignore-not-found "
                        "-o yaml > {0}-secrets.yaml; kubectl get configmap -n {1} {0}-born "
                        "{0}-operations {0}-inventories --ignore-not-found -o yaml > "
                        "{0}-state.yaml)`",

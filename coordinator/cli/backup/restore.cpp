@@ -76,7 +76,7 @@ Result<std::vector<FileLock>> lock_for_restore(const ClusterFolder& folder) {
     TRY_VOID(make_folders(folder.root, kPrivateFolder));
     std::vector<FileLock> locks;
     for (const auto& file :
-         {folder.lock(), folder.coordinator().init_lock(), folder.root / "users" / ".lock"}) {
+         {folder.lock(), folder.coordinator().init_lock(), folder.state_lock()}) {
         if (!path_exists(file.parent_path())) {
             continue;
         }

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/cli/backup/backup_options.hpp"
 #include "coordinator/cli/backup/restore.hpp"
 #include "coordinator/cli/backup/stored_journal.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"

@@ -1,12 +1,12 @@
 #include <fmt/format.h>
 
+#include "common/base/display_width.hpp"
 #include "common/cluster/plugins.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/cli/config/document_check.hpp"
 #include "coordinator/cli/config/render_files.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 
 namespace ballast::cli {

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/marked_text.hpp"
 #include "common/base/properties.hpp"
@@ -11,7 +12,6 @@
 #include "coordinator/cli/config/broker_import.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 

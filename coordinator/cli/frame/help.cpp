@@ -8,9 +8,9 @@
 #include <span>
 #include <vector>
 
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/frame/arguments.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 
 namespace ballast::cli {
 namespace {

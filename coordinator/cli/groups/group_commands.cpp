@@ -5,13 +5,13 @@
 #include <limits>
 
 #include "common/base/clock.hpp"
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/admin/groups/group_json.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/groups/group_output.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "coordinator/cli/output/display_width.hpp"
+#include "common/base/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 

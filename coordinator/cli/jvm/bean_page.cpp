@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {

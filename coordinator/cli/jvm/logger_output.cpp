@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "common/base/display_width.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {

@@ -6,9 +6,9 @@
 #include <cmath>
 #include <cstdlib>
 
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 
 namespace ballast::cli {
 namespace {

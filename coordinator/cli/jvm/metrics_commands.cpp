@@ -3,6 +3,7 @@
 #include <json/json.h>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/yaml/yaml.hpp"
@@ -12,7 +13,6 @@
 #include "coordinator/cli/jvm/metric_samples.hpp"
 #include "coordinator/cli/jvm/rule_check_page.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 

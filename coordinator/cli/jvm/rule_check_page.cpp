@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <json/json.h>
 
-#include "coordinator/cli/output/display_width.hpp"
+#include "common/base/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "common/base/display_width.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/status/status_output.hpp"
 
 namespace ballast::cli {

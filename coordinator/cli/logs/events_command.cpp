@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "common/base/display_width.hpp"
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/admin/support/event_file_source.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
@@ -10,7 +11,6 @@
 #include "coordinator/cli/logs/event_line.hpp"
 #include "coordinator/cli/logs/line_pattern.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/state/helm_release.hpp"

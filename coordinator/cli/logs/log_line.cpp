@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 
 namespace ballast::cli {
 namespace {

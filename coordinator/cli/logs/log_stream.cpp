@@ -7,8 +7,8 @@
 #include <thread>
 
 #include "common/base/clock.hpp"
+#include "common/base/display_width.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 

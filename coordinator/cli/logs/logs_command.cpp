@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/display_width.hpp"
 #include "common/jvm_options/blind_options.hpp"
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
@@ -10,7 +11,6 @@
 #include "coordinator/cli/logs/coordinator_log_source.hpp"
 #include "coordinator/cli/logs/log_stream.hpp"
 #include "coordinator/cli/logs/offline_log_source.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/platform/local/option_checks.hpp"
 #include "coordinator/platform/local/program_folder.hpp"

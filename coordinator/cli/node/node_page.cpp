@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/status/status_output.hpp"
 

@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/node/untouched.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"

@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "coordinator/cli/output/display_width.hpp"
+#include "common/base/display_width.hpp"
 #include "coordinator/cli/output/terminal.hpp"
 
 namespace ballast::cli {

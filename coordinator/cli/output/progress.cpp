@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 
 namespace ballast::cli {
 

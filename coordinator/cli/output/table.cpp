@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "coordinator/cli/output/display_width.hpp"
+#include "common/base/display_width.hpp"
 
 namespace ballast::cli {
 

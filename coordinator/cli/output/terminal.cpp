@@ -11,8 +11,8 @@
 #include <cstdlib>
 #include <utility>
 
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -83,19 +83,4 @@ void print_defaults_advice(const ClusterChoice& choice, Terminal& terminal) {
     }
 }
 
-std::optional<int> pending_replication_factor(const ClusterChoice& choice) {
-    const auto coordinator = coordinator_of(choice);
-    const auto health = coordinator ? ask_coordinator(*coordinator, {.target = "/v1/health"},
-                                                      std::chrono::seconds{2})
-                                    : std::unexpected(coordinator.error());
-    if (!health || health_finding(*health, kDefaultsOutdated).isNull()) {
-        return std::nullopt;
-    }
-    const auto present = present_document(*coordinator);
-    if (!present || present->document.kafka.config.contains("default.replication.factor")) {
-        return std::nullopt;
-    }
-    return document::replication_of(present->document.kafka).factor;
-}
-
 }  // namespace ballast::cli

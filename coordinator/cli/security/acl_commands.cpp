@@ -3,12 +3,12 @@
 
 #include <algorithm>
 
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/access/acl_words.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"

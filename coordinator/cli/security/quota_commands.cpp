@@ -1,11 +1,11 @@
 // `ballast quota`: how much clients may write, read and ask; Kafka keeps it and takes it at once.
 #include <fmt/format.h>
 
+#include "common/base/display_width.hpp"
 #include "coordinator/admin/access/quota_words.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"

@@ -1,13 +1,13 @@
 // `ballast token`: named API tokens, with which events show who asked for a change.
 #include <fmt/format.h>
 
+#include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "common/base/display_width.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {

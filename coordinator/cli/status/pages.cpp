@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
 
 namespace ballast::cli {

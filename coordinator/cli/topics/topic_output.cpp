@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/display_width.hpp"
 #include "coordinator/cli/output/answer.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 

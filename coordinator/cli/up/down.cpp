@@ -7,11 +7,11 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 
+#include "common/base/display_width.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/cli/up/next_up.hpp"

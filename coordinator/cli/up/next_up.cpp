@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/display_width.hpp"
 #include "coordinator/admin/agents.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
 #include "coordinator/platform/local/preflight.hpp"

@@ -7,7 +7,7 @@
 #include <set>
 #include <string_view>
 
-#include "coordinator/cli/output/display_width.hpp"
+#include "common/base/display_width.hpp"
 #include "coordinator/platform/local/log_directory.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/platform/local/path_rules.hpp"

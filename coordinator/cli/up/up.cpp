@@ -7,12 +7,12 @@
 #include <boost/asio/co_spawn.hpp>
 #include <ranges>
 
+#include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
 #include "coordinator/cli/output/suggestion.hpp"

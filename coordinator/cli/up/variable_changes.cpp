@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "common/jvm_options/shell_words.hpp"
 #include "coordinator/admin/support/secret_mask.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 
 namespace ballast::cli {
 namespace {

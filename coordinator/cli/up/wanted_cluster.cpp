@@ -6,9 +6,9 @@
 #include <array>
 #include <cstdlib>
 
+#include "common/base/display_width.hpp"
 #include "common/document/migration.hpp"
 #include "common/net/address.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/platform/local/path_rules.hpp"
 

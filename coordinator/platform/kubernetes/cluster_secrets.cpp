@@ -297,7 +297,7 @@ bool share_an_authority(const std::string& one, const std::string& other) {
 Result<void> SecretStore::synchronize(const KubernetesApi& api, const ClusterNodes& cluster) {
     // As lock_state(), whose holders call save(): the file lock must come before the mutex.
     TRY_VOID(make_folders(folder_.root, kPrivateFolder));
-    TRY(const auto state, FileLock::wait(folder_.root / "state.lock"));
+    TRY(const auto state, FileLock::wait(folder_.state_lock()));
     const std::scoped_lock lock(mutex_);
     TRY_VOID(save_changes(api));
     cluster_ = cluster;

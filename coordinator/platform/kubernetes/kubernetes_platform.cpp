@@ -125,11 +125,12 @@ class KubernetesPlatform final : public Platform {
         coordinator.start_anew("another coordinator has taken control of this cluster");
     }
 
-    net::awaitable<Result<bool>> replace(std::string name, Preparing first) override {
+    net::awaitable<Result<bool>> replace(std::string name, Preparing first,
+                                         WallTime not_before) override {
         const auto* const node = files_.nodes.named(name);
         co_return node == nullptr
             ? Result<bool>(false)
-            : co_await replace_outdated(*api_, in_.cluster, *node, std::move(first));
+            : co_await replace_outdated(*api_, in_.cluster, *node, std::move(first), not_before);
     }
 
     NodePlatform& nodes() override { return *nodes_; }
@@ -228,7 +229,7 @@ class KubernetesPlatform final : public Platform {
         }
         outdated_.clear();
         for (const auto& node : *nodes) {
-            if (node.never_ran && (co_await replace(node.name, {})).value_or(false)) {
+            if (node.never_ran && (co_await replace(node.name, {}, {})).value_or(false)) {
                 coordinator.tell(
                     node.name +
                     ": its pod never started and is being recreated from the current chart");

@@ -50,7 +50,8 @@ net::awaitable<Result<std::vector<OutdatedNode>>> outdated_nodes(const Kubernete
 
 net::awaitable<Result<bool>> replace_outdated(const KubernetesApi& api, const std::string& cluster,
                                               const ClusterNode& node,
-                                              std::function<net::awaitable<void>()> first) {
+                                              std::function<net::awaitable<void>()> first,
+                                              WallTime not_before) {
     const auto name = host_of(node.address);
     CO_TRY(const auto set,
            co_await api.ask({.resource = kStatefulSets, .name = set_name(cluster, node.role)}));
@@ -61,7 +62,8 @@ net::awaitable<Result<bool>> replace_outdated(const KubernetesApi& api, const st
     if (!pod) {
         co_return std::unexpected(pod.error());
     }
-    if (!is_outdated(set, *pod)) {
+    const auto created = parse_rfc3339((*pod)["metadata"]["creationTimestamp"].asString());
+    if (!is_outdated(set, *pod) && created.value_or(not_before) >= not_before) {
         co_return false;
     }
     if (first) {

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/clock.hpp"
 #include "common/base/result.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
@@ -31,9 +32,10 @@ boost::asio::awaitable<Result<std::vector<OutdatedNode>>> outdated_nodes(
     const KubernetesApi& api, const ClusterNodes& cluster);
 
 // Deletes the node's pod where it is outdated, after `first`; its StatefulSet makes the new one
-// once the JVM has ended in order. False: it is not.
+// once the JVM has ended in order. False: it is not. A pod that was created before `not_before`
+// is outdated too.
 boost::asio::awaitable<Result<bool>> replace_outdated(
     const KubernetesApi& api, const std::string& cluster, const ClusterNode& node,
-    std::function<boost::asio::awaitable<void>()> first = {});
+    std::function<boost::asio::awaitable<void>()> first = {}, WallTime not_before = {});
 
 }  // namespace ballast::coordinator

@@ -238,10 +238,10 @@ class LocalNodes final : public NodePlatform {
 
     Result<void> ask_to_shut_down(const NodeFolder& node) const {
         TRY(const auto identity, read_identity(node));
-        const auto own = folder_.coordinator();
-        TRY(const auto context,
-            tls::client_context(
-                {.ca = own.ca_certificate(), .certificate = own.certificate(), .key = own.key()}));
+        // This is the command of `ballast down`, which is not fenced by a coordinator's epoch.
+        TRY(const auto context, tls::client_context({.ca = folder_.ca_certificate(),
+                                                     .certificate = folder_.operator_certificate(),
+                                                     .key = folder_.operator_key()}));
         const auto agents = [&](const NodeIdentity& asked) {
             return agent_api::make_http_agent({asked.address, asked.ports.control}, context);
         };

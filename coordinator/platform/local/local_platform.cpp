@@ -73,7 +73,7 @@ class LocalPlatform final : public Platform {
         }
     }
 
-    boost::asio::awaitable<Result<bool>> replace(std::string, Preparing) override {
+    boost::asio::awaitable<Result<bool>> replace(std::string, Preparing, WallTime) override {
         co_return false;
     }
 

@@ -6,11 +6,11 @@
 #include <tuple>
 #include <utility>
 
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/jvm_options/blind_options.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 
 namespace ballast {
 namespace {

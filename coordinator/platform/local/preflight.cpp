@@ -4,12 +4,12 @@
 
 #include <map>
 
+#include "common/base/display_width.hpp"
 #include "common/base/memory_maps.hpp"
 #include "common/base/units.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/role_settings.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 #include "coordinator/platform/local/path_rules.hpp"
 
 namespace ballast {

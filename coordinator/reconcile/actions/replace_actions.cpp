@@ -130,6 +130,13 @@ std::string objection_to_loss(const std::string& node, const LostReplicas& lost,
         node);
 }
 
+std::string give_up_by_hand(const std::string& node) {
+    return fmt::format(
+        "partitions with no other replica must be given up on the broker's own host; `ballast node "
+        "show {0}` names the file to create there. Then run `ballast node replace {0}` again",
+        node);
+}
+
 // The elections come first. Once the loss is accepted the broker may start, and as an empty leader
 // it would make the out-of-sync replicas delete their records.
 Result<ActionReport> give_up_partitions(const ActionContext& context, const Operation& operation,
@@ -150,8 +157,15 @@ Result<ActionReport> give_up_partitions(const ActionContext& context, const Oper
         TRY_VOID(elect_unclean(context.cluster, lost.behind));
         report.notes.emplace_back("Out-of-sync replicas were elected as leaders.");
     }
-    if (!lost.alone.empty()) {
-        TRY_VOID(context.platform.accept_loss(node.name));
+    if (!lost.alone.empty() && !context.instances.is_managed()) {
+        report.items = {give_up_by_hand(node.name)};
+    } else if (!lost.alone.empty()) {
+        const auto accepted = context.platform.accept_loss(node.name);
+        if (!accepted && accepted.error().code == kPlatformBusy) {
+            report.pending = accepted.error().message;
+            return report;
+        }
+        TRY_VOID(accepted);
         report.notes.emplace_back("Partitions without another replica will start empty.");
     }
     return report;
@@ -316,18 +330,9 @@ Result<void> settle_loss(const ActionContext& context, const LostReplicas& lost,
                                 node),
                     kLossNotAccepted);
     }
-    if (!lost.alone.empty() && !context.instances.is_managed()) {
-        return fail(
-            ErrorKind::refused,
-            fmt::format(
-                "partitions with no other replica must be given up on the broker's own host; "
-                "`ballast node show {}` names the file to create there{}",
-                node,
-                lost.behind.empty()
-                    ? ""
-                    : ". Before you create it, elect leaders for the partitions that have "
-                      "out-of-sync replicas, or they lose all their records too: `ballast kafka "
-                      "leader-election --election-type unclean --topic TOPIC --partition N`"));
+    // With out-of-sync replicas the operation starts, so that it elects them before that refusal.
+    if (!lost.alone.empty() && lost.behind.empty() && !context.instances.is_managed()) {
+        return fail(ErrorKind::refused, give_up_by_hand(node));
     }
     if (to_json(text_array(names)).size() > kMostAcceptedBytes) {
         return fail(ErrorKind::refused,

@@ -1,4 +1,4 @@
-#include "coordinator/cli/output/display_width.hpp"
+#include "common/base/display_width.hpp"
 
 #include <gtest/gtest.h>
 

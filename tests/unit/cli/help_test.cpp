@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/frame/args.hpp"
-#include "coordinator/cli/output/display_width.hpp"
 
 namespace ballast::cli {
 namespace {

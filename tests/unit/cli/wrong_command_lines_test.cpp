@@ -17,9 +17,11 @@ const WrongLine kWrongLines[] = {
     {{}, "a command is missing"},
     {{},
      "available commands: up, status, logs, events, down, config, topic, group, quota, user, "
-     "client-config, acl, certificates, export, import, health, top, may-stop, dashboard, canary, "
+     "client-config, acl, certificates, token, secrets, export, import, health, top, may-stop, "
+     "dashboard, canary, "
      "plan, roll, operations, scale, rebalance, diff, apply, edit, drift, revisions, upgrade, "
-     "migrate, metrics, jmx, log-level, node, nodes, coordinator, context, agent, backup, restore, "
+     "migrate, metrics, jmx, log-level, node, nodes, coordinator, join, join-token, hosts, "
+     "context, agent, backup, restore, "
      "support, kafka, help, completion, version"},
     {{""}, "unknown command ''"},
     {{"stauts"}, "did you mean status?"},

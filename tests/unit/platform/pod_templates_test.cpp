@@ -66,6 +66,17 @@ TEST_F(PodReplacement, IsForOutdatedPodsAlone) {
     EXPECT_THAT(*run_here(outdated_nodes(server_.api(), cluster_)), IsEmpty());
 }
 
+TEST_F(PodReplacement, IsAlsoForAPodFromBeforeARotation) {
+    const auto rotated = parse_rfc3339("2026-01-02T00:00:00Z").value();
+    for (const auto* const created : {"2026-01-02T00:00:05Z", "2026-01-01T00:00:00Z"}) {
+        auto present = pod("new");
+        present["metadata"]["creationTimestamp"] = created;
+        server_.put("pods/demo-kafka-1", present);
+        EXPECT_EQ(run_here(replace_outdated(server_.api(), "demo", cluster_.nodes[1], {}, rotated)),
+                  parse_rfc3339(created).value() < rotated);
+    }
+}
+
 TEST_F(PodReplacement, NeverMeetsTheNextPod) {
     server_.before = [&](const std::string& call) -> std::optional<http::Response> {
         if (call == "delete pods/demo-kafka-0") {

@@ -213,6 +213,8 @@ TEST_F(StagedRepair, RefusesALossBeforeAnythingIsChanged) {
     const auto loss_id = prepare_replacement("").details["loss_id"].asString();
     EXPECT_EQ(refusal(R"(,"accept_loss":true,"loss_id":")" + loss_id + "\""), "");
     world.instances.control = NodeControl::chart;
+    EXPECT_EQ(refusal(R"(,"accept_loss":true)"), "") << "the elections must come first";
+    world.kafka.topics.erase("behind");
     EXPECT_THAT(refusal(R"(,"accept_loss":true)"), HasSubstr("on the broker's own host"));
     add_topic("away", {2, 3});
     EXPECT_THAT(refusal(R"(,"accept_loss":true)"), HasSubstr("offline replicas on kafka-3"));

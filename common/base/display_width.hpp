@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace ballast::cli {
+namespace ballast {
 
 // Columns of UTF-8 text (UAX #11: wide and fullwidth count 2, combining marks 0). Our own colour
 // sequences (ESC [ ... m) count 0.
@@ -18,4 +18,4 @@ std::string fit_to_width(std::string_view text, std::size_t width);
 // wrote cannot steer the terminal. A tab stays where `keep_tabs`; a line feed never does.
 std::string printable(std::string_view text, bool keep_tabs = false);
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,10 +1,10 @@
-#include "coordinator/cli/output/display_width.hpp"
+#include "common/base/display_width.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cstdint>
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 constexpr std::string_view kReplacement = "\xEF\xBF\xBD";
@@ -145,4 +145,4 @@ std::string printable(std::string_view text, bool keep_tabs) {
     return out;
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast
