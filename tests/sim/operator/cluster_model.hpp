@@ -1,0 +1,124 @@
+// The true state of Kafka, the quorum, the agents and the platform. Time advances in seconds.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "common/document/document.hpp"
+#include "coordinator/model/disk_use.hpp"
+#include "coordinator/model/instances.hpp"
+#include "coordinator/operations/advance.hpp"
+#include "coordinator/upkeep/stray_nodes.hpp"
+#include "tests/sim/agent/random.hpp"
+#include "tests/sim/coordinator/kafka_reassignment.hpp"
+
+namespace ballast::sim::operators {
+
+class ClusterModel {
+  public:
+    struct Node {
+        Role role = Role::kafka;
+        int id = 0;
+        bool runs = false;  // its agent does
+        int incarnation = 0;
+        int starts_in = 0;  // seconds until its JVM is up
+        int stops_in = 0;   // seconds until its agent exits; 0 if it is not being stopped
+        std::uint64_t epoch = 0;
+        std::string revision = {};       // of the running JVM
+        std::string next_revision = {};  // for its next start
+
+        bool is_up() const { return runs && starts_in == 0 && stops_in == 0; }
+    };
+
+    // The seed chooses ZooKeeper, dedicated controllers or combined mode, and the cluster's size.
+    explicit ClusterModel(std::uint64_t seed);
+
+    void pass_second();
+    SteadyTime now() const { return now_; }
+    WallTime wall() const;
+
+    // What happens without an operation.
+    void create_topic();
+    void kill_broker(std::uint64_t choice);
+    void down();
+    void up();
+
+    // The platform.
+    const document::Document& document() const { return document_; }
+    void store_document(document::Document document);
+    // The second write of a member change: it creates the new nodes and the coordinator's list.
+    void list_members();
+    coordinator::Instances instances() const;
+    Result<void> ensure_node(const std::string& name);
+    void stop_node(const std::string& name);
+    void remove_node(const std::string& name);
+
+    // A rotation writes several files, and it must not end between them.
+    void set_certificates_complete(bool are_complete) { has_all_certificates_ = are_complete; }
+
+    // The agents, Kafka and ZooKeeper.
+    coordinator::ClusterView view() const;
+    std::map<std::int32_t, coordinator::DiskUse> disks() const;
+    Result<coordinator::OrderState> obey(const coordinator::Order& order, std::uint64_t epoch);
+    void offer(const std::string& name, const std::string& text);
+    bool unregister_broker(int id);
+    // Returns false if ZooKeeper or Kafka refuses the change.
+    bool set_voter(int id, bool votes);
+
+    const std::map<std::string, Node>& nodes() const { return nodes_; }
+    const coordinator::KnownConfigurations& configurations() const { return configurations_; }
+    Role quorum_role() const { return quorum_role_; }
+    const std::set<int>& voters() const { return voters_; }
+    bool has_majority() const;
+
+    // Checks the invariants that must hold once the cluster has settled.
+    void check_settled();
+    void require(bool holds, const char* invariant, const std::string& detail);
+    const std::string& violation() const { return violation_; }
+    const std::string& violation_detail() const { return violation_detail_; }
+
+  private:
+    struct Partition : KafkaReassignment {
+        std::int32_t leader = -1;
+    };
+
+    Random random_;
+    SteadyTime now_ = SteadyTime{} + std::chrono::hours{1};
+    Role quorum_role_;
+    Quorum quorum_;
+    int replication_factor_;
+    document::Document document_;
+    coordinator::KnownConfigurations configurations_;
+    std::map<std::string, std::string> revisions_;  // by the text of the configuration
+    std::map<std::string, Node> nodes_;             // that the platform has
+    std::vector<std::string> listed_;               // that the coordinator watches
+    std::set<int> voters_;
+    std::map<int, int> sessions_;  // the seconds left to each live broker without a heartbeat
+    std::set<int> registered_;     // KRaft also places new replicas on the fenced ones
+    std::map<std::string, std::vector<Partition>> topics_;
+    std::set<int> throttled_brokers_;
+    std::set<std::string> throttled_topics_;
+    bool has_all_certificates_ = true;
+    std::string violation_;
+    std::string violation_detail_;
+
+    bool serves(const Node& node) const { return node.is_up() && has_majority(); }
+    bool broker_serves(int id) const;
+    bool is_voter_up(int id) const;
+    const std::string& revision_of(const std::string& text);
+    void start_jvm(Node& node);
+    void end_session(int id);
+    void leave_isr(Partition& partition) const;
+    void replicate(Partition& partition);
+    void check_may_stop(const std::string& name);
+    void check_empty(const std::string& name);
+    void add_quorum(coordinator::ClusterView& view) const;
+    void add_metadata(coordinator::KafkaView& kafka) const;
+    Result<coordinator::OrderState> reassign(const std::vector<coordinator::PartitionMove>& moves);
+    Result<coordinator::OrderState> ask_kafka(const coordinator::Order& order);
+};
+
+}  // namespace ballast::sim::operators

@@ -1,0 +1,303 @@
+#include "tests/sim/operator/coordinator_model.hpp"
+
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include "common/base/json.hpp"
+#include "common/document/members.hpp"
+#include "coordinator/operations/move_limits.hpp"
+#include "coordinator/operations/move_measures.hpp"
+#include "coordinator/operations/next_document.hpp"
+#include "coordinator/operations/operation_json.hpp"
+#include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/reconcile/member_goals.hpp"
+#include "coordinator/reconcile/reconcile.hpp"
+
+namespace ballast::sim::operators {
+
+using namespace coordinator;
+
+namespace {
+
+std::unexpected<Error> refused_by(const std::vector<Blocker>& blockers) {
+    return fail(ErrorKind::refused, blockers.front().message,
+                std::ranges::any_of(blockers, &Blocker::unknown) ? "NOT_KNOWN" : "NOT_SAFE");
+}
+
+std::unexpected<Error> nothing_to_do() {
+    return fail(ErrorKind::refused, "there is nothing to do", "NOTHING_TO_DO");
+}
+
+void count_changes(const Operation& before, const Operation& after, Counts& counts) {
+    const auto kind = to_string(after.work.kind);
+    if (after.state != before.state && !acts(after.state)) {
+        ++counts[fmt::format("operation {} {} {}", kind, to_string(after.state), after.code)];
+    }
+    for (std::size_t i = 0; after.staged && i < after.staged->stages.size(); ++i) {
+        const auto& stage = after.staged->stages[i];
+        const auto subject =
+            after.work.kind == OperationKind::scale ? to_string(after.staged->goal.role) : kind;
+        if (stage.attempts > before.staged->stages[i].attempts) {
+            ++counts[fmt::format("stage {} {}{}", subject, stage.name,
+                                 stage.attempts > 1 ? " (repeated)" : "")];
+        }
+    }
+}
+
+}  // namespace
+
+void CoordinatorModel::crash_point() {
+    if (dies_in_ > 0 && --dies_in_ == 0) {
+        throw Killed();
+    }
+}
+
+void CoordinatorModel::restart() {
+    std::vector<Operation> kept;
+    kept.reserve(journal_.size());
+    for (const auto& [number, text] : journal_) {
+        kept.push_back(read_operation(text).value());
+    }
+    process_ = {.book = OperationBook(std::move(kept))};
+}
+
+// As in OperationRunner, the cluster configuration is written before the journal.
+void CoordinatorModel::keep(const Operation& operation) {
+    crash_point();
+    const auto& text = document_of_all(operation);
+    if (!text.empty() && std::ranges::none_of(book().all(), [&](const Operation& other) {
+            return other.number > operation.number && !other.work.document.revision.empty();
+        })) {
+        cluster_.store_document(
+            with_members_of(cluster_.document(), document::read_accepted(text, "applied").value()));
+        crash_point();
+    }
+    journal_[operation.number] = to_json(to_json_value(operation));
+    crash_point();
+}
+
+void CoordinatorModel::keep_if_changed(const Operation& before) {
+    const auto& after = *book().find(before.id);
+    if (after == before) {
+        return;
+    }
+    count_changes(before, after, counts_);
+    for (auto i = before.history.size(); setting_.traces && i < after.history.size(); ++i) {
+        fmt::print("        {}: {}\n", after.id, after.history[i].text);
+    }
+    keep(after);
+}
+
+ClusterView CoordinatorModel::view_with_strays() const {
+    auto view = cluster_.view();
+    if (setting_.plant != Plant::strays_unseen) {
+        const auto revision = document::revision(cluster_.document());
+        view.strays =
+            find_stray_nodes({.document = cluster_.document(), .revision = revision, .view = view},
+                             {}, cluster_.configurations());
+    }
+    return view;
+}
+
+RebalancePlan CoordinatorModel::plan_moves(const RebalanceOptions& options) const {
+    return plan_rebalance(view_with_strays(), cluster_.disks(), options);
+}
+
+Result<void> CoordinatorModel::begin(OperationRequest request) {
+    if (request.work.kind == OperationKind::rebalance) {
+        auto plan = plan_moves(request.rebalance);
+        if (!plan.refused.empty()) {
+            return refused_by(plan.refused);
+        }
+        if (plan.moves.empty()) {
+            return nothing_to_do();
+        }
+        request.work.options.nodes = std::move(plan.nodes);
+        request.moves.all =
+            std::make_shared<const std::vector<PartitionMove>>(std::move(plan.moves));
+    }
+    request.by = "alice";
+    const auto begun = process_.book.begin(request, cluster_.view(), cluster_.wall());
+    if (!begun) {
+        return std::unexpected(begun.error().error);
+    }
+    keep(*begun->operation);
+    return {};
+}
+
+Result<void> CoordinatorModel::apply(const std::string& text) {
+    const auto& present = cluster_.document();
+    const auto reading = document::read(text, "cluster.yaml", &present);
+    if (!reading) {
+        return fail(ErrorKind::invalid, document::to_lines(reading.error()), "INVALID_DOCUMENT");
+    }
+    const auto& wanted = reading->document;
+    const auto view = view_with_strays();
+    auto change = compare_documents(present, wanted, view);
+    add_strays(change, wanted, view);
+    if (!change.refused.empty()) {
+        return refused_by(change.refused);
+    }
+    if (change.nodes.empty()) {
+        return nothing_to_do();
+    }
+    auto steps = plan_documents(present, wanted, view, book());
+    if (steps.size() == 1) {
+        steps.front().nodes = change.nodes;
+    }
+    OperationRequest request{.work = {.kind = OperationKind::apply}};
+    set_steps(request.work, present, std::move(steps));
+    return begin(std::move(request));
+}
+
+Result<void> CoordinatorModel::roll_back() {
+    const auto& all = book().all();
+    const auto last = std::find_if(all.rbegin(), all.rend(), [](const Operation& operation) {
+        return operation.work.kind == OperationKind::apply;
+    });
+    return last == all.rend() ? nothing_to_do() : apply(last->work.document.before);
+}
+
+Result<void> CoordinatorModel::scale(Goal asked) {
+    TRY(auto goal,
+        scale_goal(std::move(asked), cluster_.document(), cluster_.view(), cluster_.instances()));
+    if (goal.role == Role::kafka && !goal.leaving.empty() && book().active() == nullptr) {
+        if (const auto plan = plan_moves({.leave = goal.leaving}); !plan.refused.empty()) {
+            return refused_by(plan.refused);
+        }
+    }
+    return begin({.work = {.kind = OperationKind::scale},
+                  .staged = plan_stages(OperationKind::scale, std::move(goal))});
+}
+
+Result<void> CoordinatorModel::steer(const std::string& id, OperationEvent event) {
+    std::vector<Operation> before;
+    std::ranges::copy_if(book().all(), std::back_inserter(before),
+                         [](const Operation& operation) { return !is_over(operation.state); });
+    if (const auto steered = process_.book.steer(id, event, "alice", cluster_.wall()); !steered) {
+        return std::unexpected(steered.error());
+    }
+    for (const auto& operation : before) {
+        keep_if_changed(operation);
+    }
+    return {};
+}
+
+Result<OrderState> CoordinatorModel::send(const Order& order) {
+    if (setting_.plant == Plant::throttle_removal_lost && order.kind == OrderKind::limit &&
+        order.limit == 0) {
+        return OrderState::done;
+    }
+    auto answer = cluster_.obey(order, process_.epoch);
+    crash_point();
+    return answer;
+}
+
+void CoordinatorModel::step_worker(Operation& operation) {
+    const auto view = cluster_.view();
+    if (process_.epoch == 0) {
+        stored_epoch_ = take_charge(process_.attention, view, stored_epoch_, view.now);
+        process_.epoch = stored_epoch_;
+    }
+    const auto before = operation;
+    const auto step =
+        advance(operation, process_.attention,
+                {.view = view, .epoch = process_.epoch, .now = view.now, .wall = view.wall});
+    keep_if_changed(before);
+    for (const auto& order : step.orders) {
+        note_answer(process_.attention, order, send(order));
+    }
+    if (!step.written.empty()) {
+        const auto disks = cluster_.disks();
+        note_measures(process_.attention.moving, operation.moves,
+                      {.copying = disks, .written = disks, .taken = view.now});
+    }
+}
+
+void CoordinatorModel::lift_throttles_left() {
+    if (std::ranges::none_of(book().all(), [](const Operation& operation) {
+            return operation.moves.limited_topics || !operation.moves.limited_brokers.empty();
+        })) {
+        return;
+    }
+    const auto view = cluster_.view();
+    for (const auto& [id, order] :
+         limits_left(book().all(),
+                     {.view = view, .epoch = process_.epoch, .now = view.now, .wall = view.wall})) {
+        if (send(order)) {
+            auto& operation = *process_.book.find_to_change(id);
+            note_lifted(operation.moves, order);
+            keep(operation);
+        }
+    }
+}
+
+void CoordinatorModel::step_staged(const std::string& id) {
+    auto view = cluster_.view();
+    if (setting_.plant == Plant::late_replicas_unseen) {
+        view.kafka.partitions = {};
+    }
+    const auto instances = cluster_.instances();
+    auto& operation = *process_.book.find_to_change(id);
+    const auto before = operation;
+    auto action = reconcile(operation, process_.memories[id],
+                            {.view = view,
+                             .document = cluster_.document(),
+                             .instances = instances,
+                             .book = book(),
+                             .now = view.now,
+                             .wall = view.wall});
+    keep_if_changed(before);
+    if (action) {
+        process_.due = DueAction{operation, *std::move(action)};
+    }
+}
+
+void CoordinatorModel::run_due_action() {
+    const auto due = std::exchange(process_.due, std::nullopt);
+    if (!due) {
+        return;
+    }
+    if (setting_.traces) {
+        fmt::print("        {}: action {}\n", due->operation.id, due->action.name);
+    }
+    crash_point();
+    auto report = act(due->operation, due->action);
+    crash_point();
+    note_outcome(process_.memories[due->operation.id], due->action, std::move(report),
+                 cluster_.now());
+}
+
+void CoordinatorModel::step() {
+    run_due_action();
+    auto* const worker = process_.book.worker();
+    if (worker != nullptr && acts(worker->state)) {
+        step_worker(*worker);
+    } else {
+        process_.attention.rest();
+        if (worker == nullptr) {
+            lift_throttles_left();
+        }
+    }
+    std::vector<std::string> ids;
+    for (const auto& operation : book().all()) {
+        if (operation.staged && !is_over(operation.state)) {
+            ids.push_back(operation.id);
+        }
+    }
+    for (const auto& id : ids) {
+        run_due_action();
+        step_staged(id);
+    }
+    // Otherwise commands and faults come between the decision and its action.
+    if (random_.chance(60)) {
+        run_due_action();
+    }
+}
+
+}  // namespace ballast::sim::operators

@@ -1,0 +1,82 @@
+// The coordinator around the product's decisions. It does what OperationRunner, the reconciler, its
+// actions and the API routes do, and it can be killed before and after each write and action.
+#pragma once
+
+#include <cstdint>
+#include <exception>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "coordinator/reconcile/stage.hpp"
+#include "tests/sim/operator/cluster_model.hpp"
+#include "tests/sim/operator/history.hpp"
+
+namespace ballast::sim::operators {
+
+class CoordinatorModel {
+  public:
+    struct Killed : std::exception {};
+
+    CoordinatorModel(ClusterModel& cluster, const Setting& setting, Counts& counts)
+        : cluster_(cluster), setting_(setting), counts_(counts), random_(setting.seed) {}
+
+    // Any later call may throw Killed, at that number of crash points from now. 0 means never.
+    void kill_after(int points) { dies_in_ = points; }
+    // Reloads the journal and forgets everything else.
+    void restart();
+    void step();
+
+    // Errors: the refusals of the API.
+    Result<void> apply(const std::string& text);
+    Result<void> roll_back();
+    Result<void> scale(coordinator::Goal asked);
+    Result<void> begin(coordinator::OperationRequest request);
+    Result<void> steer(const std::string& id, coordinator::OperationEvent event);
+
+    const coordinator::OperationBook& book() const { return process_.book; }
+
+  private:
+    struct DueAction {
+        coordinator::Operation operation;
+        coordinator::Action action;
+    };
+    struct Process {
+        coordinator::OperationBook book;
+        coordinator::Attention attention = {};
+        std::map<std::string, coordinator::StageMemory> memories = {};
+        std::uint64_t epoch = 0;
+        std::optional<DueAction> due = {};  // decided and journaled, but not yet run
+    };
+
+    ClusterModel& cluster_;
+    const Setting& setting_;
+    Counts& counts_;
+    Random random_;
+    std::map<std::uint64_t, std::string> journal_;
+    std::uint64_t stored_epoch_ = 0;
+    Process process_{.book = coordinator::OperationBook()};
+    int dies_in_ = 0;
+
+    void crash_point();
+    void keep(const coordinator::Operation& operation);
+    void keep_if_changed(const coordinator::Operation& before);
+    coordinator::ClusterView view_with_strays() const;
+    coordinator::RebalancePlan plan_moves(const coordinator::RebalanceOptions& options) const;
+
+    Result<coordinator::OrderState> send(const coordinator::Order& order);
+    void step_worker(coordinator::Operation& operation);
+    void lift_throttles_left();
+    void step_staged(const std::string& id);
+    void run_due_action();
+
+    // These are in action_model.cpp.
+    Result<coordinator::ActionReport> act(const coordinator::Operation& operation,
+                                          const coordinator::Action& action);
+    Result<coordinator::ActionReport> act_on_nodes(const coordinator::Operation& operation,
+                                                   const coordinator::Action& action);
+    Result<coordinator::ActionReport> step_ensemble(int servers);
+    coordinator::ActionReport rotate(std::string_view action);
+};
+
+}  // namespace ballast::sim::operators

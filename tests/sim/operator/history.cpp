@@ -1,0 +1,277 @@
+#include "tests/sim/operator/history.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+
+#include "common/document/members.hpp"
+#include "coordinator/reconcile/reconcile.hpp"
+#include "tests/sim/operator/coordinator_model.hpp"
+
+namespace ballast::sim::operators {
+namespace {
+
+using namespace coordinator;
+
+class History {
+  public:
+    History(const Setting& setting, Counts& counts)
+        : setting_(setting),
+          counts_(counts),
+          cluster_(setting.seed),
+          coordinator_(cluster_, setting, counts) {}
+
+    Violation run(const std::vector<Event>& events);
+
+    Result<void> apply(std::uint64_t choice) {
+        auto wanted = cluster_.document();
+        const auto value = choice / 3 % 3;
+        if (choice % 3 == 0) {
+            wanted.logging.level = std::array{"INFO", "WARN", "ERROR"}.at(value);
+        } else if (choice % 3 == 1 && has_zookeeper(wanted)) {
+            wanted.zookeeper.config["maxClientCnxns"] = std::to_string(100 + value);
+        } else {
+            wanted.kafka.config["queued.max.requests"] = std::to_string(600 + value);
+        }
+        return coordinator_.apply(document::to_yaml(wanted));
+    }
+
+    Result<void> roll_back(std::uint64_t /*choice*/) { return coordinator_.roll_back(); }
+
+    // It names either the child or its parent.
+    template <OperationEvent event>
+    Result<void> steer(std::uint64_t choice) {
+        const auto* const active = coordinator_.book().active();
+        if (active == nullptr) {
+            return fail(ErrorKind::not_found, "no operation is active");
+        }
+        const auto id = choice % 2 == 0 && !active->parent.empty() ? active->parent : active->id;
+        return coordinator_.steer(id, event);
+    }
+
+    Result<void> scale_brokers(std::uint64_t choice) {
+        return coordinator_.scale(
+            {.replicas = 2 + static_cast<int>(choice % 5), .rebalance = choice / 5 % 4 != 0});
+    }
+
+    Result<void> remove_broker(std::uint64_t choice) {
+        const auto ids = ids_of(cluster_.document(), Role::kafka);
+        return coordinator_.scale({.replicas = static_cast<int>(ids.size()) - 1,
+                                   .leaving = {fmt::format("kafka-{}", ids[choice % ids.size()])}});
+    }
+
+    Result<void> scale_quorum(std::uint64_t choice) {
+        return coordinator_.scale(
+            {.role = has_zookeeper(cluster_.document()) ? Role::zookeeper : Role::controller,
+             .replicas = 1 + 2 * static_cast<int>(choice % 3)});
+    }
+
+    Result<void> rebalance(std::uint64_t choice) {
+        return coordinator_.begin({.work = {.kind = OperationKind::rebalance},
+                                   .moves = {.limit = choice % 2 == 0 ? 0 : 10 << 20}});
+    }
+
+    Result<void> rotate(std::uint64_t choice) {
+        Goal goal{.step = std::array{"", "", "trust", "sign", "forget"}.at(choice % 5)};
+        const auto kind =
+            goal.step.empty() ? OperationKind::rotate_certificates : OperationKind::rotate_ca;
+        return coordinator_.begin(
+            {.work = {.kind = kind}, .staged = plan_stages(kind, std::move(goal))});
+    }
+
+    Result<void> down(std::uint64_t choice) {
+        cluster_.down();
+        coordinator_away_ = 1 + static_cast<int>(choice % 20);
+        is_down_ = true;
+        return {};
+    }
+
+    // On a running cluster, it starts the members that are stopped.
+    Result<void> up(std::uint64_t /*choice*/) {
+        cluster_.up();
+        return {};
+    }
+
+    Result<void> create_topic(std::uint64_t /*choice*/) {
+        cluster_.create_topic();
+        return {};
+    }
+
+    Result<void> kill_broker(std::uint64_t choice) {
+        cluster_.kill_broker(choice);
+        return {};
+    }
+
+    Result<void> kill_coordinator(std::uint64_t choice) {
+        coordinator_.kill_after(1 + static_cast<int>(choice % 40));
+        return {};
+    }
+
+  private:
+    const Setting& setting_;
+    Counts& counts_;
+    ClusterModel cluster_;
+    CoordinatorModel coordinator_;
+    int second_ = 0;
+    int coordinator_away_ = 0;  // seconds until it starts again
+    bool is_down_ = false;      // `ballast up` follows when that time is over
+
+    void trace(std::string_view what) const {
+        if (setting_.traces) {
+            fmt::print("{:>6}  {}\n", second_, what);
+        }
+    }
+
+    void note_kill() {
+        trace("the coordinator is killed");
+        ++counts_["coordinator killed"];
+        coordinator_away_ = 2;
+    }
+
+    void pass_second() {
+        ++second_;
+        cluster_.pass_second();
+        if (coordinator_away_ > 0) {
+            if (--coordinator_away_ > 0) {
+                return;
+            }
+            if (std::exchange(is_down_, false)) {
+                cluster_.up();
+            }
+            coordinator_.restart();
+        }
+        try {
+            coordinator_.step();
+        } catch (const CoordinatorModel::Killed&) {
+            note_kill();
+        }
+    }
+
+    void happen(const Event& event);
+
+    // A cancelled change of the quorum asks for a repeated request, and one voter cannot restart.
+    Result<void> repair() {
+        const auto role = cluster_.quorum_role();
+        const int members = replicas_of(cluster_.document(), role);
+        if (role != Role::kafka && (members == 1 || members != std::ssize(cluster_.voters()))) {
+            return coordinator_.scale({.role = role, .replicas = std::max(members, 3)});
+        }
+        return coordinator_.apply(document::to_yaml(cluster_.document()));
+    }
+
+    // Without new faults, the operator resumes or cancels what waits, and then applies the
+    // cluster's configuration until there is nothing to do.
+    void settle() {
+        constexpr int kSettles = 3600;
+        constexpr int kQuiet = 45;  // longer than a killed broker stays down
+        coordinator_.kill_after(0);
+        std::string obstacle;
+        int resumes = static_cast<int>(setting_.seed / 3 % 3);
+        int quiet = 0;
+        for (const int end = second_ + kSettles; second_ < end && cluster_.violation().empty();) {
+            pass_second();
+            if (coordinator_away_ > 0) {
+                continue;
+            }
+            if (const auto* const active = coordinator_.book().active()) {
+                quiet = 0;
+                obstacle = fmt::format("{} is {}", active->id, to_string(active->state));
+                if (!acts(active->state)) {
+                    const bool resume = resumes-- > 0;
+                    trace(resume ? "resume" : "cancel");
+                    (void)coordinator_.steer(
+                        active->id, resume ? OperationEvent::resume : OperationEvent::cancel);
+                }
+            } else if (++quiet % kQuiet == 0) {
+                const auto repaired = repair();
+                if (!repaired && repaired.error().code == "NOTHING_TO_DO") {
+                    cluster_.check_settled();
+                    return;
+                }
+                obstacle = repaired ? "" : "the repair is refused: " + repaired.error().message;
+                trace(repaired ? "a repair starts" : obstacle);
+            }
+        }
+        cluster_.require(false, "operations_end", obstacle);
+    }
+};
+
+struct EventKind {
+    std::string_view name;
+    Result<void> (History::*happen)(std::uint64_t choice);
+    std::uint64_t weight;
+    bool needs_coordinator = true;
+};
+
+constexpr std::array<EventKind, 15> kEventKinds{{
+    {"apply", &History::apply, 3},
+    {"rollback", &History::roll_back, 1},
+    {"pause", &History::steer<OperationEvent::pause>, 1},
+    {"resume", &History::steer<OperationEvent::resume>, 3},
+    {"cancel", &History::steer<OperationEvent::cancel>, 3},
+    {"scale kafka", &History::scale_brokers, 4},
+    {"scale kafka --remove", &History::remove_broker, 3},
+    {"scale quorum", &History::scale_quorum, 3},
+    {"rebalance", &History::rebalance, 2},
+    {"rotate", &History::rotate, 2},
+    {"down and up", &History::down, 1, false},
+    {"up", &History::up, 1, false},
+    {"create a topic", &History::create_topic, 4, false},
+    {"kill a broker", &History::kill_broker, 2, false},
+    {"kill the coordinator", &History::kill_coordinator, 4, false},
+}};
+
+void History::happen(const Event& event) {
+    const auto& kind = kEventKinds.at(event.kind);
+    if (is_down_ || (kind.needs_coordinator && coordinator_away_ > 0)) {
+        return;
+    }
+    trace(kind.name);
+    try {
+        const auto done = (this->*kind.happen)(event.choice);
+        ++counts_[fmt::format("event {}{}", kind.name, done ? "" : " (refused)")];
+        if (!done) {
+            trace("refused: " + done.error().message);
+        }
+    } catch (const CoordinatorModel::Killed&) {
+        note_kill();
+    }
+}
+
+Violation History::run(const std::vector<Event>& events) {
+    for (const auto& event : events) {
+        for (int i = 0; i < event.after; ++i) {
+            pass_second();
+        }
+        happen(event);
+    }
+    trace("the faults stop");
+    settle();
+    return {cluster_.violation(), cluster_.violation_detail()};
+}
+
+}  // namespace
+
+std::vector<Event> make_events(std::uint64_t seed) {
+    std::vector<std::size_t> kinds;
+    for (std::size_t kind = 0; kind < kEventKinds.size(); ++kind) {
+        kinds.insert(kinds.end(), kEventKinds.at(kind).weight, kind);
+    }
+    Random random(seed);
+    std::vector<Event> events(static_cast<std::size_t>(random.between(10, 35)));
+    for (auto& event : events) {
+        event.after = static_cast<int>(random.below(random.chance(70) ? 6 : 25));
+        event.kind = kinds[random.below(kinds.size())];
+        event.choice = random.next();
+    }
+    return events;
+}
+
+Violation run_history(const Setting& setting, const std::vector<Event>& events, Counts& counts) {
+    return History(setting, counts).run(events);
+}
+
+}  // namespace ballast::sim::operators

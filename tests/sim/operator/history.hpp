@@ -1,0 +1,43 @@
+// One history: random commands and faults, after which the cluster must settle.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace ballast::sim::operators {
+
+enum class Plant : std::uint8_t {
+    none,
+    late_replicas_unseen,
+    cancel_starts_nothing,
+    throttle_removal_lost,
+    strays_unseen,
+    ensemble_unchanged,
+};
+
+struct Setting {
+    std::uint64_t seed = 0;
+    Plant plant = Plant::none;
+    bool traces = false;
+};
+
+struct Event {
+    int after = 0;             // seconds since the previous event
+    std::size_t kind = 0;      // a row of the table in history.cpp
+    std::uint64_t choice = 0;  // selects its arguments
+};
+
+// How often each thing happened.
+using Counts = std::map<std::string, std::uint64_t>;
+
+struct Violation {
+    std::string invariant;  // empty if all hold
+    std::string detail;
+};
+
+std::vector<Event> make_events(std::uint64_t seed);
+Violation run_history(const Setting& setting, const std::vector<Event>& events, Counts& counts);
+
+}  // namespace ballast::sim::operators

@@ -1,0 +1,95 @@
+// What the agents, Kafka and ZooKeeper report to the coordinator.
+#include <algorithm>
+#include <utility>
+
+#include "tests/sim/operator/cluster_model.hpp"
+
+namespace ballast::sim::operators {
+
+using namespace coordinator;
+
+void ClusterModel::add_quorum(ClusterView& view) const {
+    const bool has_leader = has_majority();
+    const auto leader = std::ranges::find_if(voters_, [&](int id) { return is_voter_up(id); });
+    if (quorum_ == Quorum::kraft) {
+        if (view.kafka.taken) {
+            view.kafka.controller = *leader;
+            view.kafka.quorum = {.taken = now_, .leader = *leader};
+            for (const int id : voters_) {
+                view.kafka.quorum.voters.push_back({.id = id, .follows = is_voter_up(id)});
+            }
+        }
+        return;
+    }
+    for (const auto& node : view.nodes) {
+        if (node.role != Role::zookeeper) {
+            continue;
+        }
+        ZooKeeperView server{.id = node.id, .heard = node.heard, .serving = node.ready};
+        if (node.ready && has_leader && node.id == *leader) {
+            server.mode = "leader";
+            server.synced_followers =
+                std::ranges::count_if(voters_, [&](int id) { return is_voter_up(id); }) - 1;
+        } else if (node.ready) {
+            server.mode = voters_.contains(node.id) ? "follower" : "observer";
+        }
+        view.zookeeper.push_back(std::move(server));
+    }
+}
+
+void ClusterModel::add_metadata(KafkaView& kafka) const {
+    PartitionTableBuilder table;
+    for (const auto& [id, left] : sessions_) {
+        table.add_broker(id);
+        kafka.brokers.push_back({.id = id, .min_isr = 1});
+    }
+    for (const auto& [name, partitions] : topics_) {
+        table.begin_topic(name, false, static_cast<std::int16_t>(replication_factor_ - 1));
+        std::int32_t number = 0;
+        for (const auto& partition : partitions) {
+            const std::vector<std::int32_t> isr(partition.isr.begin(), partition.isr.end());
+            table
+                .add_partition({.partition = number++,
+                                .replicas = partition.replicas,
+                                .isr = isr,
+                                .adding = partition.adding,
+                                .removing = partition.removing,
+                                .leader = partition.leader})
+                .value();
+        }
+    }
+    kafka.partitions = std::move(table).build();
+    kafka.taken = now_;
+    kafka.controller = sessions_.begin()->first;
+    kafka.reassignments_known = true;
+}
+
+ClusterView ClusterModel::view() const {
+    ClusterView view{.cluster = document_.name, .now = now_, .wall = wall()};
+    const bool has_leader = has_majority();
+    view.nodes.reserve(listed_.size());
+    for (const auto& name : listed_) {
+        const auto& node = nodes_.at(name);
+        auto& seen =
+            view.nodes.emplace_back(NodeView{.name = name, .role = node.role, .id = node.id});
+        if (!node.runs) {
+            seen.silence = "connection refused";
+            continue;
+        }
+        seen.heard = now_;
+        seen.ready = node.is_up() && has_leader;
+        seen.state = seen.ready ? "SERVING" : node.stops_in > 0 ? "DRAINING" : "STARTING";
+        seen.intent = "running";
+        seen.incarnation = std::to_string(node.incarnation);
+        seen.epoch = node.epoch;
+        seen.config_revision = node.revision;
+        seen.clients_wait = std::chrono::milliseconds{0};
+    }
+    if (has_leader && !sessions_.empty()) {
+        add_metadata(view.kafka);
+    }
+    add_quorum(view);
+    return view;
+}
+
+}  // namespace ballast::sim::operators
