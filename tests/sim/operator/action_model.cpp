@@ -76,8 +76,11 @@ ActionReport CoordinatorModel::rotate(std::string_view action) {
 
 Result<ActionReport> CoordinatorModel::act_on_nodes(const Operation& operation,
                                                     const Action& action) {
-    const bool skips_start = setting_.plant == Plant::cancel_starts_nothing &&
-                             operation.state == OperationState::cancelling;
+    const bool is_cancelling = operation.state == OperationState::cancelling;
+    if (cluster_.now() < platform_fails_until_ && !is_cancelling) {
+        return fail(ErrorKind::io, "the platform does not answer");
+    }
+    const bool skips_start = setting_.plant == Plant::cancel_starts_nothing && is_cancelling;
     for (const auto& name : action.nodes) {
         if (action.name == kEnsureNodes) {
             TRY_VOID(skips_start ? Result<void>() : cluster_.ensure_node(name));

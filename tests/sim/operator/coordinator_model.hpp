@@ -23,6 +23,8 @@ class CoordinatorModel {
 
     // Any later call may throw Killed, at that number of crash points from now. 0 means never.
     void kill_after(int points) { dies_in_ = points; }
+    // Until then, starting, stopping and removing nodes fails, except during a cancel.
+    void fail_platform_until(SteadyTime time) { platform_fails_until_ = time; }
     // Reloads the journal and forgets everything else.
     void restart();
     void step();
@@ -57,6 +59,7 @@ class CoordinatorModel {
     std::uint64_t stored_epoch_ = 0;
     Process process_{.book = coordinator::OperationBook()};
     int dies_in_ = 0;
+    SteadyTime platform_fails_until_{};
 
     void crash_point();
     void keep(const coordinator::Operation& operation);

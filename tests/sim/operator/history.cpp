@@ -110,6 +110,11 @@ class History {
         return {};
     }
 
+    Result<void> fail_platform(std::uint64_t choice) {
+        coordinator_.fail_platform_until(cluster_.now() + std::chrono::seconds(choice % 90));
+        return {};
+    }
+
   private:
     const Setting& setting_;
     Counts& counts_;
@@ -168,6 +173,7 @@ class History {
         constexpr int kSettles = 3600;
         constexpr int kQuiet = 45;  // longer than a killed broker stays down
         coordinator_.kill_after(0);
+        coordinator_.fail_platform_until({});
         std::string obstacle;
         int resumes = static_cast<int>(setting_.seed / 3 % 3);
         int quiet = 0;
@@ -206,7 +212,7 @@ struct EventKind {
     bool needs_coordinator = true;
 };
 
-constexpr std::array<EventKind, 15> kEventKinds{{
+constexpr std::array<EventKind, 16> kEventKinds{{
     {"apply", &History::apply, 3},
     {"rollback", &History::roll_back, 1},
     {"pause", &History::steer<OperationEvent::pause>, 1},
@@ -220,6 +226,7 @@ constexpr std::array<EventKind, 15> kEventKinds{{
     {"down and up", &History::down, 1, false},
     {"up", &History::up, 1, false},
     {"create a topic", &History::create_topic, 4, false},
+    {"the platform fails", &History::fail_platform, 1, false},
     {"kill a broker", &History::kill_broker, 2, false},
     {"kill the coordinator", &History::kill_coordinator, 4, false},
 }};
