@@ -8,5 +8,7 @@ ballast_library(base
   DEPS jsoncpp_lib OpenSSL::Crypto)
 set_source_files_properties(base/version.cpp PROPERTIES
   COMPILE_DEFINITIONS BALLAST_VERSION="${PROJECT_VERSION}")
+# It has a constant with the same name as one in properties.cpp.
+set_source_files_properties(base/display_width.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 ballast_library(network IO SOURCES net/connect.cpp net/deadline.cpp net/look_up.cpp net/transport_error.cpp DEPS ballast_base)
 ballast_add_folders(yaml document jvm_options tls http web_config kafka zookeeper init_protocol judge agent_api)

@@ -83,7 +83,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         {"DELETE", "/v1/controllers", Role::operator_, bind(parts, delete_controllers)},
         {"POST", "/v1/partition-versions", Role::operator_, bind(parts, post_partition_versions)},
         {"POST", "/v1/retirement", Role::operator_, bind(parts, post_retirement)},
-        {"POST", "/v1/peers", Role::operator_, bind(parts, post_peers)},
+        {"POST", "/v1/peers", Role::operator_, bind(parts, post_peers), std::size_t{1} << 20U},
         {"GET", "/v1/partition-logs", Role::viewer, bind(parts, get_partition_logs)},
         next_document_route(parts),
         kafka_version_route(parts),

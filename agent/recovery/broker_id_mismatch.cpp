@@ -14,6 +14,7 @@
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/log_text.hpp"
 #include "common/cluster/roles.hpp"
+#include "common/document/broker_ids.hpp"
 
 namespace ballast::agent {
 namespace broker_id_mismatch {
@@ -34,7 +35,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
         return std::nullopt;
     }
     const auto owner = *dir->meta->broker_id;
-    const bool is_of_controller = identity.quorum.is_used() && owner >= kRoles.controller.first_id;
+    const bool is_of_controller = identity.quorum.is_used() && document::is_controller_id(owner);
     const auto name =
         fmt::format("{}-{}", kRoles[is_of_controller ? Role::controller : Role::kafka].name, owner);
     const auto* const key = identity.quorum.is_used() ? "node.id" : "broker.id";

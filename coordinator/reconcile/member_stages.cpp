@@ -131,9 +131,27 @@ Decision finish_removal(const StageInput& input) {
                     input.goal.purge ? "was deleted" : "is in `removed` in the cluster directory"));
 }
 
-bool has_entered(const StageInput& input, std::string_view stage) {
-    const auto* const record = input.operation.staged->find(stage);
-    return record != nullptr && record->attempts > 0;
+Decision finish_cancelled_removal(const StageInput& input) {
+    auto removed = finish_removal(input);
+    if (removed.is_done() && input.goal.role == Role::zookeeper && input.goal.replicas > 0) {
+        if (auto announced = announce_ensemble(input); !announced.is_done()) {
+            return announced;
+        }
+    }
+    return removed;
+}
+
+// A node that is still shutting down counts as running, so its stop has to finish first.
+Decision restart_leaving_nodes(const StageInput& input) {
+    if (input.operation.staged->find(kStopStage)->attempts == 0) {
+        return Decision::done();
+    }
+    if (input.stage.name == kStopStage) {
+        if (auto stopped = stop_leaving_nodes(input); !stopped.is_done()) {
+            return stopped;
+        }
+    }
+    return start_nodes(input, input.goal.leaving);
 }
 
 }  // namespace
@@ -239,12 +257,10 @@ Decision cancel_member_change(const StageInput& input) {
     const bool is_managed = input.seen.instances.is_managed();
     const std::string_view again = "repeat the request to finish the change";
     if (!goal.leaving.empty() && has_goal_members(input)) {
-        return is_managed ? finish_removal(input) : Decision::done();
+        return is_managed ? finish_cancelled_removal(input) : Decision::done();
     }
     if (!goal.leaving.empty()) {
-        auto started = is_managed && has_entered(input, kStopStage)
-                           ? start_nodes(input, goal.leaving)
-                           : Decision::done();
+        auto started = is_managed ? restart_leaving_nodes(input) : Decision::done();
         return started.is_done() ? Decision::done(fmt::format("no node was removed; {}", again))
                                  : started;
     }

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/document/migration.hpp"
+#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
@@ -114,20 +115,38 @@ Decision change_ensemble(const StageInput& input) {
     return perform(input, {.name = kChangeEnsemble}, "changing the ZooKeeper ensemble");
 }
 
-// All controllers are added, because an earlier attempt may have left any of them without a vote.
-Decision change_voters(const StageInput& input) {
+Decision change_votes(const StageInput& input, OperationKind kind, std::vector<std::string> nodes) {
     constexpr std::chrono::minutes kCopiesMetadata{5};
     OperationRequest request;
-    const bool adds = input.goal.leaving.empty();
-    request.work.kind = adds ? OperationKind::add_votes : OperationKind::remove_votes;
-    request.work.options = {.nodes = input.goal.leaving, .max_parallel = 1};
-    for (const auto* const node : nodes_of(input.seen.view, Role::controller)) {
-        if (adds) {
-            request.work.options.nodes.push_back(node->name);
-        }
-    }
+    request.work.kind = kind;
+    request.work.options = {.nodes = std::move(nodes), .max_parallel = 1};
     request.progress_deadline = kCopiesMetadata;
     return run_child(input, std::move(request));
+}
+
+// An earlier attempt may have left any controller without a vote, also one that stays in a
+// scale-in.
+Decision add_missing_voters(const StageInput& input) {
+    const auto& view = input.seen.view;
+    if (input.child == nullptr && !has_fresh_quorum(view)) {
+        return Decision::wait("STAGE_RUNS",
+                              "no broker reports the voters of the controller quorum");
+    }
+    std::vector<std::string> missing;
+    for (const auto* const node : nodes_of(view, Role::controller)) {
+        const auto* const voter = find_voter(view, node->id);
+        if ((voter == nullptr || voter->has_left) &&
+            std::ranges::count(input.goal.leaving, node->name) == 0) {
+            missing.push_back(node->name);
+        }
+    }
+    return missing.empty() && input.child == nullptr
+               ? Decision::skip()
+               : change_votes(input, OperationKind::add_votes, std::move(missing));
+}
+
+Decision remove_leaving_voters(const StageInput& input) {
+    return change_votes(input, OperationKind::remove_votes, input.goal.leaving);
 }
 
 constexpr Stage kAddNodes{"add", "start the new nodes", add_joining_nodes, true};
@@ -137,7 +156,9 @@ constexpr Stage kDefaults{"defaults", "apply the replication defaults for this n
                           update_replication_defaults};
 constexpr Stage kEnsemble{"ensemble", "change the ensemble, one server at a time", change_ensemble};
 constexpr Stage kAnnounce{"announce", "tell the agents the new ensemble", announce_ensemble};
-constexpr Stage kVoters{"voters", "change the voters, one at a time", change_voters};
+constexpr Stage kVoters{"voters", "add the missing voters, one at a time", add_missing_voters};
+constexpr Stage kFewerVoters{"remove-voters", "remove the voters, one at a time",
+                             remove_leaving_voters};
 
 std::vector<Stage> broker_stages(const Goal& goal) {
     std::vector<Stage> stages{kAddNodes};
@@ -167,7 +188,7 @@ std::vector<Stage> scale_stages(const Goal& goal) {
         return broker_stages(goal);
     }
     if (goal.role == Role::controller) {
-        return shrinks ? std::vector{kVoters, kStopLeaving, kRemoveLeaving}
+        return shrinks ? std::vector{kVoters, kFewerVoters, kStopLeaving, kRemoveLeaving}
                        : std::vector{kAddNodes, kVoters};
     }
     if (shrinks) {

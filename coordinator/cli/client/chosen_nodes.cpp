@@ -8,13 +8,47 @@
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
 #include "coordinator/cli/client/cluster_status.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 
+namespace {
+
+Result<void> copy_changed_members(const ClusterFolder& folder) {
+    constexpr std::chrono::seconds kAnswers{1};
+    TRY(const auto coordinator, find_coordinator(folder));
+    TRY(const auto hosts, ask_coordinator(coordinator, {.target = "/v1/hosts"}, kAnswers));
+    if (!hosts.isMember("changed_members")) {
+        return {};
+    }
+    TRY(const auto members, parse_cluster_nodes(hosts["changed_members"].asString()));
+    TRY(const auto known, read_nodes(folder));
+    const auto is_member = [&](const NodeIdentity& node) {
+        const auto* const member = members.named(node.name);
+        return member != nullptr && member->address == node.address;
+    };
+    if (known.size() == members.nodes.size() && std::ranges::all_of(known, is_member)) {
+        return {};
+    }
+    TRY(const auto present, present_document(coordinator));
+    return write_placed_cluster(folder, present.document, members);
+}
+
+}  // namespace
+
+Result<std::vector<NodeIdentity>> current_nodes(const ClusterFolder& folder) {
+    if (is_on_machines(folder)) {
+        (void)copy_changed_members(folder);  // without a coordinator, the last copy has to do
+    }
+    return read_nodes(folder);
+}
+
 Result<ChosenNodes> find_nodes(const ClusterChoice& choice, const std::vector<std::string>& names) {
     TRY(const ClusterFolder folder, find_cluster(choice.name, choice.dir));
-    TRY(const auto all, read_nodes(folder));
+    TRY(const auto all, current_nodes(folder));
     TRY(auto nodes, choose_nodes(all, names));
     return ChosenNodes{.folder = folder, .nodes = std::move(nodes)};
 }

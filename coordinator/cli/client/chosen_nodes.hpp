@@ -17,6 +17,9 @@ struct ChosenNodes {
     std::vector<NodeIdentity> nodes;  // in the cluster's order; all where no name is given
 };
 
+// read_nodes(). On a workstation, it first copies the members if the coordinator has changed them.
+Result<std::vector<NodeIdentity>> current_nodes(const ClusterFolder& folder);
+
 // Errors: as find_cluster(), read_nodes() and choose_nodes().
 Result<ChosenNodes> find_nodes(const ClusterChoice& choice, const std::vector<std::string>& names);
 

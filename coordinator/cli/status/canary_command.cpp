@@ -3,6 +3,7 @@
 #include "common/base/units.hpp"
 #include "common/judge/judge.hpp"
 #include "coordinator/cli/client/broker_access.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/cluster_status.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
@@ -97,7 +98,7 @@ Result<judge::Report> measure(const Reader& read, const BrokerAccess& access,
 
 int run_canary(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto folder = find_cluster(choice.name, choice.dir);
-    const auto nodes = folder ? read_nodes(*folder) : std::unexpected(folder.error());
+    const auto nodes = folder ? current_nodes(*folder) : std::unexpected(folder.error());
     const auto access = nodes ? broker_access(*folder, *nodes) : std::unexpected(nodes.error());
     if (!access) {
         return report_error(terminal, access.error());

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "coordinator/admin/agents.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -52,7 +53,7 @@ std::string coordinator_line(const ClusterFolder& folder, const std::string& clu
 // Everything that is asked again at each look: nodes may come and go while it is watched.
 Result<ClusterStatus> look(const ClusterFolder& folder, OutputFormat output) {
     TRY(const ClusterRecord record, read_record(folder));
-    TRY(const auto nodes, read_nodes(folder));
+    TRY(const auto nodes, current_nodes(folder));
     TRY(const auto agents, agents_of(folder));
     auto status = cluster_status(record.name, nodes, agents, SystemInits(folder));
     if (output == OutputFormat::table || output == OutputFormat::wide) {

@@ -157,6 +157,31 @@ TEST_F(ScaleStages, CancellingAPausedDecommissionStartsItsBrokersAgain) {
     EXPECT_THAT(operation().message, HasSubstr("by alice; no node was removed"));
 }
 
+TEST_F(ScaleStages, ACancelWaitsForAShutdownBeforeItStartsTheBrokerAgain) {
+    ASSERT_TRUE(begin_scale(3));
+    run_until("stop");
+    ASSERT_EQ(step().value().name, kStopNodes);
+    ASSERT_TRUE(book.steer(id, OperationEvent::cancel, "alice", {}));
+    EXPECT_THAT(run_until(), ElementsAre(kStopNodes, kEnsureNodes));
+    EXPECT_TRUE(instances.running.contains("kafka-3"));
+}
+
+TEST_F(ScaleStages, AScaleInFirstGivesAVoteToTheControllersThatStay) {
+    view = quorum_of(4, 5, kOrders, true);
+    view.kafka.quorum.voters.resize(1);
+    document.zookeeper.replicas = 0;
+    document.controllers.replicas = 5;
+    OperationRequest request;
+    request.work.kind = OperationKind::scale;
+    request.staged = plan_stages(
+        OperationKind::scale,
+        scale_goal({.role = Role::controller, .replicas = 3}, document, view, instances).value());
+    id = book.begin(request, view, {}).value().operation->id;
+    const auto child = step().value().child.value();
+    EXPECT_EQ(child.work.kind, OperationKind::add_votes);
+    EXPECT_THAT(child.work.options.nodes, ElementsAre("controller-101", "controller-102"));
+}
+
 TEST_F(ScaleStages, ANewBrokerThatNeverServesHaltsTheOperation) {
     ASSERT_TRUE(begin_scale(5));
     EXPECT_THAT(run_until(), ElementsAre(kSetMembers, kEnsureNodes));
