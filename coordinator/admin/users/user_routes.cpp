@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/base64.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/users/client_settings.hpp"
 #include "coordinator/admin/users/secret_import.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/state/state_files.hpp"
 
 namespace ballast {
 namespace {
@@ -103,6 +105,19 @@ Result<AdminAnswer> serve_client_settings(const AdminCluster& cluster,
     return AdminAnswer{.body = std::move(settings)};
 }
 
+Result<AdminAnswer> export_secrets(const AdminCluster& cluster, const AdminRequest& /*request*/) {
+    TRY(const auto lock, lock_state(cluster.folder));
+    TRY(const auto files, read_state_files(cluster.folder));
+    AdminAnswer answer{.event = "exported the keys and credentials"};
+    answer.body["files"] = Json::objectValue;
+    for (const auto& [path, content] : files) {
+        if (is_shared_secret(path)) {
+            answer.body["files"][path] = to_base64(content);
+        }
+    }
+    return answer;
+}
+
 }  // namespace
 
 std::vector<AdminRoute> user_routes() {
@@ -142,6 +157,11 @@ std::vector<AdminRoute> user_routes() {
                                "SecretImportRequest");
     secrets.api.route.body_limit = kLargestImport;
 
+    auto backup =
+        admin_route("GET", "/v1/secrets", export_secrets, "exportSecrets",
+                    "Return the CA key and the credentials of users, for a backup", "SecretFiles");
+    backup.api.route.least = http::Role::operator_;
+
     std::vector<AdminRoute> routes{
         admin_route("GET", "/v1/users", serve_user_list, "listUsers",
                     "List the users that can authenticate", "UserList"),
@@ -150,7 +170,8 @@ std::vector<AdminRoute> user_routes() {
         std::move(rotate),
         std::move(remove),
         std::move(settings),
-        std::move(secrets)};
+        std::move(secrets),
+        std::move(backup)};
     for (auto& route : routes) {
         route.needs_coordinator_state = true;
     }

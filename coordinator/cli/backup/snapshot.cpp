@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "common/base/base64.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
@@ -81,6 +82,27 @@ Result<void> add_remote_inventories(const CoordinatorGet& get, Snapshot& snapsho
     return {};
 }
 
+// With several hosts, the coordinator has the current CA, the named tokens and the users. An older
+// coordinator has neither them nor the route.
+Result<void> add_remote_secrets(const CoordinatorGet& get, Backup& backup) {
+    const auto answer = get("/v1/secrets");
+    if (!answer) {
+        return answer.error().kind == ErrorKind::not_found
+                   ? Result<void>()
+                   : std::unexpected(in_context(answer.error(), "cannot save the keys and users"));
+    }
+    TRY(const auto files, JsonView(*answer).object("files"));
+    for (const auto& path : (*answer)["files"].getMemberNames()) {
+        TRY(const auto text, files.string(path.c_str()));
+        auto content = from_base64(text);
+        if (!content || !is_shared_secret(path)) {
+            return fail(ErrorKind::invalid, "the coordinator sent an invalid file: " + path);
+        }
+        backup.files[path] = *std::move(content);
+    }
+    return {};
+}
+
 // Every writer of these files survives a crash at any step. So files that did not change while they
 // and the journal were read are consistent, and no lock has to keep other commands waiting.
 Result<void> read_unchanged(const ClusterFolder& folder, const CoordinatorGet& get,
@@ -116,6 +138,9 @@ Result<Snapshot> take_snapshot(const ClusterFolder& folder, const CoordinatorGet
     backup.created = to_rfc3339(now);
     backup.directory = folder.root.string();
     TRY_VOID(read_unchanged(folder, get, backup));
+    if (is_on_machines(folder) && get) {
+        TRY_VOID(add_remote_secrets(get, backup));
+    }
     if (!backup.files.contains("pki/ca.crt")) {
         return fail(ErrorKind::refused,
                     fmt::format("{} is missing, so a backup would be useless: restore it with "

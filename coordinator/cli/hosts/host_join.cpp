@@ -4,11 +4,11 @@
 #include <unistd.h>
 
 #include <array>
-#include <boost/asio/ssl/context.hpp>
 #include <cstdlib>
 
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
+#include "common/tls/pinned_context.hpp"
 #include "common/tls/signing_request.hpp"
 #include "coordinator/cli/hosts/host_setup.hpp"
 #include "coordinator/cli/install/machine_install.hpp"
@@ -32,12 +32,10 @@ struct PinnedCoordinator {
 // The first request verifies nothing and carries no secret. Only certificates that match the
 // token's fingerprint are taken from its answer, and every later request is verified with them.
 Result<PinnedCoordinator> pin_coordinator(const std::string& url, std::string_view fingerprint) {
-    namespace ssl = boost::asio::ssl;
     PinnedCoordinator pinned;
     TRY(pinned.endpoint, parse_coordinator_url(url));
     TRY(const auto unverified,
-        ask_over_tls(pinned.endpoint, std::make_shared<ssl::context>(ssl::context::tls_client),
-                     "/v1/join", {}));
+        ask_over_tls(pinned.endpoint, tls::unverified_context(), "/v1/join", {}));
     TRY(pinned.trusted, JsonView(unverified).string("trusted_cas"));
     if (sha256_hex(pinned.trusted) != fingerprint) {
         return fail(ErrorKind::refused,
@@ -48,16 +46,7 @@ Result<PinnedCoordinator> pin_coordinator(const std::string& url, std::string_vi
                                 url),
                     "CA_MISMATCH");
     }
-    pinned.context = std::make_shared<ssl::context>(ssl::context::tls_client);
-    SSL_CTX_set_min_proto_version(pinned.context->native_handle(), TLS1_2_VERSION);
-    boost::system::error_code code;
-    pinned.context->add_certificate_authority(boost::asio::buffer(pinned.trusted), code);
-    if (!code) {
-        pinned.context->set_verify_mode(ssl::verify_peer, code);
-    }
-    if (code) {
-        return fail(ErrorKind::invalid, "cannot use the coordinator's CA: " + code.message());
-    }
+    TRY(pinned.context, tls::pinned_context(pinned.trusted));
     TRY(const auto verified, ask_over_tls(pinned.endpoint, pinned.context, "/v1/join", {}));
     TRY(pinned.cluster, JsonView(verified).string("cluster"));
     return pinned;

@@ -198,12 +198,16 @@ TEST_F(BackupAndRestore, OnHostsItSavesWhatOnlyTheCoordinatorHas) {
         if (path.contains("migration")) {
             return fail(ErrorKind::not_found, "there is none");
         }
+        if (path == "/v1/secrets") {
+            return parse_json(R"({"files":{"users/remote/password":"c2VjcmV0"}})");
+        }
         return path == "/v1/journal" ? journal : Json::Value(Json::objectValue);
     };
     const auto backup = take_snapshot(folder_, get, now_).value().backup;
     fs::remove_all(folder_.root);
     ASSERT_TRUE(restore_backup(backup, folder_, {}));
     EXPECT_EQ(state().at("cluster.yaml"), document::to_yaml(configuration_with(2)));
+    EXPECT_EQ(state().at("users/remote/password"), "secret");
     EXPECT_TRUE(state().contains("coordinator/inventories/roll-1.json"));
     EXPECT_THAT(read_stored_journal(folder_).value(), HasSubstr("revisions"));
 }

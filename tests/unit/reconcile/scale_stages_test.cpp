@@ -226,7 +226,8 @@ TEST_F(ScaleStages, NoOtherOperationStartsBetweenTwoStagesEvenWithSupersede) {
 }
 
 TEST_F(ScaleStages, OnlyAScaleOutStartsBesideARebalance) {
-    book = OperationBook({{.number = 1, .id = "rebalance-1", .work = {OperationKind::rebalance}}});
+    book = OperationBook(
+        {{.number = 1, .id = "rebalance-1", .work = {.kind = OperationKind::rebalance}}});
     EXPECT_FALSE(begin_scale(3));
     EXPECT_TRUE(begin_scale(5));
 }
