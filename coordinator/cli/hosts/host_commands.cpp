@@ -229,8 +229,7 @@ CommandSpec join_spec() {
                          "Java installation directory (default: as for `ballast node install`)"},
                     result_output()},
         .examples =
-            {{"sudo ballast join https://kafka-a.example:8443 --token-file token.txt --user "
-              "kafka --address kafka-d.example --rack r1",
+            {{"sudo ballast join https://a.example:8443 --token-file token.txt --user kafka",
               "Join a new host"}},
         .exit_codes = {{0, "the host has joined, and its service was started"},
                        {1, "the user, Kafka or Java was not found, or a file could not be written"},

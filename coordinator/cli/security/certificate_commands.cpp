@@ -355,7 +355,7 @@ CommandSpec certificates_rotate_spec() {
 CommandSpec certificates_refresh_spec() {
     return {.path = "certificates refresh",
             .run = run_certificates_refresh,
-            .summary = "Update this workstation's CA and operator certificate",
+            .summary = "Update this workstation's certificates",
             .text =
                 "For a cluster on several hosts, the command fetches the CA certificates that the "
                 "cluster trusts. It also gets a new operator certificate if the current one "

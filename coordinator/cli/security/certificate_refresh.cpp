@@ -26,10 +26,15 @@ Result<void> finish_operator_pair(const ClusterFolder& folder, FileCalls& calls)
     if (!std::filesystem::exists(certificate, error)) {
         return {};
     }
-    if (std::filesystem::exists(key, error)) {
-        TRY_VOID(rename_durably(key, folder.operator_key(), calls));
+    // They are copied, because a rename that fails would delete one half of the new pair.
+    for (const auto& file : {folder.operator_key(), folder.operator_certificate()}) {
+        TRY(const auto content, read_file(incoming_file(file)));
+        TRY_VOID(write_file_durably(file, content, kPrivateFile, calls));
     }
-    return rename_durably(certificate, folder.operator_certificate(), calls);
+    if (std::filesystem::remove(certificate, error)) {
+        std::filesystem::remove(key, error);
+    }
+    return {};
 }
 
 Result<void> replace_operator_pair(const ClusterFolder& folder, const tls::Credentials& pair,

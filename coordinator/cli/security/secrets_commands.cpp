@@ -106,7 +106,7 @@ std::vector<CommandSpec> secrets_rows() {
     return {
         {.path = "secrets import",
          .run = run_secrets_import,
-         .summary = "Import the CA key and user credentials into the coordinator",
+         .summary = "Give the coordinator the CA key and user credentials",
          .text =
              "Earlier releases kept the CA key and the users' credentials of a cluster on hosts on "
              "a workstation, and in Kubernetes they kept the credentials only in the coordinator's "

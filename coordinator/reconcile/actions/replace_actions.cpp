@@ -11,6 +11,7 @@
 #include "common/base/text.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "coordinator/admin/node_choice.hpp"
+#include "coordinator/operations/advance.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
@@ -190,6 +191,7 @@ Result<ActionReport> start_broker(const ActionContext& context, const Operation&
     // agent's own epoch takes control away from nobody.
     if (find_node(context.view, node.name) != nullptr) {
         command.epoch = std::max<std::uint64_t>(report.epoch, 1);
+        command.expires = SystemClock().wall() + kOrderLife;  // agents refuse a longer life
     }
     const auto answers =
         agent_api::give_orders(context.cluster.agents, {{.node = node, .command = command}});

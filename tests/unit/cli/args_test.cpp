@@ -156,7 +156,10 @@ TEST(Args, FindsAHandlerForEveryCommandOfTheTable) {
             const bool chosen = !option.one_of.empty() && said.insert(option.one_of).second;
             line += option.required || chosen ? " --" + std::string(option.name) : "";
             const bool has_value = option.value.kind != ValueKind::flag;
-            line += has_value && (option.required || chosen) ? " kafka-0" : "";
+            if (has_value && (option.required || chosen)) {
+                const auto& choices = option.value.choices;
+                line += " " + std::string(choices.empty() ? "kafka-0" : choices.front());
+            }
         }
         EXPECT_EQ(parsed(line).arguments.command, &spec) << line;
         EXPECT_NE(spec.run, nullptr) << line;

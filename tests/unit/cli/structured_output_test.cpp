@@ -101,7 +101,8 @@ TEST(RequestedFormat, EveryCommandThatReportsOrChangesSomethingOffersJson) {
             without.push_back(command.path);
         }
     }
-    EXPECT_THAT(without, testing::UnorderedElementsAre("kafka", "help", "completion", "names"));
+    EXPECT_THAT(without, testing::UnorderedElementsAre("kafka", "help", "completion", "names",
+                                                       "hosts serve"));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -100,7 +101,10 @@ class Api {
     }
 
     http::Response call(const std::string& method, const std::string& path, Ask ask) {
-        const http::Router router(make_routes(parts), make_policy(parts));
+        if (!routes) {
+            routes.emplace(make_routes(parts), make_policy(parts));
+        }
+        const auto& router = *routes;
         auto peer = router.identify(method, ask.headers, ask.connection);
         if (!peer) {
             return peer.error();
@@ -219,7 +223,11 @@ class Api {
                    .version = "1.2.3",
                    .document = [this]() -> boost::asio::awaitable<Result<document::Document>> {
                        co_return document;
+                   },
+                   .administer = [](AdminWork) -> boost::asio::awaitable<Result<void>> {
+                       co_return fail(ErrorKind::unreachable, "this test has no agents");
                    }};
+    std::optional<http::Router> routes;  // made at the first call
 };
 
 inline Json::Value json(const http::Response& response) {

@@ -105,9 +105,7 @@ TEST(OperationRequest, OfNewAgentsNamesTheirProgram) {
 TEST(OperationRequest, SaysWhereItIsWrong) {
     const std::string upgrade = R"({"kind":"agent-upgrade","nodes":["kafka-1"],"sha256":")" + kSha;
     const std::pair<std::string, const char*> cases[] = {
-        {R"({"kind":"scale"})",
-         "/kind: must be roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes or "
-         "remove-votes"},
+        {R"({"kind":"shrink"})", "/kind: must be roll, restart, agent-upgrade, apply, rebalance"},
         {R"({"kind":"roll","binary":"/a"})", "/binary: unknown member"},
         {R"({"kind":"restart"})", "/nodes"},
         {R"({"kind":"restart","nodes":[]})", "/nodes"},

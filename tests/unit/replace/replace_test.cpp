@@ -111,7 +111,8 @@ class StagedRepair : public testing::Test {
     void SetUp() override {
         for (int number = 0; number < 3; ++number) {
             const auto name = node_name(Role::kafka, number);
-            cluster.nodes.push_back({.cluster = "demo", .id = number, .name = name});
+            cluster.nodes.push_back(
+                {.cluster = "demo", .id = number, .name = name, .address = name});
             view.nodes.push_back({.name = name, .id = number});
         }
         cluster.agents = [this](const NodeIdentity& node) {
@@ -213,6 +214,7 @@ TEST_F(StagedRepair, RefusesALossBeforeAnythingIsChanged) {
     const auto loss_id = prepare_replacement("").details["loss_id"].asString();
     EXPECT_EQ(refusal(R"(,"accept_loss":true,"loss_id":")" + loss_id + "\""), "");
     world.instances.control = NodeControl::chart;
+    add_topic("behind", {2, 1});
     EXPECT_EQ(refusal(R"(,"accept_loss":true)"), "") << "the elections must come first";
     world.kafka.topics.erase("behind");
     EXPECT_THAT(refusal(R"(,"accept_loss":true)"), HasSubstr("on the broker's own host"));
