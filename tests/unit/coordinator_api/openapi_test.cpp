@@ -374,7 +374,8 @@ TEST_F(OpenApi, EachDocumentedParameterIsCheckedAndNoOtherTaken) {
         for (const auto& parameter : documented) {
             const auto type = parameter["schema"]["type"].asString();
             if (type == "boolean" || type == "integer") {
-                const auto refused = api.get_as_operator(path, {{parameter["name"].asString(), "x"}});
+                const auto refused =
+                    api.get_as_operator(path, {{parameter["name"].asString(), "x"}});
                 EXPECT_EQ(refused.status, 400) << path;
             }
             if (parameter["required"].asBool()) {
