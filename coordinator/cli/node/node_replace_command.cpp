@@ -21,6 +21,7 @@
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "coordinator/reconcile/replace_stages.hpp"
+#include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
@@ -63,6 +64,22 @@ int review_replacement(const NodeReplacement& replacement, const std::string& cl
     return kExitDone;
 }
 
+Result<agent_api::NodeReport> ask_replaced_broker(const NodeReplacement& replacement) {
+    TRY(const auto cluster, direct_cluster(replacement.choice));
+    TRY(const auto nodes, choose_nodes(cluster.nodes, {replacement.node}));
+    return agent_api::ask_nodes(cluster.agents, nodes).front();
+}
+
+// A coordinator on a host has no operator certificate, so it cannot start such a broker.
+bool is_stopped_on_a_host(const NodeReplacement& replacement) {
+    const auto folder = find_cluster(replacement.choice.name, replacement.choice.dir);
+    if (!folder || !is_on_machines(*folder)) {
+        return false;
+    }
+    const auto report = ask_replaced_broker(replacement);
+    return report && !report->run_wanted();
+}
+
 // Adds the broker's state to the result.
 void record_replaced_broker(const NodeReplacement& replacement, bool is_done) {
     auto& terminal = replacement.terminal;
@@ -72,11 +89,7 @@ void record_replaced_broker(const NodeReplacement& replacement, bool is_done) {
             progress_line(terminal, result.name, Colour::green, result.state, result.message) +
             "\n");
     } else {
-        const auto report = [&]() -> Result<agent_api::NodeReport> {
-            TRY(const auto cluster, direct_cluster(replacement.choice));
-            TRY(const auto nodes, choose_nodes(cluster.nodes, {replacement.node}));
-            return agent_api::ask_nodes(cluster.agents, nodes).front();
-        }();
+        const auto report = ask_replaced_broker(replacement);
         result.state = report ? report->state : "UNKNOWN";
         result.ok = report && report->ready;
         result.accepted = report && report->run_wanted();
@@ -104,13 +117,14 @@ bool may_resume(const Json::Value& earlier, const Json::Value& request) {
     return !earlier.isNull() && (is_moving(earlier) || !accepts_more);
 }
 
-// Empty if no coordinator responds, or if it is too old for this operation.
+// Empty if no coordinator responds, or if it cannot run this operation.
 std::optional<int> replace_through_coordinator(const NodeReplacement& replacement) {
     constexpr std::chrono::seconds kIsAlive{2};
     auto& terminal = replacement.terminal;
     const auto& choice = replacement.choice;
     const auto server = coordinator_of(choice);
-    if (!server || !ask_coordinator(*server, {.target = "/healthz"}, kIsAlive)) {
+    if (!server || !ask_coordinator(*server, {.target = "/healthz"}, kIsAlive) ||
+        is_stopped_on_a_host(replacement)) {
         return std::nullopt;
     }
     auto request = replacement.request;

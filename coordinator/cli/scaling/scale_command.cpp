@@ -44,7 +44,7 @@ Result<Json::Value> scale_request(const ScaleOptions& options) {
 }
 
 Result<ClusterFolder> scaled_folder(const ClusterChoice& choice) {
-    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    TRY(auto folder, find_cluster(choice.name, choice.dir));
     if (!is_on_machines(folder)) {
         TRY_VOID(check_is_local(folder, LocalCommand::scale));
     }

@@ -10,6 +10,7 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/broker_questions.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/operations/advance.hpp"
 #include "coordinator/plan/ensemble.hpp"
@@ -187,14 +188,16 @@ Result<ActionReport> start_broker(const ActionContext& context, const Operation&
         return ActionReport{};
     }
     auto command = agent_api::make_command(agent_api::Verb::start, "its disks were replaced");
-    // Only a coordinator has a view of the node, and only its commands must carry an epoch. The
-    // agent's own epoch takes control away from nobody.
-    if (find_node(context.view, node.name) != nullptr) {
+    // An agent lets only an operator start a node that an operator has stopped. A coordinator on a
+    // host has no operator certificate, so its command must carry an epoch; the agent's own epoch
+    // takes control away from nobody.
+    const auto as_operator = agents_of(context.cluster.folder);
+    if (!as_operator) {
         command.epoch = std::max<std::uint64_t>(report.epoch, 1);
         command.expires = SystemClock().wall() + kOrderLife;  // agents refuse a longer life
     }
-    const auto answers =
-        agent_api::give_orders(context.cluster.agents, {{.node = node, .command = command}});
+    const auto answers = agent_api::give_orders(as_operator.value_or(context.cluster.agents),
+                                                {{.node = node, .command = command}});
     return answers.front() ? Result<ActionReport>() : std::unexpected(answers.front().error());
 }
 
