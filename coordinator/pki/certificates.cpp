@@ -195,6 +195,17 @@ Result<int> ensure_coordinator_certificate(const ClusterFolder& folder, const st
     return issuer.made();
 }
 
+Result<std::string> sign_certificate(const ClusterFolder& folder, tls::CertificateRequest wanted,
+                                     WallTime now) {
+    TRY(const auto authorities, read_authorities(folder));
+    TRY(const auto expires, tls::not_after(authorities.signing));
+    TRY(const auto authority, load_authority(folder));
+    wanted.valid_for =
+        std::min(wanted.valid_for, std::chrono::duration_cast<std::chrono::seconds>(expires - now));
+    TRY(const auto issued, authority.issue(wanted));
+    return issued.certificate;
+}
+
 Result<tls::Authority> load_authority(const ClusterFolder& folder) {
     TRY(const auto authorities, read_authorities(folder));
     TRY(auto key, read_file(folder.ca_key()));

@@ -41,6 +41,11 @@ Result<int> ensure_certificates(const ClusterFolder& folder, const std::string& 
 Result<int> ensure_coordinator_certificate(const ClusterFolder& folder, const std::string& address,
                                            WallTime now);
 
+// Signs `wanted.signing_request`. The certificate expires no later than the CA. Errors: as
+// load_authority(), and invalid for a bad request.
+Result<std::string> sign_certificate(const ClusterFolder& folder, tls::CertificateRequest wanted,
+                                     WallTime now);
+
 // Errors: not_found, io, invalid; each names the file or its folder.
 Result<tls::Authority> load_authority(const ClusterFolder& folder);
 

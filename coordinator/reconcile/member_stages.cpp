@@ -282,4 +282,13 @@ Decision cancel_member_change(const StageInput& input) {
                                       join(goal.joining, ", "), again));
 }
 
+Decision change_votes(const StageInput& input, OperationKind kind, std::vector<std::string> nodes) {
+    constexpr std::chrono::minutes kCopiesMetadata{5};
+    OperationRequest request;
+    request.work.kind = kind;
+    request.work.options = {.nodes = std::move(nodes), .max_parallel = 1};
+    request.progress_deadline = kCopiesMetadata;
+    return run_child(input, std::move(request));
+}
+
 }  // namespace ballast::coordinator

@@ -36,5 +36,7 @@ Decision verify_brokers_empty(const StageInput& input);
 Decision remove_leaving_nodes(const StageInput& input);
 // Gives every agent the list of ZooKeeper servers for its next start.
 Decision announce_ensemble(const StageInput& input);
+// Adds or removes KRaft voters one at a time, in a child operation of this kind.
+Decision change_votes(const StageInput& input, OperationKind kind, std::vector<std::string> nodes);
 
 }  // namespace ballast::coordinator

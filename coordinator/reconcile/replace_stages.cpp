@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
 namespace ballast::coordinator {
@@ -51,7 +52,6 @@ Decision elect_abandoned_partitions(const StageInput& input) {
 // The operation in the way may be halted, or may itself wait for this vote, so waiting for it might
 // never end. Only another change of the voters is sure to end soon.
 Decision restore_vote(const StageInput& input) {
-    constexpr std::chrono::minutes kCopiesMetadata{5};
     const auto* const other = input.seen.book.worker();
     if (input.child == nullptr && other != nullptr &&
         (other->work.kind != OperationKind::add_votes || !acts(other->state))) {
@@ -63,11 +63,7 @@ Decision restore_vote(const StageInput& input) {
                         join(input.goal.nodes, ", "), other->id,
                         to_lower(to_string(other->state))));
     }
-    OperationRequest request;
-    request.work.kind = OperationKind::add_votes;
-    request.work.options = {.nodes = input.goal.nodes, .max_parallel = 1};
-    request.progress_deadline = kCopiesMetadata;
-    return run_child(input, std::move(request));
+    return change_votes(input, OperationKind::add_votes, input.goal.nodes);
 }
 
 }  // namespace

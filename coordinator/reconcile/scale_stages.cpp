@@ -115,15 +115,6 @@ Decision change_ensemble(const StageInput& input) {
     return perform(input, {.name = kChangeEnsemble}, "changing the ZooKeeper ensemble");
 }
 
-Decision change_votes(const StageInput& input, OperationKind kind, std::vector<std::string> nodes) {
-    constexpr std::chrono::minutes kCopiesMetadata{5};
-    OperationRequest request;
-    request.work.kind = kind;
-    request.work.options = {.nodes = std::move(nodes), .max_parallel = 1};
-    request.progress_deadline = kCopiesMetadata;
-    return run_child(input, std::move(request));
-}
-
 // An earlier attempt may have left any controller without a vote, also one that stays in a
 // scale-in.
 Decision add_missing_voters(const StageInput& input) {

@@ -6,12 +6,12 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
-#include "common/kafka/scram_users.hpp"
 #include "coordinator/admin/access/acl_checks.hpp"
 #include "coordinator/admin/access/acl_words.hpp"
 #include "coordinator/admin/access/quota_words.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/users/user_accounts.hpp"
+#include "coordinator/admin/users/user_directory.hpp"
 
 namespace ballast {
 namespace {
@@ -66,9 +66,7 @@ Result<void> check_new_acl(const Acl& acl, std::string_view kafka_version) {
 
 // Returns nothing if Kafka does not list its SCRAM users.
 std::optional<std::set<std::string>> known_user_names(const AdminCluster& cluster) {
-    const auto scram =
-        ask_kafka(cluster, ApiKey::describe_user_scram_credentials,
-                  kafka::encode_describe_scram_users(), kafka::decode_describe_scram_users);
+    const auto scram = describe_scram_users(cluster);
     if (!scram) {
         return std::nullopt;
     }
@@ -77,7 +75,7 @@ std::optional<std::set<std::string>> known_user_names(const AdminCluster& cluste
         names.insert(user.name);
     }
     std::error_code error;
-    std::filesystem::directory_iterator entry(cluster.folder.root / "users", error);
+    std::filesystem::directory_iterator entry(users_folder(cluster.folder), error);
     for (; !error && entry != std::filesystem::directory_iterator(); entry.increment(error)) {
         if (auto name = entry->path().filename().string(); is_plain_user_name(name)) {
             names.insert(std::move(name));

@@ -1,12 +1,12 @@
 // Lists the certificates, and lets an operator's workstation follow a CA rotation.
 #include <json/json.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "common/base/json.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
+#include "coordinator/pki/certificates.hpp"
 
 namespace ballast {
 namespace {
@@ -43,16 +43,12 @@ Result<AdminAnswer> sign_for_operator(const AdminCluster& cluster, const AdminRe
     }
     TRY(const auto lock, lock_state(cluster.folder));
     TRY_VOID(check_rotation(cluster, {}));  // the CA has its key and has not expired
-    TRY(const auto authority, signing_authority(cluster.folder));
-    TRY(const auto authorities, read_authorities(cluster.folder));
-    TRY(const auto expires, tls::not_after(authorities.signing));
-    tls::CertificateRequest wanted{
-        .name = "operator", .role = tls::Role::operator_, .signing_request = text};
-    wanted.valid_for = std::min(
-        wanted.valid_for, std::chrono::floor<std::chrono::seconds>(expires - SystemClock().wall()));
-    TRY(const auto issued, authority.issue(wanted));
     AdminAnswer answer;
-    answer.body["certificate"] = issued.certificate;
+    TRY(answer.body["certificate"],
+        sign_certificate(
+            cluster.folder,
+            {.name = "operator", .role = tls::Role::operator_, .signing_request = text},
+            SystemClock().wall()));
     answer.event = "issued an operator certificate";
     return answer;
 }

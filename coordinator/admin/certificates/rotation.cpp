@@ -15,6 +15,7 @@
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/temporary_folder.hpp"
 #include "coordinator/admin/users/client_config.hpp"
+#include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/hosts/host_certificates.hpp"
@@ -112,7 +113,7 @@ Result<void> check_users_have_new_certificates(const ClusterFolder& folder,
                                                const Authorities& authorities) {
     std::vector<std::string> old;
     std::error_code error;
-    for (const auto& user : std::filesystem::directory_iterator(folder.root / "users", error)) {
+    for (const auto& user : std::filesystem::directory_iterator(users_folder(folder), error)) {
         const auto certificate = read_file(user.path() / kUserCertificate);
         if (certificate && is_of_any(*certificate, authorities.others)) {
             old.push_back(user.path().filename().string());

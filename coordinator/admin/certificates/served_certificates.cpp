@@ -20,6 +20,7 @@
 #include "common/tls/node_files.hpp"
 #include "common/tls/served_certificate.hpp"
 #include "common/tls/server_pair.hpp"
+#include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 
 namespace ballast {
@@ -132,11 +133,8 @@ Result<std::vector<NodeIdentity>> described_nodes(const AdminCluster& cluster) {
 }
 
 std::filesystem::path trusted_authorities(const ClusterFolder& folder) {
-    std::error_code error;
-    return std::filesystem::exists(folder.ca_certificate(), error) ||
-                   !coordinator::is_host_installation(folder)
-               ? folder.ca_certificate()
-               : folder.coordinator().ca_certificate();
+    return (coordinator::is_host_installation(folder) ? folder_with_ca(folder) : folder)
+        .ca_certificate();
 }
 
 Result<std::vector<KeptCertificate>> inspect_certificates(const AdminCluster& cluster) {

@@ -66,15 +66,8 @@ Result<std::string> sign_request(const ClusterFolder& folder, tls::CertificateRe
     if (text.empty()) {
         return fail(ErrorKind::invalid, "/signing_request: must not be empty");
     }
-    TRY(const auto authorities, read_authorities(folder));
-    TRY(const auto ends, tls::not_after(authorities.signing));
-    TRY(const auto authority, load_authority(folder));
     wanted.signing_request = text;
-    wanted.valid_for =
-        std::min(wanted.valid_for,
-                 std::chrono::duration_cast<std::chrono::seconds>(ends - SystemClock().wall()));
-    TRY(const auto made, authority.issue(wanted));
-    return made.certificate;
+    return sign_certificate(folder, std::move(wanted), SystemClock().wall());
 }
 
 // A host's certificate has no role, so the APIs of the coordinator and the agents refuse it.

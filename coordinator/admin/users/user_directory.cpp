@@ -14,7 +14,6 @@
 #include "coordinator/pki/certificates.hpp"
 
 namespace ballast {
-namespace {
 
 Result<std::vector<kafka::ScramUser>> describe_scram_users(const AdminCluster& cluster) {
     return ask_any_broker<std::vector<kafka::ScramUser>>(
@@ -24,8 +23,6 @@ Result<std::vector<kafka::ScramUser>> describe_scram_users(const AdminCluster& c
                                 kafka::decode_describe_scram_users, limit);
         });
 }
-
-}  // namespace
 
 std::vector<std::string> stored_users(const ClusterFolder& folder) {
     std::vector<std::string> names;

@@ -18,6 +18,9 @@ inline std::filesystem::path users_folder(const ClusterFolder& folder) {
 // The names of the user directories in `folder`, sorted.
 std::vector<std::string> stored_users(const ClusterFolder& folder);
 
+// The users that have a password in Kafka. Errors: as ask_any_broker().
+Result<std::vector<kafka::ScramUser>> describe_scram_users(const AdminCluster& cluster);
+
 // The directory whose pki/ca.crt the cluster trusts. Until the CA key is imported, a coordinator on
 // a host has that file only in its own directory.
 ClusterFolder folder_with_ca(const ClusterFolder& folder);

@@ -72,9 +72,7 @@ Result<Json::Value> call_admin(const ClusterChoice& choice, const AdminCall& cal
     const bool only_reads = call.method == "GET" || route.only_reads;
     // A frozen or unreachable coordinator must not hold up a command for the route's deadline.
     const auto coordinator = find_coordinator(folder);
-    const auto alive = coordinator
-                           ? ask_coordinator(*coordinator, {.target = "/healthz"}, kAnswerTravels)
-                           : std::unexpected(coordinator.error());
+    const auto alive = check_coordinator_responds(coordinator);
     if (alive) {
         auto served = ask_coordinator(*coordinator,
                                       {.method = call.method,
@@ -87,11 +85,7 @@ Result<Json::Value> call_admin(const ClusterChoice& choice, const AdminCall& cal
         }
     }
     if (routed.route->needs_coordinator_state && runs_elsewhere(folder)) {
-        return alive ? fail(ErrorKind::refused,
-                            "the coordinator is older than this CLI and cannot do this; upgrade "
-                            "Ballast on its host and restart it",
-                            "COORDINATOR_OUTDATED")
-                     : std::unexpected(alive.error());
+        return std::unexpected(alive ? outdated_coordinator() : alive.error());
     }
     TRY(const auto cluster, direct_cluster(choice));
     TRY_VOID(coordinator::check_query(routed.route->api.query, routed.request));

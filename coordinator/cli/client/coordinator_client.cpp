@@ -186,4 +186,20 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
     return parse_json(response->body, {.bytes = response->body.size()});  // the client bounds it
 }
 
+Result<void> check_coordinator_responds(const Result<Coordinator>& found) {
+    constexpr std::chrono::seconds kResponds{2};
+    if (!found) {
+        return std::unexpected(found.error());
+    }
+    TRY_VOID(ask_coordinator(*found, {.target = "/healthz"}, kResponds));
+    return {};
+}
+
+Error outdated_coordinator() {
+    return {ErrorKind::refused,
+            "the coordinator is older than this CLI and cannot do this; upgrade Ballast on its "
+            "host and restart it",
+            kCoordinatorOutdated};
+}
+
 }  // namespace ballast::cli

@@ -22,6 +22,10 @@ constexpr std::chrono::seconds kCoordinatorAnswer{10};
 constexpr const char* kStrangerListens = "STRANGER_LISTENS";
 // Nobody listens, since `ballast down` stopped the cluster.
 constexpr const char* kClusterStopped = "CLUSTER_STOPPED";
+// The coordinator does not have the route that this CLI needs.
+constexpr const char* kCoordinatorOutdated = "COORDINATOR_OUTDATED";
+
+Error outdated_coordinator();
 
 // Nobody was there to take the request, so it had no effect.
 bool was_not_asked(const Error& error);
@@ -57,5 +61,9 @@ Result<void> check_listener(const Coordinator& coordinator,
 // code.
 Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::ClientRequest request,
                                     std::chrono::milliseconds limit = kCoordinatorAnswer);
+
+// Detects within two seconds that the coordinator is down or frozen. Errors: that of `found`, and
+// as ask_coordinator().
+Result<void> check_coordinator_responds(const Result<Coordinator>& found);
 
 }  // namespace ballast::cli

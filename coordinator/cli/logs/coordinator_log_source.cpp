@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "common/agent_api/at_once.hpp"
 #include "coordinator/admin/support/agent_log_source.hpp"
 #include "coordinator/admin/support/event_file_source.hpp"
 
@@ -11,12 +10,8 @@ namespace ballast::cli {
 Result<void> CoordinatorLogSource::read_through_coordinator(const std::string& target,
                                                             const OnLine& on_line,
                                                             const std::stop_token& stop) const {
-    if (!coordinator_) {
-        return std::unexpected(coordinator_.error());
-    }
-    // This detects a frozen coordinator, and checks who listens on its port before the token is
-    // sent.
-    TRY_VOID(ask_coordinator(*coordinator_, {.target = "/healthz"}, agent_api::kAnswerLimit));
+    // This also checks who listens on the port before the token is sent.
+    TRY_VOID(check_coordinator_responds(coordinator_));
     return read_log_stream(
         {.endpoint = coordinator_->endpoint,
          .context = coordinator_->context,

@@ -119,12 +119,10 @@ bool may_resume(const Json::Value& earlier, const Json::Value& request) {
 
 // Empty if no coordinator responds, or if it cannot run this operation.
 std::optional<int> replace_through_coordinator(const NodeReplacement& replacement) {
-    constexpr std::chrono::seconds kIsAlive{2};
     auto& terminal = replacement.terminal;
     const auto& choice = replacement.choice;
     const auto server = coordinator_of(choice);
-    if (!server || !ask_coordinator(*server, {.target = "/healthz"}, kIsAlive) ||
-        is_stopped_on_a_host(replacement)) {
+    if (!check_coordinator_responds(server) || is_stopped_on_a_host(replacement)) {
         return std::nullopt;
     }
     auto request = replacement.request;
@@ -136,7 +134,7 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
     } else {
         const auto plan = plan_staged(request, choice);
         if (!plan) {
-            return plan.error().code == "COORDINATOR_OUTDATED"
+            return plan.error().code == kCoordinatorOutdated
                        ? std::nullopt
                        : std::optional(report_error(terminal, plan.error()));
         }

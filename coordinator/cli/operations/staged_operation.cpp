@@ -25,10 +25,7 @@ Result<void> replace_outdated_coordinator(const ClusterChoice& choice) {
     constexpr std::chrono::seconds kStops{10};
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     if (runs_elsewhere(folder)) {
-        return fail(ErrorKind::refused,
-                    "the coordinator is older than this CLI and cannot do this; upgrade Ballast on "
-                    "its host and restart it",
-                    "COORDINATOR_OUTDATED");
+        return std::unexpected(outdated_coordinator());
     }
     TRY(const auto lock, FileLock::take(folder.lock()));
     const SystemClock clock;

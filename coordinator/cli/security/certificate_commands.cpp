@@ -128,12 +128,10 @@ class RotateCommand {
         : read_(read), choice_(choice), folder_(std::move(folder)), terminal_(terminal) {}
 
     int run() {
-        constexpr std::chrono::seconds kAnswers{2};
         const bool is_local =
             !runs_elsewhere(folder_) && !coordinator::is_host_installation(folder_);
         const auto found = find_coordinator(folder_);
-        const auto alive = found ? ask_coordinator(*found, {.target = "/healthz"}, kAnswers)
-                                 : std::unexpected(found.error());
+        const auto alive = check_coordinator_responds(found);
         const auto code = alive      ? through_coordinator(*found)
                           : is_local ? directly()
                                      : Result<int>(std::unexpected(alive.error()));

@@ -104,7 +104,7 @@ Result<Json::Value> identify_token(const ClusterFolder& folder, const std::strin
         return fail(ErrorKind::refused,
                     "the coordinator is older than this CLI and has no named tokens; upgrade "
                     "Ballast on its host and restart it",
-                    "COORDINATOR_OUTDATED");
+                    kCoordinatorOutdated);
     }
     return caller;
 }

@@ -97,7 +97,7 @@ Result<Json::Value> read_about_users(
     }
     const auto& error = answer.error();
     const bool is_down = error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timed_out;
-    if (!is_down && error.code != kNotImported && error.code != "COORDINATOR_OUTDATED") {
+    if (!is_down && error.code != kNotImported && error.code != kCoordinatorOutdated) {
         return answer;
     }
     TRY(const auto cluster, direct_cluster(choice));

@@ -147,9 +147,7 @@ class HostNodes final : public NodePlatform {
                 waiting_for = is_done ? "" : host.name;
             });
             if (!asked || waiting_for.empty()) {
-                return !asked && asked.error().code == "RUNS_ON_MACHINES"
-                           ? bundles_->accept_loss(name)
-                           : asked;
+                return asked;
             }
             ::poll(nullptr, 0, kPauseMs);
         }

@@ -22,7 +22,11 @@ Result<ActionReport> run_action(const ActionContext& context, const Operation& o
         const auto rows = subject();
         if (const auto row = std::ranges::find(rows, action.name, &ActionRow::name);
             row != rows.end()) {
-            return row->run(context, operation, action);
+            auto report = row->run(context, operation, action);
+            if (!report && report.error().code == kPlatformBusy) {
+                return ActionReport{.pending = report.error().message};
+            }
+            return report;
         }
     }
     return fail(ErrorKind::internal, fmt::format("there is no action {}", action.name));

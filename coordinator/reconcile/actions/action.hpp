@@ -30,6 +30,8 @@ struct ActionRow {
     Result<ActionReport> (*run)(const ActionContext& context, const Operation& operation,
                                 const Action& action);
 };
+// An error with the code kPlatformBusy becomes a pending report, so the action is repeated for as
+// long as the stage may take.
 Result<ActionReport> run_action(const ActionContext& context, const Operation& operation,
                                 const Action& action);
 

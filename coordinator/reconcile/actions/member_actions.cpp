@@ -24,16 +24,6 @@ MemberChange member_change(const ActionContext& context, const Goal& goal) {
             .cluster_id = context.view.kafka.cluster_id};
 }
 
-// A platform that is busy is asked again, for as long as the stage may take.
-Result<ActionReport> report_of(const Result<void>& done) {
-    if (done) {
-        return ActionReport{};
-    }
-    return done.error().code == kPlatformBusy
-               ? Result<ActionReport>(ActionReport{.pending = done.error().message})
-               : std::unexpected(done.error());
-}
-
 template <class Call>
 Result<void> for_each_node(const Action& action, Call call) {
     for (const auto& name : action.nodes) {
@@ -61,33 +51,36 @@ Result<ActionReport> set_members(const ActionContext& context, const Operation& 
         .by = operation.by,
         .reason = operation.reason.empty() ? operation.id : operation.id + ": " + operation.reason};
     TRY(const auto lock, lock_state(context.cluster.folder));
-    return report_of(context.platform.set_members(change));
+    TRY_VOID(context.platform.set_members(change));
+    return ActionReport{};
 }
 
 Result<ActionReport> ensure_nodes(const ActionContext& context, const Operation& /*operation*/,
                                   const Action& action) {
-    return report_of(for_each_node(
+    TRY_VOID(for_each_node(
         action, [&](const std::string& name) { return context.platform.ensure_node(name); }));
+    return ActionReport{};
 }
 
 Result<ActionReport> confirm_started(const ActionContext& context, const Operation& /*operation*/,
                                      const Action& action) {
-    return report_of(context.platform.confirm_started(action.nodes));
+    TRY_VOID(context.platform.confirm_started(action.nodes));
+    return ActionReport{};
 }
 
 Result<ActionReport> stop_nodes(const ActionContext& context, const Operation& /*operation*/,
                                 const Action& action) {
-    const auto asked = for_each_node(
-        action, [&](const std::string& name) { return context.platform.stop_node(name); });
-    return asked ? until_gone(context, action, &Instances::running) : report_of(asked);
+    TRY_VOID(for_each_node(
+        action, [&](const std::string& name) { return context.platform.stop_node(name); }));
+    return until_gone(context, action, &Instances::running);
 }
 
 Result<ActionReport> remove_nodes(const ActionContext& context, const Operation& operation,
                                   const Action& action) {
-    const auto asked = for_each_node(action, [&](const std::string& name) {
+    TRY_VOID(for_each_node(action, [&](const std::string& name) {
         return context.platform.remove_node(name, operation.staged->goal.purge);
-    });
-    return asked ? until_gone(context, action, &Instances::present) : report_of(asked);
+    }));
+    return until_gone(context, action, &Instances::present);
 }
 
 // A node that misses the offer keeps its configuration, which differs only in the members.

@@ -177,11 +177,8 @@ Result<ActionReport> start_broker(const ActionContext& context, const Operation&
                                   const Action& /*action*/) {
     TRY(const auto node, replaced_node(context, operation.staged->goal));
     if (context.instances.is_managed() && !context.instances.running.contains(node.name)) {
-        const auto ensured = context.platform.ensure_node(node.name);
-        if (!ensured && ensured.error().code != kPlatformBusy) {
-            return std::unexpected(ensured.error());
-        }
-        return ActionReport{.pending = ensured ? "its agent is starting" : ensured.error().message};
+        TRY_VOID(context.platform.ensure_node(node.name));
+        return ActionReport{.pending = "its agent is starting"};
     }
     TRY(const auto report, ask_replaced(context, node));
     if (report.ready && report.run_wanted()) {

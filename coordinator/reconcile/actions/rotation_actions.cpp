@@ -58,12 +58,8 @@ Result<ActionReport> read_certificates(const ActionContext& context, const Opera
 }
 
 Result<ActionReport> report_issued(const Result<int>& issued) {
-    if (issued) {
-        return ActionReport{.items = {std::to_string(*issued)}};
-    }
-    return issued.error().code == kPlatformBusy
-               ? Result<ActionReport>(ActionReport{.pending = issued.error().message})
-               : std::unexpected(issued.error());
+    TRY(const int count, issued);
+    return ActionReport{.items = {std::to_string(count)}};
 }
 
 Result<ActionReport> leave_old_ca(const ActionContext& context, const Operation& /*operation*/,
