@@ -22,7 +22,7 @@
 #include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/agents/replica_moves.hpp"
 #include "coordinator/api/operation_routes.hpp"
-#include "coordinator/api/rebalance_routes.hpp"
+#include "coordinator/api/staged_routes.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
 #include "coordinator/operations/stalls.hpp"
@@ -63,6 +63,13 @@ WallTime pods_needed_since(const OperationBook& book) {
                                  parent->work.kind == OperationKind::rotate_ca)
                ? roll->created
                : WallTime{};
+}
+
+const Operation* first_unfinished(const OperationBook& book) {
+    const auto& all = book.all();
+    const auto found =
+        std::ranges::find_if(all, [](const Operation& one) { return !is_over(one.state); });
+    return found == all.end() ? nullptr : &*found;
 }
 
 void rethrow_failure(const std::exception_ptr& thrown) {
@@ -325,7 +332,7 @@ net::awaitable<Result<SettingInForce>> Coordinator::read_setting_now(std::string
 
 net::awaitable<Result<Operation>> Coordinator::begin_for_chart(OperationRequest wanted) {
     wanted.reason = "the chart has changed";
-    wanted.by = "helm";
+    wanted.by = kByChart;
     // What the chart wanted before is no longer wanted; a person's operation is waited for.
     const auto* const other = std::as_const(operations_).book().active();
     wanted.supersede = other != nullptr && other->by == wanted.by &&
@@ -334,6 +341,24 @@ net::awaitable<Result<Operation>> Coordinator::begin_for_chart(OperationRequest 
     auto begun = co_await begin_operation(api_, std::move(wanted), Asker::cluster);
     co_return begun ? Result<Operation>(*std::move(begun))
                     : std::unexpected(http::to_error(begun.error()));
+}
+
+net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int count,
+                                                               std::string key) {
+    if (const auto* const known = std::as_const(operations_).book().find_key(key)) {
+        co_return *known;
+    }
+    Json::Value body;
+    body["role"] = std::string(to_string(role));
+    body["replicas"] = count;
+    auto settled = co_await settle_staged(
+        api_, {.work = {.kind = OperationKind::scale}, .key = std::move(key)}, to_json(body));
+    co_return settled ? co_await begin_for_chart(*std::move(settled))
+                      : std::unexpected(http::to_error(settled.error()));
+}
+
+net::awaitable<void> Coordinator::cancel_for_chart(std::string operation) {
+    (void)co_await operations_.steer(std::move(operation), OperationEvent::cancel, kByChart);
 }
 
 // Whoever does not hear it runs by its own until an `apply`.
@@ -441,11 +466,11 @@ void Coordinator::attend_to_platform() {
              .start_anew = [this](const std::string& why) { end(0, why); },
              .begin =
                  [this](OperationRequest wanted) { return begin_for_chart(std::move(wanted)); },
-             .is_busy = [this] { return std::as_const(operations_).book().active() != nullptr; },
-             .plan =
-                 [this](RebalanceOptions options) {
-                     return plan_rebalance_now(api_, std::move(options));
-                 },
+             .scale = [this](
+                          Role role, int count,
+                          std::string key) { return scale_for_chart(role, count, std::move(key)); },
+             .active = [this] { return first_unfinished(std::as_const(operations_).book()); },
+             .cancel = [this](std::string id) { return cancel_for_chart(std::move(id)); },
              .offer = [this](std::string document) { return offer_to_all(std::move(document)); }}),
         rethrow_failure);
 }

@@ -91,6 +91,9 @@ class Coordinator {
     boost::asio::awaitable<Result<SettingInForce>> read_setting_now(std::string node,
                                                                     std::string name);
     boost::asio::awaitable<Result<Operation>> begin_for_chart(OperationRequest wanted);
+    boost::asio::awaitable<Result<Operation>> scale_for_chart(Role role, int count,
+                                                              std::string key);
+    boost::asio::awaitable<void> cancel_for_chart(std::string operation);
     boost::asio::awaitable<void> offer_to_all(std::string document);
     Result<void> listen(const std::string& address, std::uint16_t port, http::Router router,
                         const tls::Context& context);

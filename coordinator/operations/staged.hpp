@@ -15,6 +15,9 @@
 
 namespace ballast::coordinator {
 
+// The `by` of the operations that a change of the Helm chart starts.
+inline constexpr const char* kByChart = "helm";
+
 // The desired state. Each kind of operation uses some of the members.
 struct Goal {
     Role role = Role::kafka;  // of the nodes that join or leave

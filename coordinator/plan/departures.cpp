@@ -52,7 +52,9 @@ void Departures::forget(const ClusterView& view, SteadyTime now) {
         const auto* const node = find_node(view, name);
         const bool is_back = node != nullptr && node->ready && node->heard > leaver.let_go &&
                              node->incarnation != leaver.incarnation;
-        return is_back || now - *leaver.let_go > kForget;
+        const bool is_removed = node == nullptr && has_fresh_metadata(view) &&
+                                !has_replicas(view.kafka.partitions, name);
+        return is_back || is_removed || now - *leaver.let_go > kForget;
     });
 }
 

@@ -83,6 +83,19 @@ bool holds_replicas(const ClusterView& view, const NodeView& node) {
     return false;
 }
 
+std::vector<std::string> returned_brokers(const ClusterView& view) {
+    std::vector<std::string> names;
+    for (const auto& stray : running_strays(view)) {
+        const auto& node = *find_node(view, stray.name);
+        if (node.role != Role::kafka || holds_replicas(view, node)) {
+            return {};
+        }
+        names.push_back(stray.name);
+    }
+    return has_fresh_metadata(view) && view.strays.settings.empty() ? names
+                                                                    : std::vector<std::string>{};
+}
+
 std::vector<Finding> stray_findings(const ClusterView& view) {
     if (view.strays.has_operation) {
         return {};

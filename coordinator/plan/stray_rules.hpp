@@ -19,6 +19,10 @@ std::vector<StrayNode> running_strays(const ClusterView& view);
 // The canary's replicas do not count.
 bool holds_replicas(const ClusterView& view, const NodeView& node);
 
+// The brokers that run another configuration and have no replicas, as after a scale-out onto old
+// volumes. It is empty if anything else differs, too: then a person decides.
+std::vector<std::string> returned_brokers(const ClusterView& view);
+
 // There are none while an operation is active.
 std::vector<Finding> stray_findings(const ClusterView& view);
 

@@ -25,7 +25,7 @@ inline constexpr const char* kPlatformBusy = "PLATFORM_BUSY";
 
 // All calls block for a few seconds at most, and may come from several threads. They are idempotent
 // and do not wait for a node to start or stop; observe() reports that. The reconciler changes
-// nothing through a platform whose NodeControl is not `coordinator`.
+// nothing through a platform whose NodeControl is `bundles`.
 class NodePlatform {
   public:
     virtual ~NodePlatform() = default;

@@ -45,8 +45,11 @@ class Platform {
         // In the chart's name; or gives the one that the same key began. Errors: as
         // POST /v1/operations has them.
         std::function<boost::asio::awaitable<Result<Operation>>(OperationRequest)> begin;
-        std::function<bool()> is_busy;  // with an operation
-        std::function<boost::asio::awaitable<RebalancePlan>(RebalanceOptions)> plan;
+        // The same for a scale operation.
+        std::function<boost::asio::awaitable<Result<Operation>>(Role, int count, std::string key)>
+            scale;
+        std::function<const Operation*()> active;  // the oldest unfinished one; null if none
+        std::function<boost::asio::awaitable<void>(std::string operation)> cancel;
         // To all nodes that are heard, for their next start.
         std::function<boost::asio::awaitable<void>(std::string document)> offer;
     };

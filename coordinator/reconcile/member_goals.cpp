@@ -147,7 +147,7 @@ Result<Goal> scale_goal(Goal asked, const document::Document& present, const Clu
     goal.leaving = nodes_only_in(present, wanted, role);
     TRY_VOID(check_named_nodes(named, goal));
     TRY_VOID(check_voters_stay(goal, present, view));
-    if (role != Role::kafka && goal.replicas == goal.replicas_before && instances.is_managed()) {
+    if (role != Role::kafka && goal.replicas == goal.replicas_before && instances.can_scale()) {
         goal.joining = all_of_role(role, present, {});
         std::erase_if(goal.joining,
                       [&](const std::string& name) { return instances.running.contains(name); });

@@ -20,6 +20,13 @@ using Names = std::vector<std::string>;
 // A node that is held or has exited for this long will not start without help.
 constexpr std::chrono::seconds kStartFails{20};
 
+// A migration adds and removes a whole role, which in Kubernetes the chart does.
+bool controls_nodes(const StageInput& input) {
+    const auto& instances = input.seen.instances;
+    return input.operation.work.kind == OperationKind::scale ? instances.can_scale()
+                                                             : instances.is_managed();
+}
+
 bool serves(const ClusterView& view, const std::string& name) {
     const auto* const node = find_node(view, name);
     return node != nullptr && is_fresh(view, node->heard) && node->state == "SERVING" &&
@@ -86,7 +93,7 @@ Decision await_serving(const StageInput& input) {
             continue;
         }
         // `ballast down` stops the nodes before it stops the coordinator.
-        if (instances.is_managed() && !instances.running.contains(name)) {
+        if (controls_nodes(input) && !instances.running.contains(name)) {
             return Decision::repeat(input.stage.name, name + " has stopped before it served");
         }
         if (const auto failure = start_failure(input, name); !failure.empty()) {
@@ -97,8 +104,11 @@ Decision await_serving(const StageInput& input) {
         return Decision::done();
     }
     if (instances.control != NodeControl::bundles) {
-        return Decision::wait("NODES_START",
-                              "these nodes do not serve yet: " + join(missing, ", "));
+        auto decision =
+            Decision::wait("NODES_START", "these nodes do not serve yet: " + join(missing, ", "));
+        // A pod may wait for a new Kubernetes node or a volume for any length of time.
+        decision.is_patient = instances.control == NodeControl::chart;
+        return decision;
     }
     auto decision = Decision::wait(
         "BUNDLES_NOT_INSTALLED",
@@ -125,6 +135,10 @@ Decision finish_removal(const StageInput& input) {
     }
     if (auto offered = offer_configuration(input); !offered.is_done()) {
         return offered;
+    }
+    if (input.seen.instances.control == NodeControl::chart) {
+        return Decision::done(
+            fmt::format("removed {}; the volume claims are kept", join(leaving, ", ")));
     }
     return Decision::done(
         fmt::format("removed {}; the data {}", join(leaving, ", "),
@@ -169,7 +183,7 @@ Decision add_joining_nodes(const StageInput& input) {
     if (joining.empty()) {
         return Decision::skip();
     }
-    if (input.seen.instances.is_managed()) {
+    if (controls_nodes(input)) {
         if (auto stored = store_members(input); !stored.is_done()) {
             return stored;
         }
@@ -192,7 +206,7 @@ Decision add_joining_nodes(const StageInput& input) {
 }
 
 Decision stop_leaving_nodes(const StageInput& input) {
-    if (!input.seen.instances.is_managed()) {
+    if (!controls_nodes(input)) {
         return Decision::skip();
     }
     return perform(input, {.name = kStopNodes, .nodes = input.goal.leaving},
@@ -201,7 +215,7 @@ Decision stop_leaving_nodes(const StageInput& input) {
 
 Decision verify_brokers_empty(const StageInput& input) {
     const auto& seen = input.seen;
-    if (!seen.instances.is_managed()) {
+    if (!controls_nodes(input)) {
         return Decision::skip();
     }
     if (const auto running = those_in(seen.instances.running, input.goal.leaving);
@@ -230,7 +244,7 @@ Decision verify_brokers_empty(const StageInput& input) {
 
 Decision remove_leaving_nodes(const StageInput& input) {
     const auto names = join(input.goal.leaving, ", ");
-    if (input.seen.instances.control == NodeControl::chart) {
+    if (input.seen.instances.control == NodeControl::chart && !controls_nodes(input)) {
         return Decision::skip("the Helm chart removes these nodes: " + names);
     }
     if (input.seen.instances.control == NodeControl::bundles) {
@@ -254,7 +268,7 @@ Decision announce_ensemble(const StageInput& input) {
 
 Decision cancel_member_change(const StageInput& input) {
     const auto& goal = input.goal;
-    const bool is_managed = input.seen.instances.is_managed();
+    const bool is_managed = controls_nodes(input);
     const std::string_view again = "repeat the request to finish the change";
     if (!goal.leaving.empty() && has_goal_members(input)) {
         return is_managed ? finish_cancelled_removal(input) : Decision::done();

@@ -13,6 +13,7 @@
 #include "coordinator/api/operation_routes.hpp"
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/api/staged_routes.hpp"
+#include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 
@@ -127,6 +128,10 @@ class Reconciler {
         }
         if (action.name == kFindHeldReplicas) {
             co_return co_await find_held_replicas(action.nodes);
+        }
+        if (action.name == kFindReturnedBrokers) {
+            co_await parts_.catch_up();
+            co_return ActionReport{.items = returned_brokers(*parts_.view())};
         }
         if (action.name == kFindOutdatedDefaults) {
             co_return co_await find_outdated_defaults();

@@ -24,6 +24,25 @@ OperationRequest reassignment(const Goal& goal) {
     return request;
 }
 
+// Kubernetes keeps the volume of a removed broker, and with it the configuration of that time.
+Decision add_brokers(const StageInput& input) {
+    OperationRequest update;
+    update.work.kind = OperationKind::apply;
+    if (input.child == nullptr) {
+        auto added = add_joining_nodes(input);
+        if (!added.is_done() || input.seen.instances.control != NodeControl::chart) {
+            return added;
+        }
+        auto found = perform(input, {.name = kFindReturnedBrokers},
+                             "checking the configuration of the new brokers");
+        if (!found.is_done() || found.items.empty()) {
+            return found.is_done() ? added : found;
+        }
+        update.work.document.text = document::to_yaml(input.seen.document);
+    }
+    return run_child(input, std::move(update));
+}
+
 Decision fill_new_brokers(const StageInput& input) {
     return run_child(input, reassignment(input.goal));
 }
@@ -34,7 +53,7 @@ Decision restart_stopped_brokers(const StageInput& input) {
     constexpr std::chrono::minutes kComesBack{2};
     const auto& leaving = input.goal.leaving;
     const auto& seen = input.seen;
-    if (input.child != nullptr || !seen.instances.is_managed() ||
+    if (input.child != nullptr || !seen.instances.can_scale() ||
         input.operation.staged->find(kStopStage)->attempts == 0) {
         return Decision::done();
     }
@@ -67,7 +86,7 @@ Decision drain_brokers(const StageInput& input) {
 }
 
 Decision unregister_brokers(const StageInput& input) {
-    if (has_zookeeper(input.seen.document) || !input.seen.instances.is_managed()) {
+    if (has_zookeeper(input.seen.document) || !input.seen.instances.can_scale()) {
         return Decision::skip();
     }
     // `ballast up` may have started them while the coordinator was down.
@@ -96,7 +115,7 @@ Decision roll_found_nodes(const StageInput& input, std::string_view action,
 
 // A restart that would make a partition unavailable is left to the operator.
 Decision update_replication_defaults(const StageInput& input) {
-    if (!input.goal.leaving.empty() && !input.seen.instances.is_managed()) {
+    if (!input.goal.leaving.empty() && !input.seen.instances.can_scale()) {
         return Decision::skip();
     }
     auto decision = roll_found_nodes(input, kFindOutdatedDefaults, std::chrono::seconds{0});
@@ -152,7 +171,7 @@ constexpr Stage kFewerVoters{"remove-voters", "remove the voters, one at a time"
                              remove_leaving_voters};
 
 std::vector<Stage> broker_stages(const Goal& goal) {
-    std::vector<Stage> stages{kAddNodes};
+    std::vector<Stage> stages{{kAddNodes.name, kAddNodes.summary, add_brokers, true}};
     if (!goal.leaving.empty()) {
         stages = {{kDrainStage, "reassign the replicas to the remaining brokers", drain_brokers},
                   kStopLeaving,

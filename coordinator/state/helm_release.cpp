@@ -35,12 +35,6 @@ std::string helm_command(const HelmRelease& release, LocalCommand command) {
                 "stop it with `helm uninstall {0} -n {1}`, then permanently delete its data with "
                 "`kubectl delete pvc -n {1} -l app.kubernetes.io/instance={0}`",
                 name, name_space);
-        case LocalCommand::scale:
-            return fmt::format(
-                "change the number of brokers with `helm upgrade {} CHART -n {} --set "
-                "kafka.replicas=N`, or the number of controllers with controllers.replicas; the "
-                "number of ZooKeeper servers cannot be changed yet",
-                name, name_space);
     }
     return {};
 }
@@ -60,8 +54,6 @@ std::string machines_command(const std::string& name, LocalCommand command) {
                 "stop it on each host, then delete its directory there (by default "
                 "/var/lib/ballast/{})",
                 name);
-        case LocalCommand::scale:
-            break;  // makes their archives
     }
     return {};
 }

@@ -28,7 +28,7 @@ bool is_on_machines(const ClusterFolder& folder);
 // Whether others start its nodes: Kubernetes, or the machines of hosts.yaml.
 bool runs_elsewhere(const ClusterFolder& folder);
 
-enum class LocalCommand : std::uint8_t { up, down, purge, scale };
+enum class LocalCommand : std::uint8_t { up, down, purge };
 
 // Errors: refused where others start the nodes, with what does it there.
 Result<void> check_is_local(const ClusterFolder& folder, LocalCommand command);

@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
+#include "coordinator/operations/staged.hpp"
 
 namespace ballast {
 namespace {
@@ -26,11 +27,12 @@ Result<void> check_token_name(const std::string& name) {
                                 "letters, digits or the characters ._-",
                                 kLongestName));
     }
-    if (tls::role_name(tls::parse_role(lower)) == lower) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("the name {} is reserved for a role; name the token after the "
-                                "person or program that uses it",
-                                name));
+    if (tls::role_name(tls::parse_role(lower)) == lower || lower == coordinator::kByChart) {
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("the name {} is reserved for {}; name the token after the "
+                        "person or program that uses it",
+                        name, lower == coordinator::kByChart ? "the Helm chart" : "a role"));
     }
     return {};
 }

@@ -43,14 +43,6 @@ Result<Json::Value> scale_request(const ScaleOptions& options) {
     return request;
 }
 
-Result<ClusterFolder> scaled_folder(const ClusterChoice& choice) {
-    TRY(auto folder, find_cluster(choice.name, choice.dir));
-    if (!is_on_machines(folder)) {
-        TRY_VOID(check_is_local(folder, LocalCommand::scale));
-    }
-    return folder;
-}
-
 std::vector<std::string> nodes_of_goal(const Json::Value& plan, const char* member) {
     return JsonView(plan["goal"]).strings(member).value_or(std::vector<std::string>{});
 }
@@ -149,13 +141,14 @@ Result<Json::Value> plan_scale(const ScaleOptions& options, const Json::Value& r
 
 int scale_cluster(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal) {
     const auto request = scale_request(options);
-    const auto folder = request ? scaled_folder(choice) : std::unexpected(request.error());
+    const auto folder =
+        request ? find_cluster(choice.name, choice.dir) : std::unexpected(request.error());
     if (!folder) {
         return report_error(terminal, folder.error());
     }
     auto plan = plan_scale(options, *request, choice);
     if (!plan && plan.error().kind == ErrorKind::unreachable && !options.dry_run &&
-        !is_on_machines(*folder)) {
+        !runs_elsewhere(*folder)) {
         terminal.write("the coordinator is not running, so the cluster is started first\n");
         if (const int code = run_up({.dir = folder->root}, terminal); code != kExitDone) {
             return code;
@@ -181,7 +174,6 @@ int scale_cluster(const ScaleOptions& options, const ClusterChoice& choice, Term
 }  // namespace
 
 Result<void> check_scale(const ScaleOptions& options, const ClusterChoice& choice) {
-    TRY_VOID(scaled_folder(choice));
     TRY(const auto request, scale_request(options));
     TRY(const auto plan, plan_scale(options, request, choice));
     return check_staged_plan(plan);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/cluster/roles.hpp"
 #include "coordinator/plan/ensemble.hpp"
 
 namespace ballast::coordinator {
@@ -14,6 +15,11 @@ constexpr const char* kClaims = "claims";
 constexpr const char* kDocument = "cluster.yaml";
 constexpr const char* kNodes = "nodes.json";
 constexpr const char* kJoined = "joined";  // the wish, and after it the brokers' names
+constexpr const char* kStopped = "stopped";
+
+std::string override_key(Role role) {
+    return fmt::format("overridden-{}-replicas", to_string(role));
+}
 
 NewBrokers read_joined(const std::string& text) {
     NewBrokers joined;
@@ -53,7 +59,30 @@ Result<BirthMark> read_birth_mark(const Json::Value& config_map) {
     }
     mark.files.nodes = *std::move(nodes);
     mark.joined = read_joined(data.get(kJoined, "").asString());
+    const auto stopped = data.get(kStopped, "").asString();
+    for (const auto node : split(stopped, ' ')) {
+        if (!node.empty()) {
+            mark.stopped.emplace(node);
+        }
+    }
+    for (const auto role : kAllRoles) {
+        if (const auto in_chart = parse_integer(data[override_key(role)].asString())) {
+            mark.overridden[role] = static_cast<int>(*in_chart);
+        }
+    }
     return mark;
+}
+
+int pods_of(const BirthMark& mark, Role role) {
+    int members = 0;
+    int pods = 0;
+    for (const auto& node : mark.files.nodes.nodes) {
+        if (node.role == role) {
+            ++members;
+            pods = mark.stopped.contains(node.name) ? pods : members;
+        }
+    }
+    return pods;
 }
 
 Json::Value to_data(const NewBrokers& joined) {
@@ -68,15 +97,40 @@ Json::Value to_data(const document::Document& document) {
     return data;
 }
 
-Json::Value to_data(const ClusterFiles& files, const NewBrokers& joined) {
-    auto data = to_data(joined);
-    data[kDocument] = document::to_yaml(files.document);
+Json::Value to_data(const ClusterFiles& files) {
+    auto data = to_data(files.document);
     data[kNodes] = to_json(files.nodes);
     return data;
 }
 
+Json::Value stopped_data(const std::set<std::string>& stopped) {
+    Json::Value data;
+    data[kStopped] = join(std::vector(stopped.begin(), stopped.end()), " ");
+    return data;
+}
+
+Json::Value override_data(Role role, int in_chart) {
+    Json::Value data;
+    data[override_key(role)] = in_chart == 0 ? "" : std::to_string(in_chart);
+    return data;
+}
+
+Json::Value merged_data(const std::vector<Json::Value>& parts) {
+    Json::Value data;
+    for (const auto& part : parts) {
+        for (const auto& key : part.getMemberNames()) {
+            data[key] = part[key];
+        }
+    }
+    return data;
+}
+
 Json::Value to_data(const BirthMark& mark) {
-    auto data = to_data(mark.files, mark.joined);
+    auto data =
+        merged_data({to_data(mark.files), to_data(mark.joined), stopped_data(mark.stopped)});
+    for (const auto& [role, in_chart] : mark.overridden) {
+        data[override_key(role)] = std::to_string(in_chart);
+    }
     std::string lines;
     for (const auto& claim : mark.claims) {
         lines += claim + "\n";

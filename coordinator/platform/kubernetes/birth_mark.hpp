@@ -6,6 +6,7 @@
 #include <json/value.h>
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -20,7 +21,7 @@ namespace ballast::coordinator {
 // UIDs: a volume claim that was deleted and made again is another one.
 using VolumeClaims = std::set<std::string>;
 
-// Brokers that joined and have no part of the replicas yet.
+// Brokers that joined and have no part of the replicas yet. Only format 2 records them.
 struct NewBrokers {
     std::string wish;  // the chart's version that they came with
     std::vector<std::string> names;
@@ -31,7 +32,13 @@ struct BirthMark {
     // What the cluster is; a document without a name: the mark has none.
     ClusterFiles files;
     NewBrokers joined = {};
+    std::set<std::string> stopped = {};  // members that must have no pod
+    // The chart's number of replicas when an operator scaled that role to another number.
+    std::map<Role, int> overridden = {};
 };
+
+// A StatefulSet can leave out only its last pods.
+int pods_of(const BirthMark& mark, Role role);
 
 // The data of the ConfigMap. Agents take a `claims` that is not empty for a birth. Errors: invalid.
 Result<BirthMark> read_birth_mark(const Json::Value& config_map);
@@ -39,7 +46,11 @@ Json::Value to_data(const BirthMark& mark);
 // Of a part alone.
 Json::Value to_data(const document::Document& document);
 Json::Value to_data(const NewBrokers& joined);
-Json::Value to_data(const ClusterFiles& files, const NewBrokers& joined);
+Json::Value to_data(const ClusterFiles& files);
+Json::Value stopped_data(const std::set<std::string>& stopped);
+// 0 ends the override.
+Json::Value override_data(Role role, int in_chart);
+Json::Value merged_data(const std::vector<Json::Value>& parts);
 
 enum class BirthStep : std::uint8_t { none, write, take_back };
 

@@ -2,11 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
-#include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/stray_rules.hpp"
 
 namespace ballast::coordinator {
 
@@ -41,10 +38,6 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
         const auto& error = begun.error();
         if (error.code == "OPERATION_ACTIVE") {
             return std::nullopt;  // its turn comes
-        }
-        if (error.message.contains(kNodeConfigDiffers) ||
-            error.message.contains(kNodeConfigUnknown)) {
-            return std::nullopt;  // `health` names the broker, and ChartWish may restart it.
         }
         if (error.code == "MAY_LOSE_RECORDS") {
             return not_applied(differences, "because it can cause records to be lost",
@@ -83,48 +76,13 @@ std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,
         "to apply it now, run `ballast apply /cluster/cluster.yaml` in the coordinator's pod");
 }
 
-std::vector<std::string> returned_brokers(const ClusterView& view) {
-    std::vector<std::string> names;
-    for (const auto& stray : running_strays(view)) {
-        const auto& node = *find_node(view, stray.name);
-        if (node.role != Role::kafka || holds_replicas(view, node)) {
-            return {};
-        }
-        names.push_back(stray.name);
-    }
-    return has_fresh_metadata(view) && view.strays.settings.empty() ? names
-                                                                    : std::vector<std::string>{};
-}
-
-bool ChartWish::may_ask(const std::string& subject, SteadyTime now) {
+bool RequestThrottle::allows(const std::string& subject, SteadyTime now) {
     if (subject == asked_ && now - asked_at_ < kAgain) {
         return false;
     }
     asked_ = subject;
     asked_at_ = now;
     return true;
-}
-
-// These brokers have no replicas, so their restart does not wait for the maintenance window.
-net::awaitable<std::optional<Notice>> ChartWish::update_returned_brokers(
-    document::Document present, std::string version, const Platform::Coordinator& coordinator) {
-    const auto names = join(returned_brokers(coordinator.view()), ", ");
-    if (names.empty() || coordinator.is_busy()) {
-        asked_.clear();
-        co_return std::nullopt;
-    }
-    const SystemClock clock;
-    const auto key = fmt::format("returned-{}-{}", version,
-                                 sha256_hex(names + document::revision(present)).substr(0, 12));
-    if (!may_ask(key, clock.steady())) {
-        co_return notice_;
-    }
-    const auto begun = co_await coordinator.begin(apply_request(present, key));
-    notice_ = begun || begun.error().code == "NOTHING_TO_DO"
-                  ? std::nullopt
-                  : judge_wish(begun, "an old volume has another configuration on " + names,
-                               clock.wall());
-    co_return notice_;
 }
 
 net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present,
@@ -134,14 +92,15 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
     wanted = document::with_protocol_kept(present, std::move(wanted));
     const auto differences = join(document::differences(present, wanted), "; ");
     if (differences.empty()) {
-        co_return co_await update_returned_brokers(std::move(present), std::move(version),
-                                                   coordinator);
+        throttle_ = {};
+        co_return std::nullopt;
     }
     const SystemClock clock;
     if (auto waits = wait_for(window_, differences, clock.wall())) {
         co_return waits;
     }
-    if (!may_ask(document::revision(present) + document::revision(wanted), clock.steady())) {
+    if (!throttle_.allows(document::revision(present) + document::revision(wanted),
+                          clock.steady())) {
         co_return notice_;
     }
     // Whoever rolls back, or makes the chart the same again later, means it.

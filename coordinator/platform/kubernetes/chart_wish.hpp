@@ -6,7 +6,6 @@
 #include <optional>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "common/base/clock.hpp"
 #include "common/document/document.hpp"
@@ -14,6 +13,16 @@
 #include "coordinator/platform/platform.hpp"
 
 namespace ballast::coordinator {
+
+class RequestThrottle {
+  public:
+    // Returns false if the same request was made a moment ago; otherwise records this one.
+    bool allows(const std::string& subject, SteadyTime now);
+
+  private:
+    std::string asked_;
+    SteadyTime asked_at_{};
+};
 
 class ChartWish {
   public:
@@ -28,19 +37,9 @@ class ChartWish {
 
   private:
     std::optional<TimeWindow> window_;
-    std::string asked_;  // the revisions that were compared last
-    SteadyTime asked_at_{};
+    RequestThrottle throttle_;
     std::optional<Notice> notice_;  // what came of it
-
-    // Returns false if the same request was made a moment ago; otherwise records this one.
-    bool may_ask(const std::string& subject, SteadyTime now);
-    boost::asio::awaitable<std::optional<Notice>> update_returned_brokers(
-        document::Document present, std::string version, const Platform::Coordinator& coordinator);
 };
-
-// The brokers that run another configuration and have no replicas, as after a scale-out onto old
-// volumes. It is empty if anything else differs, too: then a person decides. Pure.
-std::vector<std::string> returned_brokers(const ClusterView& view);
 
 // What is to be said while changes may not begin. Pure.
 std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,

@@ -13,6 +13,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/net/run_here.hpp"
+#include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/file_lock.hpp"
 
@@ -292,6 +293,23 @@ bool share_an_authority(const std::string& one, const std::string& other) {
     return !one.empty() && !other.empty() && (one.contains(other) || other.contains(one));
 }
 
+// The certificates and keys that the CA issued to former members. A pod that returns gets new ones,
+// because a CA rotation would pass over these.
+std::vector<std::string> keys_of_former_members(const Texts& stored, const Texts& members) {
+    std::vector<std::string> keys;
+    for (const auto& [key, certificate] : stored) {
+        if (!key.ends_with(".crt") || members.contains(key)) {
+            continue;
+        }
+        const auto pair = key.substr(0, key.rfind('.')) + ".key";
+        const auto look = look_at_certificate(certificate, "", members.at(kAuthority));
+        if (stored.contains(pair) && look && look->is_of_authority) {
+            keys.insert(keys.end(), {key, pair});
+        }
+    }
+    return keys;
+}
+
 }  // namespace
 
 Result<void> SecretStore::synchronize(const KubernetesApi& api, const ClusterNodes& cluster) {
@@ -342,7 +360,9 @@ Result<bool> SecretStore::load_once(const KubernetesApi& api) {
         return false;
     }
     TRY(node_texts, collect_nodes(folder_, cluster_));
-    TRY(const bool has_nodes, write_secret(api, cluster_.cluster, nodes_name, nodes, node_texts));
+    TRY(const bool has_nodes,
+        write_secret(api, cluster_.cluster, nodes_name, nodes, node_texts,
+                     keys_of_former_members(nodes ? nodes->texts : Texts(), node_texts)));
     if (has_nodes) {
         saved_[kCaSecret] = std::move(operator_texts);
         saved_[kNodesSecret] = std::move(node_texts);

@@ -16,19 +16,21 @@
 #include <vector>
 
 #include "common/base/clock.hpp"
+#include "common/base/files.hpp"
 #include "common/base/text.hpp"
+#include "common/document/members.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/plan/document_steps.hpp"
-#include "coordinator/platform/external_nodes.hpp"
-#include "coordinator/platform/kubernetes/broker_number.hpp"
 #include "coordinator/platform/kubernetes/broker_racks.hpp"
+#include "coordinator/platform/kubernetes/chart_replicas.hpp"
 #include "coordinator/platform/kubernetes/chart_wish.hpp"
 #include "coordinator/platform/kubernetes/cluster_secrets.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/config_map_journal.hpp"
 #include "coordinator/platform/kubernetes/pod_folder.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
+#include "coordinator/platform/kubernetes/pod_nodes.hpp"
 #include "coordinator/platform/kubernetes/pod_templates.hpp"
 #include "coordinator/platform/kubernetes/quorum_number.hpp"
 
@@ -63,7 +65,7 @@ class KubernetesPlatform final : public Platform {
         : in_(std::move(inputs)),
           secrets_(ClusterFolder{in_.folder.parent_path()}),
           wish_(in_.window),
-          number_(in_.window) {}
+          replicas_(in_.window) {}
 
     Result<void> prepare() override {
         const SystemClock clock;
@@ -91,10 +93,14 @@ class KubernetesPlatform final : public Platform {
         while (!is_replaced_) {
             files_.document = present_document();
             auto next = co_await keeper_->look(files_, coordinator);
+            if (next && keeper_->has_other_nodes(files_)) {
+                const auto loaded = co_await load_nodes(coordinator);
+                next = loaded ? next : std::unexpected(loaded.error());
+            }
             if (next && clock.steady() - renewed > kRenewal) {
                 renewed = clock.steady();
                 const auto kept =
-                    co_await run_blocking(coordinator.disk, [this] { return keep_files(); });
+                    co_await run_blocking(coordinator.disk, [this] { return keep_files(files_); });
                 next = kept ? next : std::unexpected(kept.error());
             }
             silent = !next && may_pass(next.error()) ? silent + 1 : 0;
@@ -115,9 +121,7 @@ class KubernetesPlatform final : public Platform {
                          join(outdated_, ", "),
                      .next_step = "run `ballast roll` to replace them"});
             }
-            if (auto wish = co_await look_at_wish(coordinator)) {
-                notices.push_back(*std::move(wish));
-            }
+            std::ranges::move(co_await look_at_wish(coordinator), std::back_inserter(notices));
             tell_new(notices, coordinator);
             pause.expires_after(next.value_or(kAfterError));
             (void)co_await pause.async_wait(net::as_tuple(net::use_awaitable));
@@ -162,19 +166,8 @@ class KubernetesPlatform final : public Platform {
     // Into the mark, which each pod that is made anew reads.
     Result<void> accept_document(const document::Document& document,
                                  const RevisionNote& /*note*/) override {
-        Json::Value change;
-        change["data"] = to_data(document);
-        const auto kept = run_here(api_->ask({.verb = KubernetesVerb::patch,
-                                              .resource = kConfigMaps,
-                                              .name = mark_of(in_.cluster),
-                                              .body = std::move(change)}));
-        if (!kept) {
-            return std::unexpected(kept.error());
-        }
-        TRY_VOID(write_cluster_document({in_.folder.parent_path()}, document));
-        const std::scoped_lock lock(changes_);
-        document_ = document;
-        return {};
+        TRY_VOID(run_here(patch_mark(*api_, in_.cluster, to_data(document))));
+        return use_document(document);
     }
 
     Result<std::vector<Revision>> revisions() override {
@@ -200,12 +193,12 @@ class KubernetesPlatform final : public Platform {
   private:
     PodInputs in_;
     SecretStore secrets_;
-    std::unique_ptr<NodePlatform> nodes_ = make_external_nodes(NodeControl::chart);
+    std::unique_ptr<NodePlatform> nodes_;
     std::optional<KubernetesApi> api_;
     std::optional<PodKeeper> keeper_;
     std::optional<BrokerRacks> racks_;
     ChartWish wish_;
-    BrokerNumber number_;
+    ChartReplicas replicas_;
     // Of the document by which the cluster runs: an operation ends on the disk's thread.
     mutable std::mutex changes_;
     document::Document document_;
@@ -243,6 +236,9 @@ class KubernetesPlatform final : public Platform {
         TRY(api_, KubernetesApi::open(in_.api));
         keeper_.emplace(*api_, in_.cluster);
         racks_.emplace(*api_, in_.rack_label);
+        nodes_ = make_pod_nodes(*api_, in_.cluster, [this](const document::Document& stored) {
+            return use_document(stored);
+        });
         TRY_VOID(run_here(keeper_->begin()));
         const auto* const born = keeper_->born();
         const bool has_document = born != nullptr && !born->document.name.empty();
@@ -255,14 +251,36 @@ class KubernetesPlatform final : public Platform {
             files_.nodes = wanted ? settle(born->nodes, wanted->nodes) : born->nodes;
         }
         document_ = files_.document;
-        return keep_files();
+        return keep_files(files_);
     }
 
     // Also renews certificates that end soon: pods take them at their next start.
-    Result<void> keep_files() {
+    Result<void> keep_files(const ClusterFiles& files) {
         const ClusterFolder folder{in_.folder.parent_path()};
-        TRY_VOID(write_pod_folder(folder, files_, api_->name_space()));
-        return secrets_.synchronize(*api_, files_.nodes);
+        TRY_VOID(write_pod_folder(folder, files, api_->name_space()));
+        return secrets_.synchronize(*api_, files.nodes);
+    }
+
+    // Takes the nodes from the mark. The next look starts the pods of the new ones.
+    net::awaitable<Result<void>> load_nodes(const Coordinator& coordinator) {
+        const auto files = *keeper_->born();
+        CO_TRY(const auto identity,
+               co_await run_blocking(coordinator.disk, [&]() -> Result<std::string> {
+                   TRY_VOID(keep_files(files));
+                   return read_file(ClusterFolder{in_.folder.parent_path()}.coordinator_identity());
+               }));
+        files_ = files;
+        coordinator.reload(identity);
+        const std::scoped_lock lock(changes_);
+        document_ = files.document;
+        co_return Result<void>{};
+    }
+
+    Result<void> use_document(const document::Document& document) {
+        TRY_VOID(write_cluster_document({in_.folder.parent_path()}, document));
+        const std::scoped_lock lock(changes_);
+        document_ = document;
+        return {};
     }
 
     document::Document present_document() const {
@@ -277,51 +295,59 @@ class KubernetesPlatform final : public Platform {
         if (!in_.rack_label.empty()) {
             wanted.kafka.racks = present.kafka.racks;
         }
-        wanted.kafka.replicas = present.kafka.replicas;
+        for (const auto role : scalable_roles(present, wanted)) {
+            wanted = with_replicas(std::move(wanted), role, replicas_of(present, role));
+        }
         return at_rest(present, std::move(wanted));
     }
 
     // What the chart wants, and the cluster has not. The files in this pod follow the ConfigMap a
     // minute later.
-    net::awaitable<std::optional<Notice>> look_at_wish(const Coordinator& coordinator) {
+    net::awaitable<std::vector<Notice>> look_at_wish(const Coordinator& coordinator) {
+        using Notices = std::vector<Notice>;
         const auto chart = co_await api_->ask({.resource = kConfigMaps, .name = in_.cluster});
-        if (!chart) {
-            co_return std::nullopt;  // asked again soon; a right that is missing is told elsewhere
+        if (!chart || keeper_->has_other_nodes(files_)) {
+            co_return Notices{};  // asked again soon; a right that is missing is told elsewhere
         }
         const auto& data = (*chart)["data"];
         const auto wanted =
             parse_cluster_files(data["cluster.yaml"].asString(), data["nodes.json"].asString(),
                                 "ConfigMap " + in_.cluster, in_.cluster, &files_);
         if (!wanted) {
-            co_return Notice{
-                .code = "DOCUMENT_INVALID",
-                .message = "the chart's cluster configuration is invalid and is not applied: " +
-                           wanted.error().message,
-                .next_step = "correct it with `helm upgrade`"};
+            co_return Notices{
+                {.code = "DOCUMENT_INVALID",
+                 .message = "the chart's cluster configuration is invalid and is not applied: " +
+                            wanted.error().message,
+                 .next_step = "correct it with `helm upgrade`"}};
         }
-        auto wish = as_wished(wanted->document);
-        if (keeper_->born() != nullptr) {
-            const ClusterFiles present{.document = present_document(), .nodes = files_.nodes};
-            if (auto step = next_quorum_step(present, *wanted, coordinator.view());
-                step.files || step.votes || !step.waits.empty()) {
-                auto closed = wait_for(in_.window, "the controllers or ZooKeeper servers",
-                                       SystemClock().wall());
-                co_return closed
-                    ? closed
-                    : co_await take_quorum_step(std::move(step), *keeper_, coordinator);
+        if (keeper_->born() == nullptr) {
+            if (!document::differences(files_.document, as_wished(wanted->document)).empty() ||
+                files_.nodes.nodes.size() != wanted->nodes.nodes.size()) {
+                coordinator.start_anew("the chart has changed");
             }
-            const auto version = (*chart)["metadata"]["resourceVersion"].asString();
-            if (auto notice =
-                    co_await number_.look(*keeper_, present, wanted->nodes, version, coordinator)) {
-                co_return notice;
+            co_return Notices{};
+        }
+        const ClusterFiles present{.document = present_document(), .nodes = files_.nodes};
+        if (auto step = next_quorum_step(present, *wanted, coordinator.view());
+            step.files || !step.waits.empty()) {
+            auto notice =
+                wait_for(in_.window, "the controllers or ZooKeeper servers", SystemClock().wall());
+            if (!notice) {
+                notice = co_await take_quorum_step(std::move(step), *keeper_, coordinator);
             }
-            co_return co_await wish_.look(present_document(), std::move(wish), version,
-                                          coordinator);
+            co_return notice ? Notices{*std::move(notice)} : Notices{};
         }
-        if (!document::differences(files_.document, wish).empty()) {
-            coordinator.start_anew("the chart has changed");
+        const auto version = (*chart)["metadata"]["resourceVersion"].asString();
+        auto notices = co_await replicas_.look(*keeper_, present.document, wanted->document,
+                                               version, coordinator);
+        // A configuration is applied only after the scaling that came with it.
+        if (std::ranges::count(notices, "DOCUMENT_NOT_APPLIED", &Notice::code) == 0) {
+            if (auto notice = co_await wish_.look(present_document(), as_wished(wanted->document),
+                                                  version, coordinator)) {
+                notices.push_back(*std::move(notice));
+            }
         }
-        co_return std::nullopt;
+        co_return notices;
     }
 
     void tell_new(std::vector<Notice> notices, const Coordinator& coordinator) {

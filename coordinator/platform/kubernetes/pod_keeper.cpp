@@ -38,9 +38,26 @@ bool is_ready(const Json::Value& pod) {
 
 }  // namespace
 
+net::awaitable<Result<void>> patch_mark(KubernetesApi api, std::string cluster, Json::Value data) {
+    Json::Value change;
+    change["data"] = std::move(data);
+    CO_TRY([[maybe_unused]] const auto changed, co_await api.ask({.verb = KubernetesVerb::patch,
+                                                                  .resource = kConfigMaps,
+                                                                  .name = mark_of(cluster),
+                                                                  .body = std::move(change)}));
+    co_return Result<void>{};
+}
+
+bool PodKeeper::has_other_nodes(const ClusterFiles& files) const {
+    return mark_ && !mark_->claims.empty() && !has_same_nodes(mark_->files.nodes, files.nodes);
+}
+
 net::awaitable<Result<void>> PodKeeper::begin() {
     CO_TRY_VOID(co_await read_mark());
     if (mark_) {
+        for (const auto role : kAllRoles) {
+            kept_pods_[role] = pods_of(*mark_, role);
+        }
         CO_TRY(const auto found, co_await claims());
         if (next_birth_step(mark_, found.present, found.own, false) == BirthStep::take_back) {
             CO_TRY_VOID(co_await take_mark_back(found.own, mark_->files));
@@ -55,9 +72,8 @@ net::awaitable<Result<std::chrono::milliseconds>> PodKeeper::look(
         CO_TRY_VOID(co_await read_mark());
         if (!mark_) {
             mark_ = std::move(known);  // somebody deleted it: it is written again below
-        } else if (!mark_->claims.empty() && !has_same_nodes(mark_->files.nodes, files.nodes)) {
-            coordinator.start_anew("the nodes of the cluster have changed");
-            co_return kPeriod;
+        } else if (has_other_nodes(files)) {
+            co_return kSoon;
         }
     }
     bool all_there = true;
@@ -82,7 +98,7 @@ net::awaitable<Result<bool>> PodKeeper::look_at_set(Role role,
     }
     sets_[role] = *object;
     CO_TRY(const auto set, read_node_set(role, *object));
-    const int members = mark_ ? count(mark_->files.nodes, role) : 0;
+    const int members = mark_ ? pods_of(*mark_, role) : 0;
     // The first pod of a role that the cluster has not yet would find no certificate.
     const auto change = mark_ && members == 0
                             ? plan_node_set({.role = role, .wanted = 0, .pods = set.pods}, 0)
@@ -90,10 +106,8 @@ net::awaitable<Result<bool>> PodKeeper::look_at_set(Role role,
     if (change.pods) {
         CO_TRY_VOID(co_await set_pods(role, *change.pods));
     }
-    const bool grows = role == Role::controller
-                           ? set.pods < members
-                           : role == Role::kafka && mark_ && !mark_->joined.names.empty();
-    if (!change.undone.empty() && !grows) {
+    // A StatefulSet that follows a change of the mark was not scaled by anybody else.
+    if (std::exchange(kept_pods_[role], members) == members && !change.undone.empty()) {
         coordinator.tell(change.undone);
     }
     co_return true;
@@ -109,18 +123,6 @@ net::awaitable<Result<void>> PodKeeper::set_pods(Role role, int count) {
     co_return Result<void>{};
 }
 
-net::awaitable<Result<void>> PodKeeper::resize(ClusterFiles files, NewBrokers joined) {
-    CO_TRY_VOID(co_await change_mark(to_data(files, joined)));
-    for (const auto role : kAllRoles) {
-        // The chart itself deletes the StatefulSet of a role that goes altogether.
-        if (const auto left = count(files.nodes, role);
-            left > 0 && left < count(mark_->files.nodes, role)) {
-            CO_TRY_VOID(co_await set_pods(role, left));
-        }
-    }
-    co_return Result<void>{};
-}
-
 bool PodKeeper::has_sets_for(const ClusterNodes& cluster) const {
     return std::ranges::all_of(cluster.nodes, [&](const ClusterNode& node) {
         const auto set = sets_.find(node.role);
@@ -128,23 +130,6 @@ bool PodKeeper::has_sets_for(const ClusterNodes& cluster) const {
                (set != sets_.end() && set->second["spec"]["replicas"] == 0 &&
                 set->second["status"]["replicas"].asInt() == 0);
     });
-}
-
-net::awaitable<Result<void>> PodKeeper::forget_joined() {
-    CO_TRY_VOID(co_await change_mark(to_data(NewBrokers{})));
-    mark_->joined = {};
-    co_return Result<void>{};
-}
-
-// Of a mark that is there.
-net::awaitable<Result<void>> PodKeeper::change_mark(Json::Value data) {
-    Json::Value change;
-    change["data"] = std::move(data);
-    CO_TRY([[maybe_unused]] const auto changed, co_await api_.ask({.verb = KubernetesVerb::patch,
-                                                                   .resource = kConfigMaps,
-                                                                   .name = mark_of(cluster_),
-                                                                   .body = std::move(change)}));
-    co_return Result<void>{};
 }
 
 net::awaitable<Result<void>> PodKeeper::look_at_birth(const ClusterFiles& files,
@@ -160,14 +145,11 @@ net::awaitable<Result<void>> PodKeeper::look_at_birth(const ClusterFiles& files,
     switch (next_birth_step(mark_, found.present, found.own, serves)) {
         case BirthStep::none:
             if (mark_) {  // somebody may have deleted it
-                co_return co_await keep_mark(
-                    {.claims = mark_->claims, .files = files, .joined = mark_->joined});
+                co_return co_await keep_mark(mark_->claims, files);
             }
             break;
         case BirthStep::write:
-            co_return co_await keep_mark({.claims = found.own,
-                                          .files = files,
-                                          .joined = mark_ ? mark_->joined : NewBrokers()});
+            co_return co_await keep_mark(found.own, files);
         case BirthStep::take_back:
             CO_TRY_VOID(co_await take_mark_back(found.own, files));
             if (!mark_) {
@@ -234,14 +216,22 @@ net::awaitable<Result<void>> PodKeeper::read_mark() {
     co_return Result<void>{};
 }
 
-net::awaitable<Result<void>> PodKeeper::keep_mark(BirthMark mark) {
+net::awaitable<Result<void>> PodKeeper::keep_mark(VolumeClaims claims, ClusterFiles files) {
+    auto mark = mark_.value_or(BirthMark{});
+    mark.claims = std::move(claims);
+    mark.files = std::move(files);
     auto object = new_config_map(cluster_, mark_of(cluster_));
     object["data"] = to_data(mark);
     auto change = object;
     if (mark_ && !mark_->files.document.name.empty()) {
-        // An operation may have written another one at this moment.
-        for (const auto& name : to_data(mark.files.document).getMemberNames()) {
-            change["data"].removeMember(name);
+        // An operation may have written the configuration, or any other key, at this moment.
+        auto unchanged = *mark_;
+        unchanged.files.document = mark.files.document;
+        const auto known = to_data(unchanged);
+        for (const auto& name : known.getMemberNames()) {
+            if (change["data"][name] == known[name]) {
+                change["data"].removeMember(name);
+            }
         }
     }
     auto kept = co_await api_.ask({.verb = KubernetesVerb::patch,
@@ -275,15 +265,11 @@ net::awaitable<Result<void>> PodKeeper::take_mark_back(VolumeClaims own, Cluster
                 .query = {{"labelSelector", fmt::format("{}={},{}{}", kInstanceLabel, cluster_,
                                                         kComponentLabel, keepers)}}}));
     if (std::ranges::any_of(pods["items"], is_ready)) {
-        co_return co_await keep_mark(
-            {.claims = std::move(own), .files = std::move(files), .joined = mark_->joined});
+        co_return co_await keep_mark(std::move(own), std::move(files));
     }
     Json::Value nothing;
-    nothing["data"]["claims"] = "";
-    CO_TRY([[maybe_unused]] const auto emptied, co_await api_.ask({.verb = KubernetesVerb::patch,
-                                                                   .resource = kConfigMaps,
-                                                                   .name = mark_of(cluster_),
-                                                                   .body = std::move(nothing)}));
+    nothing["claims"] = "";
+    CO_TRY_VOID(co_await change_mark(std::move(nothing)));
     for (const auto& pod : pods["items"]) {
         const auto removed = co_await api_.ask({.verb = KubernetesVerb::remove,
                                                 .resource = kPods,

@@ -26,6 +26,10 @@ inline std::string mark_of(const std::string& cluster) {
     return cluster + "-born";
 }
 
+// Changes these keys of an existing mark and leaves the others alone.
+boost::asio::awaitable<Result<void>> patch_mark(KubernetesApi api, std::string cluster,
+                                                Json::Value data);
+
 // Each call is awaited before the next. Errors: as KubernetesApi::ask().
 class PodKeeper {
   public:
@@ -38,20 +42,21 @@ class PodKeeper {
     // What the cluster is; null: it was not born.
     const ClusterFiles* born() const { return mark_ ? &mark_->files : nullptr; }
     // Null: the same.
-    const NewBrokers* joined() const { return mark_ ? &mark_->joined : nullptr; }
+    const BirthMark* mark() const { return mark_ ? &*mark_ : nullptr; }
+    // Whether the mark listed other nodes than `files` at the last look.
+    bool has_other_nodes(const ClusterFiles& files) const;
 
     // Changes what is not as it must be for a cluster that is as `files` say. When to look again.
-    // Another list of nodes in the mark is for a coordinator that starts anew.
+    // It changes nothing while the mark has other nodes, whose pods need certificates first.
     boost::asio::awaitable<Result<std::chrono::milliseconds>> look(
         const ClusterFiles& files, const Platform::Coordinator& coordinator);
 
-    // The cluster has other nodes from now on: at once. Pods of those that left end, and new ones
-    // wait for a coordinator that has certificates for them.
-    boost::asio::awaitable<Result<void>> resize(ClusterFiles files, NewBrokers joined);
+    // As patch_mark(). The next look reads the change.
+    boost::asio::awaitable<Result<void>> change_mark(Json::Value data) const {
+        return patch_mark(api_, cluster_, std::move(data));
+    }
     // The chart's StatefulSets for these nodes are there, and no pod has begun before its time.
     bool has_sets_for(const ClusterNodes& cluster) const;
-    // They have their part.
-    boost::asio::awaitable<Result<void>> forget_joined();
 
   private:
     struct Claims {
@@ -64,12 +69,12 @@ class PodKeeper {
     std::optional<BirthMark> mark_;
     SteadyTime claims_seen_;
     std::map<Role, Json::Value> sets_;   // as they were seen last
+    std::map<Role, int> kept_pods_;      // the numbers that the mark had at the look before
     std::set<std::string> not_growing_;  // claims whose StorageClass cannot do that
 
     boost::asio::awaitable<Result<Claims>> claims() const;
     boost::asio::awaitable<Result<void>> read_mark();
-    boost::asio::awaitable<Result<void>> keep_mark(BirthMark mark);
-    boost::asio::awaitable<Result<void>> change_mark(Json::Value data);
+    boost::asio::awaitable<Result<void>> keep_mark(VolumeClaims claims, ClusterFiles files);
     boost::asio::awaitable<Result<void>> set_pods(Role role, int count);
     boost::asio::awaitable<Result<void>> take_mark_back(VolumeClaims own, ClusterFiles files);
     boost::asio::awaitable<Result<void>> look_at_birth(const ClusterFiles& files,

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/migration.hpp"
 
@@ -45,31 +44,6 @@ QuorumStep migration_ends(const ClusterFiles& present, const ClusterFiles& wante
     return {.files = std::move(files)};
 }
 
-QuorumStep voters_change(const ClusterFiles& present, const ClusterFiles& wanted,
-                         const ClusterView& view) {
-    const bool differs =
-        present.document.controllers.replicas != wanted.document.controllers.replicas;
-    if (!has_fresh_quorum(view)) {
-        return {.waits = differs ? "the leader of the controller quorum is not responding" : ""};
-    }
-    Work leave{.kind = OperationKind::remove_votes};
-    Work join{.kind = OperationKind::add_votes};
-    for (const auto* const node : nodes_of(view, Role::controller)) {
-        const bool stays = wanted.nodes.named(node->name) != nullptr;
-        const bool votes = find_voter(view, node->id) != nullptr;
-        if (stays ? !votes && node->ready : votes) {
-            (stays ? join : leave).options.nodes.push_back(node->name);
-        }
-    }
-    for (const auto& work : {join, leave}) {
-        if (!work.options.nodes.empty()) {
-            return {.votes = work};
-        }
-    }
-    return differs ? QuorumStep{.files = with_nodes_of(Role::controller, present, wanted.nodes)}
-                   : QuorumStep{};
-}
-
 }  // namespace
 
 QuorumStep next_quorum_step(const ClusterFiles& present, const ClusterFiles& wanted,
@@ -79,26 +53,18 @@ QuorumStep next_quorum_step(const ClusterFiles& present, const ClusterFiles& wan
     if (is_migrating(is)) {
         return is_migrating(wish) ? QuorumStep{} : migration_ends(present, wanted, view);
     }
-    if (has_zookeeper(is)) {
-        return is_migrating(wish) ? first_controllers_come(present, wanted, view) : QuorumStep{};
-    }
-    return is.controllers.replicas > 0 && wish.controllers.replicas > 0
-               ? voters_change(present, wanted, view)
-               : QuorumStep{};
+    return has_zookeeper(is) && is_migrating(wish) ? first_controllers_come(present, wanted, view)
+                                                   : QuorumStep{};
 }
 
 boost::asio::awaitable<std::optional<Notice>> take_quorum_step(
     QuorumStep step, PodKeeper& keeper, const Platform::Coordinator& coordinator) {
-    if (coordinator.is_busy()) {
+    if (coordinator.active() != nullptr) {
         co_return std::nullopt;
     }
-    if (step.votes) {
-        const auto begun = co_await coordinator.begin({.work = *std::move(step.votes)});
-        step.waits = begun ? "" : begun.error().message;
-    } else if (step.files && keeper.has_sets_for(step.files->nodes)) {
+    if (step.files && keeper.has_sets_for(step.files->nodes)) {
         const auto document = step.files->document;
-        if (const auto resized = co_await keeper.resize(*std::move(step.files), *keeper.joined());
-            !resized) {
+        if (const auto resized = co_await keeper.change_mark(to_data(*step.files)); !resized) {
             co_return Notice{.code = "KUBERNETES_REFUSES", .message = resized.error().message};
         }
         coordinator.tell(fmt::format("the cluster now has {} controllers and {} ZooKeeper servers",

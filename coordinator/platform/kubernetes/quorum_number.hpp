@@ -1,4 +1,4 @@
-// Brings a cluster to the chart's number of controllers, and lets ZooKeeper go after a migration.
+// Adds the chart's controllers before a migration, and removes a role after the chart has done so.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
@@ -11,7 +11,6 @@ namespace ballast::coordinator {
 // At most one of them; none: there is nothing to do here.
 struct QuorumStep {
     std::optional<ClusterFiles> files = {};  // what the cluster is from now on
-    std::optional<Work> votes = {};          // the operation that is due
     std::string waits = {};                  // why nothing happens
 };
 // Pure.

@@ -181,6 +181,11 @@ Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Val
     asked.replicas = *replicas;
     TRY(asked.leaving, view.strings("remove"));
     TRY(asked.purge, view.boolean_or("purge", false));
+    if (asked.purge && context.instances.control == NodeControl::chart) {
+        return fail(ErrorKind::refused,
+                    "in Kubernetes, the coordinator cannot delete volume claims; scale in without "
+                    "--purge, then run `kubectl delete pvc` for the removed pods");
+    }
     TRY(asked.rebalance, view.boolean_or("rebalance", true));
     TRY(asked.throttle, read_move_limit(request));
     TRY(asked.hosts, read_hosts(request));

@@ -62,6 +62,18 @@ TEST_F(Departure, IsAllowedToOneAfterTheOther) {
     EXPECT_EQ(ask("kafka-1"), Answer::yes);
 }
 
+TEST_F(Departure, OfADecommissionedBrokerDelaysNobody) {
+    auto drained = *find_node(view_, "kafka-0");
+    drained.name = "kafka-9";
+    drained.id = 9;
+    view_.nodes.push_back(drained);
+    view_.kafka.brokers.push_back({.id = 9});
+    ASSERT_EQ(ask("kafka-9"), Answer::yes);
+    view_.nodes.pop_back();
+    view_.kafka.brokers.pop_back();
+    EXPECT_EQ(ask("kafka-0"), Answer::yes);
+}
+
 TEST_F(Departure, OfWhoNeverCameBackIsForgotten) {
     EXPECT_EQ(ask("kafka-0"), Answer::yes);
     pass(Departures::kForget + seconds{1});

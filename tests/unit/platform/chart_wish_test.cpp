@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "coordinator/plan/stray_rules.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {
@@ -46,8 +47,6 @@ TEST(ChartWish, UpdatesBrokersFromOldVolumesOnlyIfNothingElseDiffers) {
     auto view = test::quorum_of(4, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
     view.strays.nodes = {{.name = "kafka-3", .revision = ""}};
     EXPECT_THAT(returned_brokers(view), ::testing::ElementsAre("kafka-3"));
-    EXPECT_EQ(said(fail(ErrorKind::refused, "no; NODE_CONFIG_UNKNOWN: kafka-3", "NOT_SAFE")), "")
-        << "a notice about the rebalance would keep the update from starting";
     view.strays.nodes.push_back({.name = "kafka-0", .revision = ""});
     EXPECT_TRUE(returned_brokers(view).empty());
 }

@@ -66,6 +66,17 @@ class ClusterSecrets : public ::testing::Test {
     }
 };
 
+TEST_F(ClusterSecrets, DropTheKeyOfARemovedNode) {
+    const Pod pod;
+    cluster_.nodes.push_back({"kafka-1", Role::kafka, 1, "demo-kafka-1.demo-kafka.svc"});
+    ASSERT_TRUE(keep(pod));
+    ASSERT_NE(key("nodes", "demo-kafka-1.key"), "");
+    cluster_.nodes.pop_back();
+    ASSERT_TRUE(keep(pod));
+    EXPECT_EQ(key("nodes", "demo-kafka-1.key") + key("nodes", "demo-kafka-1.crt"), "");
+    expect_sound();
+}
+
 TEST_F(ClusterSecrets, AreMadeOnceAndOutliveTheCoordinator) {
     const Pod first;
     const auto kept = keep(first);

@@ -5,9 +5,8 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
-#include <set>
 
-#include "common/base/text.hpp"
+#include "common/document/members.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/coordinator_identity.hpp"
 #include "coordinator/platform/kubernetes/birth_mark.hpp"
@@ -43,11 +42,11 @@ class KubernetesPlatformTest : public ::testing::Test {
     std::string rack_label_;
     Json::Value chart_;
     std::string document_;
-    mutable std::vector<std::string> applied_;  // documents, or who leaves, with their keys
-    mutable std::string offered_;
+    mutable std::vector<std::string> applied_;  // documents with their keys
+    mutable std::vector<std::string> scaled_;   // "kafka 3", or "cancel ID"
+    std::optional<Operation> active_;
     Result<Operation> begun_ = fail(ErrorKind::refused, "no", "NOT_WHILE_IT_RUNS");
     ClusterView view_;
-    RebalancePlan plan_;
 
     void SetUp() override {
         write("cluster.yaml", kDocument);
@@ -81,6 +80,17 @@ class KubernetesPlatformTest : public ::testing::Test {
                 {name, Role::kafka, id, fmt::format("demo-{}.demo-kafka.svc", name)});
         }
         write("nodes.json", to_json(nodes));
+        auto set = server_.object("statefulsets/demo-kafka");
+        set["metadata"]["annotations"]["ballast.dev/replicas"] = std::to_string(count);
+        server_.put("statefulsets/demo-kafka", set);
+    }
+    // As the reconciler does it for an operation of that caller.
+    void set_brokers(int count, const std::string& by) const {
+        const auto kept = platform();
+        ASSERT_TRUE(kept->prepare());
+        const auto wanted = with_replicas(kept->document().value(), Role::kafka, count);
+        ASSERT_TRUE(kept->nodes().set_members({.document = wanted, .note = {.by = by}}));
+        EXPECT_EQ(kept->document()->kafka.replicas, count);
     }
 
     void be_born(const std::string& document = kDocument) {
@@ -122,17 +132,19 @@ class KubernetesPlatformTest : public ::testing::Test {
                  // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): kept there
                  .begin =
                      [&](OperationRequest wanted) -> boost::asio::awaitable<Result<Operation>> {
-                     applied_.push_back(wanted.key + "\n" + wanted.work.document.text +
-                                        join(wanted.rebalance.leave, " "));
+                     applied_.push_back(wanted.key + "\n" + wanted.work.document.text);
                      co_return begun_;
                  },
-                 .is_busy = [] { return false; },
-                 .plan = [&](RebalanceOptions) -> boost::asio::awaitable<RebalancePlan> {
-                     co_return plan_;
-                 },
                  // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
-                 .offer = [&](std::string document) -> boost::asio::awaitable<void> {
-                     offered_ = std::move(document);
+                 .scale = [&](Role role, int count,
+                              std::string) -> boost::asio::awaitable<Result<Operation>> {
+                     scaled_.push_back(fmt::format("{} {}", to_string(role), count));
+                     co_return begun_;
+                 },
+                 .active = [&] { return active_ ? &*active_ : nullptr; },
+                 // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
+                 .cancel = [&](std::string id) -> boost::asio::awaitable<void> {
+                     scaled_.push_back("cancel " + id);
                      co_return;
                  }}),
             boost::asio::detached);
@@ -154,57 +166,110 @@ TEST_F(KubernetesPlatformTest, GoesOnWithWhatTheClusterHasWhateverTheChartSays) 
                 ElementsAre(AllOf(HasSubstr("DOCUMENT_INVALID"), HasSubstr("did you mean"))));
 }
 
-// Their pods come with the next coordinator, and their replicas once they serve.
-TEST_F(KubernetesPlatformTest, TakesAndFillsNewBrokers) {
+TEST_F(KubernetesPlatformTest, ScalesToTheChartsNumberOfBrokers) {
     be_born();
     want_brokers(3);
-    EXPECT_THAT(first_words(), IsEmpty());
-    EXPECT_THAT(applied_, IsEmpty());
-    EXPECT_THAT(offered_, HasSubstr("replicas: 3"));
-    EXPECT_THAT(first_words(), IsEmpty()) << "they do not serve yet";
-    EXPECT_THAT(applied_, IsEmpty());
-    EXPECT_EQ(read_cluster_document(folder_)->kafka.replicas, 3);
-    EXPECT_EQ(read_nodes(folder_)->size(), 4U);
-    EXPECT_NE(server_.secret("demo-nodes", "demo-kafka-2.crt"), "");
-
-    for (const int id : {0, 1, 2}) {
-        const auto name = fmt::format("kafka-{}", id);
-        view_.nodes.push_back({.name = name, .role = Role::kafka, .id = id, .state = "SERVING"});
-        view_.kafka.brokers.push_back({.id = id});
-    }
     begun_ = fail(ErrorKind::refused, "kafka-0 is down", "NOT_SAFE");
     EXPECT_THAT(first_words(), ElementsAre(HasSubstr("not applied yet, because kafka-0 is down")));
     begun_ = Operation();
     EXPECT_THAT(first_words(), IsEmpty());
-    begun_->state = OperationState::done;
+    set_brokers(3, kByChart);
     EXPECT_THAT(first_words(), IsEmpty());
-    EXPECT_THAT(applied_, testing::SizeIs(3));
-    EXPECT_THAT(std::set(applied_.begin(), applied_.end()), testing::SizeIs(1)) << "one key";
-    EXPECT_THAT(first_words(), IsEmpty());
-    EXPECT_THAT(applied_, testing::SizeIs(3)) << "they are filled";
+    EXPECT_THAT(scaled_, ElementsAre("kafka 3", "kafka 3"));
+    EXPECT_THAT(applied_, IsEmpty());
+    EXPECT_EQ(read_nodes(folder_)->back().address, "demo-kafka-2.demo-kafka.svc");
+    EXPECT_NE(server_.secret("demo-nodes", "demo-kafka-2.crt"), "");
+    EXPECT_EQ(server_.object("statefulsets/demo-kafka")["spec"]["replicas"], 3);
 }
 
-TEST_F(KubernetesPlatformTest, LetsBrokersGoOnceOthersHaveTheirReplicas) {
-    want_brokers(3);
-    be_born(document_);
-    Json::Value set;
-    set["metadata"]["annotations"]["ballast.dev/replicas"] = "3";
-    set["spec"]["replicas"] = 3;
-    server_.put("statefulsets/demo-kafka", set);
+TEST_F(KubernetesPlatformTest, KeepsAnOperatorsNumberUntilTheChartsNumberChanges) {
+    be_born();
     want_brokers(1);
     begun_ = Operation();
-    plan_.held.add("orders-0");
+    set_brokers(3, "alice");
+    EXPECT_THAT(first_words(), ElementsAre(AllOf(StartsWith("REPLICAS_OVERRIDDEN"),
+                                                 HasSubstr("kafka.replicas=3"))));
+    want_brokers(3);
     EXPECT_THAT(first_words(), IsEmpty());
-    EXPECT_THAT(applied_, ElementsAre(EndsWith("kafka-1 kafka-2")));
-    begun_ = fail(ErrorKind::refused, "nothing to do", "NOTHING_TO_DO");
+    EXPECT_THAT(scaled_, IsEmpty());
+    want_brokers(1);
     EXPECT_THAT(first_words(), IsEmpty());
-    EXPECT_EQ(offered_, "") << "their disks have something still";
-    plan_ = {};
+    EXPECT_THAT(scaled_, ElementsAre("kafka 1"));
+    EXPECT_THAT(applied_, IsEmpty());
+}
+
+TEST_F(KubernetesPlatformTest, CancelsOnlyItsOwnScaleInWhenTheChartTakesItBack) {
+    want_brokers(3);
+    be_born(document_);
+    active_.emplace();
+    active_->id = "scale-4";
+    active_->by = "alice";
+    active_->work.kind = OperationKind::scale;
+    active_->staged = Staged{.goal = {.replicas = 2, .leaving = {"kafka-2"}}, .stages = {}};
     EXPECT_THAT(first_words(), IsEmpty());
-    EXPECT_THAT(offered_, HasSubstr("replicas: 1"));
+    active_->by = kByChart;
+    want_brokers(1);
+    EXPECT_THAT(first_words(), IsEmpty());
+    EXPECT_THAT(scaled_, IsEmpty());
+    want_brokers(3);
+    EXPECT_THAT(first_words(), IsEmpty());
+    EXPECT_THAT(scaled_, ElementsAre("cancel scale-4"));
+}
+
+TEST_F(KubernetesPlatformTest, FillsTheBrokersOfAScaleOutThatFormatTwoBegan) {
+    want_brokers(2);
+    be_born(document_);
+    auto mark = server_.object("configmaps/demo-born");
+    mark["data"]["joined"] = "7 kafka-1";
+    server_.put("configmaps/demo-born", mark);
+    begun_ = Operation();
+    EXPECT_THAT(first_words(), IsEmpty());
+    EXPECT_THAT(applied_, IsEmpty()) << "kafka-1 does not serve yet";
+    view_.nodes.push_back(
+        {.name = "kafka-1", .role = Role::kafka, .id = 1, .heard = view_.now, .state = "SERVING"});
+    view_.kafka.brokers.push_back({.id = 1});
+    EXPECT_THAT(first_words(), IsEmpty());
+    EXPECT_THAT(first_words(), IsEmpty());
+    EXPECT_THAT(applied_, ElementsAre(StartsWith("brokers-7-0")));
+}
+
+TEST_F(KubernetesPlatformTest, ReportsAStoppedBrokerAsRunningUntilItsPodIsGone) {
+    want_brokers(2);
+    be_born(document_);
+    server_.put("pods/demo-kafka-1", {});
+    EXPECT_THAT(first_words(), IsEmpty());
+    const auto kept = platform();
+    ASSERT_TRUE(kept->prepare());
+    const auto runs = [&] { return kept->nodes().observe().value().running.contains("kafka-1"); };
+    ASSERT_TRUE(kept->nodes().stop_node("kafka-1"));
+    EXPECT_THAT(first_words(), IsEmpty());
     EXPECT_EQ(server_.object("statefulsets/demo-kafka")["spec"]["replicas"], 1);
-    EXPECT_THAT(first_words(), IsEmpty());
-    EXPECT_EQ(read_nodes(folder_)->size(), 2U);
+    EXPECT_TRUE(runs());
+    server_.remove("pods/demo-kafka-1");
+    EXPECT_FALSE(runs());
+    ASSERT_TRUE(kept->nodes().ensure_node("kafka-1"));
+    EXPECT_TRUE(runs());
+}
+
+TEST_F(KubernetesPlatformTest, RefusesMembersThatItsStatefulSetsCannotHave) {
+    want_brokers(3);
+    be_born(document_);
+    const auto kept = platform();
+    ASSERT_TRUE(kept->prepare());
+    auto present = kept->document().value();
+    const auto refusal = [&](Role role, int count, const std::vector<std::string>& named = {}) {
+        const auto checked =
+            kept->nodes().check_members({.document = with_replicas(present, role, count, named)});
+        return checked ? "" : checked.error().message;
+    };
+    EXPECT_EQ(refusal(Role::kafka, 100), "");
+    EXPECT_THAT(refusal(Role::kafka, 101), HasSubstr("at most 100"));
+    EXPECT_THAT(refusal(Role::kafka, 2, {"kafka-0"}), HasSubstr("highest IDs"));
+    EXPECT_THAT(refusal(Role::zookeeper, 3), HasSubstr("ZooKeeper"));
+    EXPECT_THAT(refusal(Role::controller, 3), HasSubstr("controllers.replicas"));
+    present.kafka.listeners.push_back({.name = "outside", .type = "nodeport"});
+    EXPECT_THAT(refusal(Role::kafka, 4), HasSubstr("needs a Service for each broker"));
+    EXPECT_EQ(refusal(Role::kafka, 2), "");
 }
 
 TEST_F(KubernetesPlatformTest, TakesTheChartsDocumentWhereTheMarkHasNone) {

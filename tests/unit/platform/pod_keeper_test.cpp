@@ -33,8 +33,6 @@ class PodKeeperTest : public ::testing::Test {
         .set_notices = {},
         .start_anew = [this](const std::string& why) { anew_ = why; },
         .begin = {},
-        .is_busy = {},
-        .plan = {},
         .offer = {}};
 
     void put_set(const std::string& role, const char* wish) {
@@ -136,34 +134,52 @@ TEST_F(PodKeeperTest, MarksAnewWhatSomebodyDeleted) {
     EXPECT_EQ(server_.object("configmaps/demo-born")["data"], mark);
 }
 
-// New pods need certificates, which the next coordinator makes; those that leave need nothing.
-TEST_F(PodKeeperTest, ChangesTheNumberOfBrokers) {
+TEST_F(PodKeeperTest, FollowsTheMarkOnceNewNodesHaveCertificates) {
     be_born();
     auto keeper = this->keeper();
     ASSERT_EQ(begin(keeper), 2U);
     auto larger = files_;
     larger.nodes.nodes.push_back({"kafka-1", Role::kafka, 1, "demo-kafka-1.svc"});
-    ASSERT_TRUE(run_here(keeper.resize(larger, {.wish = "7", .names = {"kafka-1"}})));
-    EXPECT_TRUE(pods("kafka").isNull()) << "one";
+    larger.nodes.nodes.push_back({"kafka-2", Role::kafka, 2, "demo-kafka-2.svc"});
+    ASSERT_TRUE(run_here(keeper.change_mark(to_data(larger))));
     look(keeper);
-    EXPECT_THAT(anew_, HasSubstr("the nodes of the cluster have changed"));
-    EXPECT_TRUE(pods("kafka").isNull());
+    EXPECT_TRUE(keeper.has_other_nodes(files_));
+    EXPECT_TRUE(pods("kafka").isNull()) << "one";
 
     files_ = larger;
-    auto next = this->keeper();
-    ASSERT_EQ(begin(next), 3U);
-    look(next);
-    EXPECT_EQ(pods("kafka"), 2);
+    const auto pods_without = [&](const std::set<std::string>& stopped) {
+        EXPECT_TRUE(run_here(keeper.change_mark(stopped_data(stopped))));
+        look(keeper);
+        return pods("kafka").asInt();
+    };
+    EXPECT_EQ(pods_without({}), 3);
+    EXPECT_EQ(pods_without({"kafka-1"}), 3) << "kafka-2 must keep its pod";
+    EXPECT_EQ(pods_without({"kafka-2"}), 2);
+    EXPECT_EQ(pods_without({}), 3);
     EXPECT_THAT(told_, IsEmpty());
-    EXPECT_THAT(next.joined()->names, ElementsAre("kafka-1"));
-    EXPECT_EQ(next.joined()->wish, "7");
-    ASSERT_TRUE(run_here(next.forget_joined()));
-    look(next);
-    EXPECT_THAT(next.joined()->names, IsEmpty());
+    EXPECT_EQ(anew_, "");
+}
 
-    files_.nodes.nodes.pop_back();
-    ASSERT_TRUE(run_here(next.resize(files_, {})));
-    EXPECT_EQ(pods("kafka"), 1);
+TEST_F(PodKeeperTest, KeepsWhatAnOperationWritesWhileItUpdatesTheClaims) {
+    be_born();
+    put_labelled("persistentvolumeclaims/data-demo-kafka-0", "kafka");
+    auto larger = files_;
+    larger.nodes.nodes.push_back({"kafka-1", Role::kafka, 1, "demo-kafka-1.svc"});
+    auto keeper = this->keeper();
+    ASSERT_EQ(begin(keeper), 2U);
+    server_.before = [&](const std::string& call) -> std::optional<http::Response> {
+        if (call == "patch configmaps/demo-born") {
+            auto mark = server_.object("configmaps/demo-born");
+            mark["data"] = merged_data({mark["data"], to_data(larger), stopped_data({"kafka-1"})});
+            server_.put("configmaps/demo-born", mark);
+        }
+        return std::nullopt;
+    };
+    look(keeper);
+    const auto mark = read_birth_mark(server_.object("configmaps/demo-born")).value();
+    EXPECT_EQ(mark.claims.size(), 2U);
+    EXPECT_EQ(mark.files.nodes.nodes.size(), 3U);
+    EXPECT_THAT(mark.stopped, ElementsAre("kafka-1"));
 }
 
 TEST_F(PodKeeperTest, GrowsVolumesWithTheChart) {

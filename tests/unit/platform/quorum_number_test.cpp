@@ -51,20 +51,5 @@ TEST(QuorumNumber, ZooKeeperGoesOnceAllControllersHaveLeftIt) {
     EXPECT_TRUE(files.nodes.zookeepers().empty());
 }
 
-TEST(QuorumNumber, PodsGoAfterTheirVotesAndComeBeforeThem) {
-    auto view = test::quorum_of(3, 3, {}, true);
-    const auto step_to = [&](int controllers) {
-        return next_quorum_step(chart_with(0, 3), chart_with(0, controllers), view);
-    };
-    EXPECT_EQ(step_to(5).files.value().nodes.nodes.size(), 8U);
-    EXPECT_FALSE(step_to(1).files);
-    EXPECT_EQ(step_to(1).votes.value().kind, OperationKind::remove_votes);
-    view.kafka.quorum.voters.resize(1);
-    EXPECT_EQ(step_to(1).files.value().nodes.nodes.size(), 4U);
-    EXPECT_EQ(step_to(3).votes.value().kind, OperationKind::add_votes);
-    view.kafka.quorum = {};
-    EXPECT_FALSE(step_to(1).files) << "nobody knows who votes";
-}
-
 }  // namespace
 }  // namespace ballast::coordinator

@@ -189,6 +189,13 @@ TEST_F(ScaleStages, ANewBrokerThatNeverServesHaltsTheOperation) {
     EXPECT_THAT(operation().message, HasSubstr("do not serve yet: kafka-4"));
 }
 
+TEST_F(ScaleStages, APodThatIsPendingIsWaitedForWithoutADeadline) {
+    instances.control = NodeControl::chart;
+    ASSERT_TRUE(begin_scale(5));
+    EXPECT_THAT(run_until(), ElementsAre(kSetMembers, kEnsureNodes));
+    EXPECT_EQ(operation().state, OperationState::running);
+}
+
 TEST_F(ScaleStages, WithHostBundlesItWaitsWithoutADeadlineAndChangesNothing) {
     instances = {.control = NodeControl::bundles};
     ASSERT_TRUE(begin_scale(5));

@@ -1,0 +1,45 @@
+// Starts a scale operation when the chart's number of brokers or dedicated controllers changes. A
+// number that an operator has set since then stays until the chart's number changes again.
+#pragma once
+
+#include <boost/asio/awaitable.hpp>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "coordinator/platform/kubernetes/chart_wish.hpp"
+#include "coordinator/platform/kubernetes/pod_keeper.hpp"
+#include "coordinator/platform/kubernetes/time_window.hpp"
+#include "coordinator/platform/platform.hpp"
+
+namespace ballast::coordinator {
+
+// The roles that both configurations have and that can be scaled, controllers first.
+std::vector<Role> scalable_roles(const document::Document& present,
+                                 const document::Document& chart);
+
+// Whether the chart started this scale operation and has since taken back some of its change.
+bool is_withdrawn(const Operation& operation, const document::Document& chart);
+
+class ChartReplicas {
+  public:
+    // Without a window, scaling can start at any time.
+    explicit ChartReplicas(std::optional<TimeWindow> window) : window_(std::move(window)) {}
+
+    // Called repeatedly once the cluster is bootstrapped. `version` is that of the chart's
+    // ConfigMap. Returns what `health` should report.
+    boost::asio::awaitable<std::vector<Notice>> look(PodKeeper& keeper, document::Document present,
+                                                     document::Document chart, std::string version,
+                                                     const Platform::Coordinator& coordinator);
+
+  private:
+    std::optional<TimeWindow> window_;
+    RequestThrottle throttle_;
+    std::optional<Notice> notice_;  // the outcome of the last request
+
+    boost::asio::awaitable<void> fill_joined_brokers(PodKeeper& keeper,
+                                                     const Platform::Coordinator& coordinator);
+};
+
+}  // namespace ballast::coordinator
