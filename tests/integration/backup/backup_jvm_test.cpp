@@ -42,6 +42,7 @@ TEST_F(BackedUpBroker, KeepsRunningWhileTheCoordinatorIsRestored) {
     };
     const auto operations = [&] { return run(0, "operations", {"list"}); };
     const auto before = observe();
+    ASSERT_NE(before.front(), "0") << cluster().node("kafka-0");
     EXPECT_THAT(operations(), HasSubstr("DONE"));
     EXPECT_THAT(run(0, "backup", {backup}), HasSubstr("contains the CA key"));
     EXPECT_THAT(run(4, "restore", {backup}), HasSubstr("the coordinator is running"));

@@ -111,13 +111,21 @@ Json::Value TestCluster::status() const {
     return parsed ? *parsed : Json::Value();
 }
 
+// On a busy machine, a healthy agent can miss the two seconds that `status` waits for it.
 Json::Value TestCluster::node(const std::string& name) const {
-    for (const auto& node : status()["nodes"]) {
-        if (node["name"] == name) {
-            return node;
+    constexpr int kTries = 3;
+    Json::Value found;
+    for (int tries = 0; tries == 0 || (tries < kTries && found["code"] == "AGENT_UNREACHABLE");
+         ++tries) {
+        const auto nodes = status()["nodes"];
+        const auto node = std::find_if(nodes.begin(), nodes.end(),
+                                       [&](const Json::Value& one) { return one["name"] == name; });
+        if (node == nodes.end()) {
+            return {};
         }
+        found = *node;
     }
-    return {};
+    return found;
 }
 
 std::string TestCluster::bootstrap() const {
