@@ -41,6 +41,16 @@ bool needs_for_shutdown(const ClusterView& view, const NodeView& node, const Nod
            find_voter(view, other.id) != nullptr;
 }
 
+// A member without a vote and without replicas, as after the first stages of a scale-in.
+bool is_drained(const ClusterView& view, const NodeView& node) {
+    if (node.role == Role::zookeeper || (has_controllers(view) && !has_fresh_quorum(view)) ||
+        find_voter(view, node.id) != nullptr) {
+        return false;
+    }
+    return node.role == Role::controller ||
+           (has_fresh_metadata(view) && !has_replicas(view.kafka.partitions, node.name));
+}
+
 }  // namespace
 
 void Departures::forget(const ClusterView& view, SteadyTime now) {
@@ -105,7 +115,9 @@ MayStop Departures::ask(const ClusterView& view, const std::string& node, Steady
         }
     }
     // What can never be spared must go all the same: its machine ends.
-    auto answer = may_stop(view, gone, {.spare = 0, .allow_unavailable = true});
+    auto answer = self != nullptr && is_drained(view, *self)
+                      ? MayStop{.answer = Answer::yes, .nodes = {node}, .blockers = {}, .costs = {}}
+                      : may_stop(view, gone, {.spare = 0, .allow_unavailable = true});
     if (answer.answer == Answer::yes && !leaver.let_go) {
         leaver.let_go = now;
     }

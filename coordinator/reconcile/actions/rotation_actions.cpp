@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/admin/node_choice.hpp"
+#include "coordinator/plan/roll_plan.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/rotation_stages.hpp"
@@ -111,6 +112,24 @@ Result<ActionReport> await_ports(const ActionContext& context, const Operation& 
                                          : ActionReport{.notes = {silent}};
 }
 
+// Refuses before any certificate changes if only --allow-unavailable can get the pods replaced.
+Result<void> check_pods_can_be_replaced(const ActionContext& context, const Goal& goal) {
+    if (!runs_in_pods(context.cluster.folder) || goal.allow_unavailable) {
+        return {};
+    }
+    const auto refused = plan_roll(context.view, {.nodes = goal.nodes}).refused;
+    if (refused.empty() ||
+        !plan_roll(context.view, {.nodes = goal.nodes, .allow_unavailable = true})
+             .refused.empty()) {
+        return {};
+    }
+    return fail(ErrorKind::refused,
+                fmt::format("nothing was changed, because the rotation replaces the pods, and {}; "
+                            "to accept that, add --allow-unavailable",
+                            refused.front().message),
+                "NOT_SAFE");
+}
+
 Result<PreparedGoal> checked_rotation(const ActionContext& context, Goal goal) {
     const auto& folder = context.cluster.folder;
     TRY([[maybe_unused]] const auto signer, signing_authority(folder));
@@ -120,6 +139,7 @@ Result<PreparedGoal> checked_rotation(const ActionContext& context, Goal goal) {
                     "`ballast join` on each host first",
                     "HOSTS_NOT_JOINED");
     }
+    TRY_VOID(check_pods_can_be_replaced(context, goal));
     const auto checked = check_rotation(context.cluster, rotation_of(goal));
     if (!checked && checked.error().kind != ErrorKind::refused) {
         return std::unexpected(checked.error());

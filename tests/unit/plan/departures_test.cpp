@@ -74,6 +74,22 @@ TEST_F(Departure, OfADecommissionedBrokerDelaysNobody) {
     EXPECT_EQ(ask("kafka-0"), Answer::yes);
 }
 
+TEST_F(Departure, OfDrainedBrokersIsAllowedTogether) {
+    view_ = test::cluster_of(5, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
+    ASSERT_EQ(ask("kafka-4"), Answer::yes);
+    view_.nodes.at(4).heard.reset();
+    ASSERT_EQ(view_.nodes.at(4).name, "kafka-4");
+    EXPECT_EQ(ask("kafka-3"), Answer::yes);
+}
+
+TEST_F(Departure, OfControllersWithoutAVoteIsAllowedTogether) {
+    view_ = test::quorum_of(3, 3, {}, true);
+    EXPECT_EQ(ask("controller-102"), Answer::yes);
+    EXPECT_EQ(ask("controller-101"), Answer::no);
+    view_.kafka.quorum.voters.resize(1);
+    EXPECT_EQ(ask("controller-101"), Answer::yes);
+}
+
 TEST_F(Departure, OfWhoNeverCameBackIsForgotten) {
     EXPECT_EQ(ask("kafka-0"), Answer::yes);
     pass(Departures::kForget + seconds{1});

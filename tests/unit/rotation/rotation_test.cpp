@@ -20,6 +20,7 @@
 #include "coordinator/state/helm_release.hpp"
 #include "tests/unit/cli/fake_agents.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
+#include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -44,11 +45,11 @@ class IdlePlatform final : public NodePlatform {
 // Two brokers that are down: their port is bound by the test, which accepts no connection.
 class Rotations : public ::testing::Test {
   protected:
-    test::TemporaryFolder root_;
+    ballast::test::TemporaryFolder root_;
     ClusterFolder folder_{root_.path()};
     boost::asio::io_context io_;
     boost::asio::ip::tcp::socket closed_{io_, {boost::asio::ip::address_v4::loopback(), 0}};
-    test::ScriptedAgents agents_;
+    ballast::test::ScriptedAgents agents_;
     document::Document document_;
     AdminCluster cluster_;
     IdlePlatform platform_;
@@ -69,7 +70,7 @@ class Rotations : public ::testing::Test {
             return Result<void>();
         };
         for (const int id : {0, 1}) {
-            auto node = test::broker(id);
+            auto node = ballast::test::broker(id);
             node.address = "127.0.0.1";
             node.ports.control = closed_.local_endpoint().port();
             cluster_.nodes.push_back(node);
@@ -287,6 +288,14 @@ TEST_F(Rotations, InKubernetesReplaceThePodsThatAnswered) {
     const auto start = advance_to(operation, kStartChild);
     ASSERT_TRUE(start.child);
     EXPECT_THAT(start.child->work.options.nodes, ElementsAre("kafka-1"));
+}
+
+TEST_F(Rotations, InKubernetesAreRefusedIfAPodCanNeverBeSpared) {
+    ASSERT_TRUE(write_release(folder_, {.name = "demo", .name_space = "kafka"}));
+    view_ = test::cluster_of(2, 1, {});
+    EXPECT_THAT(refusal(OperationKind::rotate_ca), HasSubstr("--allow-unavailable"));
+    view_ = test::cluster_of(2, 3, {});
+    EXPECT_EQ(refusal(OperationKind::rotate_ca), "");
 }
 
 TEST_F(Rotations, GiveUpOnAPortThatStopsAnswering) {
