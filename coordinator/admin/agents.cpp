@@ -1,5 +1,8 @@
 #include "coordinator/admin/agents.hpp"
 
+#include "common/base/files.hpp"
+#include "coordinator/pki/certificates.hpp"
+
 namespace ballast {
 
 Result<tls::Context> operator_context(const ClusterFolder& folder) {
@@ -17,6 +20,25 @@ agent_api::Agents agents_with(tls::Context context) {
 Result<agent_api::Agents> agents_of(const ClusterFolder& folder) {
     TRY(auto context, operator_context(folder));
     return agents_with(std::move(context));
+}
+
+Result<agent_api::Agents> agents_as_temporary_operator(const ClusterFolder& folder) {
+    TRY(const auto authority, load_authority(folder));
+    TRY(const auto issued, authority.issue({.name = "operator",
+                                            .role = tls::Role::operator_,
+                                            .valid_for = std::chrono::minutes{5}}));
+    const auto run = folder.coordinator().run();
+    const tls::Files files{.ca = folder.coordinator().ca_certificate(),
+                           .certificate = run / "operator.crt",
+                           .key = run / "operator.key"};
+    TRY_VOID(write_file_durably(files.certificate, issued.certificate, kPrivateFile));
+    TRY_VOID(write_file_durably(files.key, issued.key, kPrivateFile));
+    auto context = tls::client_context(files);
+    std::error_code ignored;
+    std::filesystem::remove(files.key, ignored);
+    std::filesystem::remove(files.certificate, ignored);
+    TRY(auto loaded, std::move(context));
+    return agents_with(std::move(loaded));
 }
 
 }  // namespace ballast

@@ -70,10 +70,9 @@ Result<agent_api::NodeReport> ask_replaced_broker(const NodeReplacement& replace
     return agent_api::ask_nodes(cluster.agents, nodes).front();
 }
 
-// A coordinator on a host has no operator certificate, so it cannot start such a broker.
-bool is_stopped_on_a_host(const NodeReplacement& replacement) {
-    const auto folder = find_cluster(replacement.choice.name, replacement.choice.dir);
-    if (!folder || !is_on_machines(*folder)) {
+// Until the hosts have joined, the coordinator may lack the CA key that it needs to start it.
+bool is_stopped_on_a_host(const NodeReplacement& replacement, const Json::Value& plan) {
+    if (plan["node_control"] != "bundles") {
         return false;
     }
     const auto report = ask_replaced_broker(replacement);
@@ -122,7 +121,7 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
     auto& terminal = replacement.terminal;
     const auto& choice = replacement.choice;
     const auto server = coordinator_of(choice);
-    if (!check_coordinator_responds(server) || is_stopped_on_a_host(replacement)) {
+    if (!check_coordinator_responds(server)) {
         return std::nullopt;
     }
     auto request = replacement.request;
@@ -137,6 +136,9 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
             return plan.error().code == kCoordinatorOutdated
                        ? std::nullopt
                        : std::optional(report_error(terminal, plan.error()));
+        }
+        if (is_stopped_on_a_host(replacement, *plan)) {
+            return std::nullopt;
         }
         const auto& details = (*plan)["details"];
         if (const int code =

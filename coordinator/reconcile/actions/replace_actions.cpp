@@ -185,10 +185,12 @@ Result<ActionReport> start_broker(const ActionContext& context, const Operation&
         return ActionReport{};
     }
     auto command = agent_api::make_command(agent_api::Verb::start, "its disks were replaced");
-    // An agent lets only an operator start a node that an operator has stopped. A coordinator on a
-    // host has no operator certificate, so its command must carry an epoch; the agent's own epoch
-    // takes control away from nobody.
-    const auto as_operator = agents_of(context.cluster.folder);
+    // An agent lets only an operator start a node that an operator has stopped.
+    auto as_operator = agents_of(context.cluster.folder);
+    if (!as_operator && !report.run_wanted()) {
+        as_operator = agents_as_temporary_operator(context.cluster.folder);
+    }
+    // A coordinator's command must carry an epoch. The agent's own takes control away from nobody.
     if (!as_operator) {
         command.epoch = std::max<std::uint64_t>(report.epoch, 1);
         command.expires = SystemClock().wall() + kOrderLife;  // agents refuse a longer life
