@@ -7,6 +7,7 @@ failed=0
 coordinator=a
 clients=
 version=3.9.2
+url=https://10.77.0.1:8443
 
 on_exit() {
   pkill -KILL -f -- "$work/" || true
@@ -75,6 +76,23 @@ on() { # MACHINE command...
 
 install() {
   on "$1" ballast node install "$work/archives/machines-$1.tar.gz" --dir "$work/$1"
+}
+
+new_token() {
+  ballast join-token create | sed -n "s|.*ballast join $url --token \([0-9a-f.]*\).*|\1|p" >"$work/token" &&
+    [ -s "$work/token" ]
+}
+
+join_host() { # MACHINE OPTION...
+  on "$1" ballast join "$url" --token-file - --dir "$work/$1" "${@:2}" <"$work/token"
+}
+
+join_new() { # MACHINE OPTION...
+  new_token && join_host "$@"
+}
+
+jvms() {
+  pgrep -f -- "java .*$work/" | sort
 }
 
 # Within two minutes. Nothing is out of sync, and any node may go next.

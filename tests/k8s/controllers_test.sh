@@ -16,14 +16,6 @@ steps=(born_without installed_again without_quorum forget with_zookeeper migrate
 logins=(--set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]'
   --set authorization.allowEveryoneIfNoAclFound=true)
 
-says() { # PATTERN command...: within five minutes, whatever its exit code is
-  local end=$((SECONDS + 300)) said
-  until said=$("${@:2}" 2>&1 || true) && grep -Eq -- "$1" <<<"$said"; do
-    [ "$SECONDS" -lt "$end" ] || { echo "$said"; return 1; }
-    sleep 1
-  done
-}
-
 count_nodes() {
   ballast status | grep -cE '^(kafka|zookeeper|controller)-'
 }

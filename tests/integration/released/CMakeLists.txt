@@ -1,0 +1,8 @@
+# The first run also builds the release, which takes up to ten minutes.
+foreach(run 2568040.local 65c573c.local 65c573c.hosts)
+  string(REPLACE "." ";" arguments ${run})
+  add_test(NAME released_test.${run}
+    COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/takeover_test ${arguments})
+  set_tests_properties(released_test.${run} PROPERTIES LABELS "integration;slow" PROCESSORS 2
+    TIMEOUT 1500 SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
+endforeach()
