@@ -132,7 +132,7 @@ std::string FakeAgent::body_of(std::int16_t key, std::string_view request) {
         case kApiVersions:
             return api_versions();
         case kMetadata:
-            return metadata();
+            return metadata(!request.starts_with('\1'));  // an empty array asks for no topic
         case kListReassignments:
             return reassignments();
         case kDescribeConfigs:
@@ -147,10 +147,10 @@ std::string FakeAgent::body_of(std::int16_t key, std::string_view request) {
     }
 }
 
-std::string FakeAgent::metadata() const {
+std::string FakeAgent::metadata(bool with_topics) const {
     if (has_just_started) {
         FakeKafka nothing;
-        return FakeAgent(nothing, id_).metadata();
+        return FakeAgent(nothing, id_).metadata(with_topics);
     }
     Writer out;
     out.int32(0);
@@ -163,7 +163,8 @@ std::string FakeAgent::metadata() const {
     });
     out.compact_nullable_string("cluster-id");
     out.int32(controller.value_or(kafka_.controller));
-    out.compact_elements(kafka_.topics, [&](const auto& topic) {
+    const decltype(kafka_.topics) none;
+    out.compact_elements(with_topics ? kafka_.topics : none, [&](const auto& topic) {
         out.int16(0);
         out.compact_nullable_string(topic.first);
         out.raw(std::string(16, static_cast<char>(topic.second.id)));
