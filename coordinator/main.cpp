@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <malloc.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 
@@ -81,6 +82,8 @@ int main(int argc, char** argv) {
     }
     forbid_core_dumps();
     ::umask(077);  // keys and tokens are nobody else's
+    // Without a fixed threshold, glibc keeps the memory of each metadata snapshot in its heap.
+    ::mallopt(M_MMAP_THRESHOLD, 128 * 1024);
     auto inputs = load(*verb);
     if (!inputs) {
         fmt::print(stderr, "{}\n", inputs.error().message);

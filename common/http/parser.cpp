@@ -211,6 +211,10 @@ struct ResponseParser::Impl {
             decoder = BodyDecoder::chunked();
         } else if (const auto length = parser.content_length()) {
             decoder = BodyDecoder::of_length(*length);
+            // A large body that grows by doubling would be in memory twice.
+            if (limit != BodyDecoder::kNoLimit && *length <= limit) {
+                body.reserve(*length);
+            }
         } else {
             decoder = BodyDecoder::until_closed();
         }
