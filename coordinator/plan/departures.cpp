@@ -31,6 +31,10 @@ bool has_replicas(const PartitionTable& table, const std::string& broker) {
     return false;
 }
 
+bool is_known_to_be_empty(const ClusterView& view, const std::string& broker) {
+    return has_fresh_metadata(view) && !has_replicas(view.kafka.partitions, broker);
+}
+
 // Whether `node` cannot shut down cleanly once `other` is gone.
 bool needs_for_shutdown(const ClusterView& view, const NodeView& node, const NodeView& other) {
     if (other.role != Role::kafka) {
@@ -47,8 +51,7 @@ bool is_drained(const ClusterView& view, const NodeView& node) {
         find_voter(view, node.id) != nullptr) {
         return false;
     }
-    return node.role == Role::controller ||
-           (has_fresh_metadata(view) && !has_replicas(view.kafka.partitions, node.name));
+    return node.role == Role::controller || is_known_to_be_empty(view, node.name);
 }
 
 }  // namespace
@@ -62,8 +65,7 @@ void Departures::forget(const ClusterView& view, SteadyTime now) {
         const auto* const node = find_node(view, name);
         const bool is_back = node != nullptr && node->ready && node->heard > leaver.let_go &&
                              node->incarnation != leaver.incarnation;
-        const bool is_removed = node == nullptr && has_fresh_metadata(view) &&
-                                !has_replicas(view.kafka.partitions, name);
+        const bool is_removed = node == nullptr && is_known_to_be_empty(view, name);
         return is_back || is_removed || now - *leaver.let_go > kForget;
     });
 }
@@ -89,9 +91,9 @@ std::vector<std::string> Departures::brokers_before(const ClusterView& view,
 MayStop Departures::ask(const ClusterView& view, const std::string& node, SteadyTime now) {
     forget(view, now);
     const auto* const self = find_node(view, node);
-    const bool is_needless =
-        self == nullptr ? has_fresh_metadata(view) && !has_replicas(view.kafka.partitions, node)
-                        : self->role == Role::zookeeper && !needs_zookeeper(view);
+    const bool is_needless = self == nullptr
+                                 ? is_known_to_be_empty(view, node)
+                                 : self->role == Role::zookeeper && !needs_zookeeper(view);
     if (is_needless) {
         return {.answer = Answer::yes, .nodes = {node}, .blockers = {}, .costs = {}};
     }

@@ -25,6 +25,17 @@ Notice overridden_notice(Role role, int present, int chart) {
                 replicas_value(role), present)};
 }
 
+// Whether the chart started this scale operation and has since taken back some of its change.
+bool is_withdrawn(const Operation& operation, const document::Document& chart) {
+    if (operation.by != kByChart || operation.work.kind != OperationKind::scale ||
+        operation.state == OperationState::cancelling) {
+        return false;
+    }
+    const auto& goal = operation.staged->goal;
+    const int wanted = replicas_of(chart, goal.role);
+    return goal.leaving.empty() ? wanted < goal.replicas : wanted > goal.replicas;
+}
+
 }  // namespace
 
 std::vector<Role> scalable_roles(const document::Document& present,
@@ -34,16 +45,6 @@ std::vector<Role> scalable_roles(const document::Document& present,
         return {Role::kafka};
     }
     return {Role::controller, Role::kafka};
-}
-
-bool is_withdrawn(const Operation& operation, const document::Document& chart) {
-    if (operation.by != kByChart || operation.work.kind != OperationKind::scale ||
-        operation.state == OperationState::cancelling) {
-        return false;
-    }
-    const auto& goal = operation.staged->goal;
-    const int wanted = replicas_of(chart, goal.role);
-    return goal.leaving.empty() ? wanted < goal.replicas : wanted > goal.replicas;
 }
 
 net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,

@@ -19,9 +19,6 @@ namespace ballast::coordinator {
 std::vector<Role> scalable_roles(const document::Document& present,
                                  const document::Document& chart);
 
-// Whether the chart started this scale operation and has since taken back some of its change.
-bool is_withdrawn(const Operation& operation, const document::Document& chart);
-
 class ChartReplicas {
   public:
     // Without a window, scaling can start at any time.

@@ -38,6 +38,19 @@ bool is_ready(const Json::Value& pod) {
 
 }  // namespace
 
+net::awaitable<Result<std::optional<BirthMark>>> fetch_mark(KubernetesApi api,
+                                                            std::string cluster) {
+    const auto object = co_await api.ask({.resource = kConfigMaps, .name = mark_of(cluster)});
+    if (!object && object.error().kind == ErrorKind::not_found) {
+        co_return std::nullopt;
+    }
+    if (!object) {
+        co_return std::unexpected(object.error());
+    }
+    CO_TRY(auto mark, read_birth_mark(*object));
+    co_return std::optional(std::move(mark));
+}
+
 net::awaitable<Result<void>> patch_mark(KubernetesApi api, std::string cluster, Json::Value data) {
     Json::Value change;
     change["data"] = std::move(data);
@@ -204,15 +217,7 @@ net::awaitable<Result<PodKeeper::Claims>> PodKeeper::claims() const {
 }
 
 net::awaitable<Result<void>> PodKeeper::read_mark() {
-    const auto object = co_await api_.ask({.resource = kConfigMaps, .name = mark_of(cluster_)});
-    if (!object && object.error().kind == ErrorKind::not_found) {
-        mark_.reset();
-        co_return Result<void>{};
-    }
-    if (!object) {
-        co_return std::unexpected(object.error());
-    }
-    CO_TRY(mark_, read_birth_mark(*object));
+    CO_TRY(mark_, co_await fetch_mark(api_, cluster_));
     co_return Result<void>{};
 }
 

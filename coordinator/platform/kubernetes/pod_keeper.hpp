@@ -26,6 +26,9 @@ inline std::string mark_of(const std::string& cluster) {
     return cluster + "-born";
 }
 
+// Returns nothing if there is no mark.
+boost::asio::awaitable<Result<std::optional<BirthMark>>> fetch_mark(KubernetesApi api,
+                                                                    std::string cluster);
 // Changes these keys of an existing mark and leaves the others alone.
 boost::asio::awaitable<Result<void>> patch_mark(KubernetesApi api, std::string cluster,
                                                 Json::Value data);

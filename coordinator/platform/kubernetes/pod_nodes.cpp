@@ -83,10 +83,9 @@ class PodNodes final : public NodePlatform {
     // The StatefulSet recreates a member's pod, so only a stopped member can be without one.
     Result<Instances> observe() override {
         Instances instances{.control = NodeControl::chart};
-        const auto mark = read_mark();
+        TRY(const auto mark, run_here(fetch_mark(api_, cluster_)));
         if (!mark) {
-            return mark.error().code == kNotBootstrapped ? Result<Instances>(instances)
-                                                         : std::unexpected(mark.error());
+            return instances;
         }
         for (const auto& node : mark->files.nodes.nodes) {
             instances.present.insert(node.name);
@@ -157,21 +156,18 @@ class PodNodes final : public NodePlatform {
     }
 
   private:
-    static constexpr const char* kNotBootstrapped = "NOT_KNOWN";
-
     KubernetesApi api_;
     std::string cluster_;
     std::function<Result<void>(const document::Document&)> stored_;
     std::mutex mutex_;  // held from reading the mark until it is written
 
     Result<BirthMark> read_mark() const {
-        const auto object =
-            run_here(api_.ask({.resource = kConfigMaps, .name = mark_of(cluster_)}));
-        if (!object && object.error().kind == ErrorKind::not_found) {
+        TRY(auto mark, run_here(fetch_mark(api_, cluster_)));
+        if (!mark) {
             return fail(ErrorKind::refused, "the cluster has not formed its first quorum yet",
-                        kNotBootstrapped);
+                        "NOT_KNOWN");
         }
-        return object ? read_birth_mark(*object) : std::unexpected(object.error());
+        return *std::move(mark);
     }
 
     Result<NodeSet> read_set(Role role) const {

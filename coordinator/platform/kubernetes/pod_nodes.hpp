@@ -1,5 +1,6 @@
 // The nodes of a cluster in Kubernetes, as the reconciler sees them. Every change is one write to
-// the ConfigMap NAME-born; PodKeeper then issues the certificates and sets the number of pods.
+// the ConfigMap NAME-born; the platform's loop then issues the certificates and sets the number of
+// pods.
 #pragma once
 
 #include <functional>

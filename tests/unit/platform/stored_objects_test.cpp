@@ -1,5 +1,5 @@
-// The objects in stored/owned/ come from a real Kubernetes, while an operation that the HTTP API had
-// started was stopping two controllers. Their formats are those of commit da3f13af.
+// The objects in stored/owned/ come from a real Kubernetes, while an operation that the HTTP API
+// had started was stopping two controllers. Their formats are those of commit da3f13af.
 #include <gmock/gmock.h>
 
 #include "common/base/files.hpp"

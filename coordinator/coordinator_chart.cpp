@@ -1,0 +1,47 @@
+// Starts and cancels the operations that a change of the Helm chart asks for.
+#include <json/value.h>
+
+#include <utility>
+
+#include "common/base/json.hpp"
+#include "common/http/envelope.hpp"
+#include "coordinator/api/operation_routes.hpp"
+#include "coordinator/api/staged_routes.hpp"
+#include "coordinator/coordinator.hpp"
+
+namespace ballast::coordinator {
+
+namespace net = boost::asio;
+
+net::awaitable<Result<Operation>> Coordinator::begin_for_chart(OperationRequest wanted) {
+    wanted.reason = "the chart has changed";
+    wanted.by = kByChart;
+    // What the chart wanted before is no longer wanted; a person's operation is waited for.
+    const auto* const other = std::as_const(operations_).book().active();
+    wanted.supersede = other != nullptr && other->by == wanted.by &&
+                       other->work.kind == OperationKind::apply &&
+                       wanted.work.kind == OperationKind::apply;
+    auto begun = co_await begin_operation(api_, std::move(wanted), Asker::cluster);
+    co_return begun ? Result<Operation>(*std::move(begun))
+                    : std::unexpected(http::to_error(begun.error()));
+}
+
+net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int count,
+                                                               std::string key) {
+    if (const auto* const known = std::as_const(operations_).book().find_key(key)) {
+        co_return *known;
+    }
+    Json::Value body;
+    body["role"] = std::string(to_string(role));
+    body["replicas"] = count;
+    auto settled = co_await settle_staged(
+        api_, {.work = {.kind = OperationKind::scale}, .key = std::move(key)}, to_json(body));
+    co_return settled ? co_await begin_for_chart(*std::move(settled))
+                      : std::unexpected(http::to_error(settled.error()));
+}
+
+net::awaitable<void> Coordinator::cancel_for_chart(std::string operation) {
+    (void)co_await operations_.steer(std::move(operation), OperationEvent::cancel, kByChart);
+}
+
+}  // namespace ballast::coordinator
