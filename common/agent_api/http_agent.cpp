@@ -1,5 +1,5 @@
-#include <map>
 #include <utility>
+#include <vector>
 
 #include "common/agent_api/agent.hpp"
 #include "common/http/envelope.hpp"
@@ -9,7 +9,9 @@
 namespace ballast::agent_api {
 namespace {
 
-constexpr std::size_t kMaxAnswer = std::size_t{16} << 20U;
+// A TLS connection costs about 100 KiB, so one that only concurrent requests needed is closed
+// again.
+constexpr std::chrono::seconds kSpareIdles{5};
 
 class HttpAgent final : public Agent {
   public:
@@ -18,14 +20,13 @@ class HttpAgent final : public Agent {
 
     boost::asio::awaitable<Result<std::string>> ask(http::ClientRequest request,
                                                     std::chrono::milliseconds limit) override {
-        // What follows "/v1/name" is an argument. Brokers are read and changed at the same time.
-        auto route = request.target.substr(0, request.target.find_first_of("/?", 4));
-        const auto most = route == "/v1/kafka" ? kafka::kMaxMetadataFrame : kMaxAnswer;
-        auto& client = clients_
-                           .try_emplace(std::pair(std::move(route), request.only_reads), endpoint_,
-                                        context_, most)
-                           .first->second;
-        CO_TRY(auto response, co_await client.request(std::move(request), limit));
+        auto client = take_client();
+        auto answer = co_await client->request(std::move(request), limit);
+        if (!answer) {
+            idle_.clear();  // the other connections have probably failed too
+        }
+        CO_TRY(auto response, std::move(answer));
+        idle_.push_back({.client = std::move(client), .since = SystemClock().steady()});
         if (response.status >= 300) {
             co_return std::unexpected(http::to_error(response));
         }
@@ -33,9 +34,27 @@ class HttpAgent final : public Agent {
     }
 
   private:
+    struct IdleClient {
+        std::unique_ptr<http::KeptClient> client;
+        SteadyTime since;
+    };
+
     http::Endpoint endpoint_;
     tls::Context context_;
-    std::map<std::pair<std::string, bool>, http::KeptClient> clients_;
+    std::vector<IdleClient> idle_;  // the most recently used one is last
+
+    std::unique_ptr<http::KeptClient> take_client() {
+        if (idle_.empty()) {
+            return std::make_unique<http::KeptClient>(endpoint_, context_,
+                                                      kafka::kMaxMetadataFrame);
+        }
+        auto client = std::move(idle_.back().client);
+        idle_.pop_back();
+        std::erase_if(idle_, [now = SystemClock().steady()](const IdleClient& spare) {
+            return now - spare.since > kSpareIdles;
+        });
+        return client;
+    }
 };
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include <gmock/gmock.h>
 
+#include <boost/asio/experimental/awaitable_operators.hpp>
+
 #include "common/agent_api/agent.hpp"
 #include "common/http/envelope.hpp"
 #include "tests/unit/http/io_fixture.hpp"
@@ -60,6 +62,17 @@ TEST_F(HttpAgent, IsAskedOverKeptConnections) {
                   "coordinator asks for /v1/node");
         EXPECT_EQ(*run(relay(*agent_, std::string("a\0b", 3), true, kLong)),
                   std::string("b\0a", 3));
+    }
+    EXPECT_EQ(server_->connections(), 1U);
+}
+
+TEST_F(HttpAgent, ConcurrentRequestsGetTheirOwnAnswers) {
+    using namespace net::experimental::awaitable_operators;
+    for (int i = 0; i < 3; ++i) {
+        const auto [first, second] =
+            run(relay(*agent_, "ab", true, kLong) && relay(*agent_, "cd", false, kLong));
+        EXPECT_EQ(first, "ba");
+        EXPECT_EQ(second, "dc");
     }
     EXPECT_EQ(server_->connections(), 2U);
 }
