@@ -106,8 +106,13 @@ Decision await_serving(const StageInput& input) {
     if (instances.control != NodeControl::bundles) {
         auto decision =
             Decision::wait("NODES_START", "these nodes do not serve yet: " + join(missing, ", "));
-        // A pod may wait for a new Kubernetes node or a volume for any length of time.
-        decision.is_patient = instances.control == NodeControl::chart;
+        // A pod may wait for a new Kubernetes node or a volume for any length of time. The
+        // deadline applies once its agent has responded.
+        decision.is_patient = instances.control == NodeControl::chart &&
+                              std::ranges::any_of(missing, [&](const std::string& name) {
+                                  const auto* const node = find_node(view, name);
+                                  return node == nullptr || !node->heard;
+                              });
         return decision;
     }
     auto decision = Decision::wait(

@@ -43,8 +43,12 @@ Decision add_brokers(const StageInput& input) {
     return run_child(input, std::move(update));
 }
 
+// Nobody watches a scale-out that the chart started, so it outlasts a refusal that passes by
+// itself, such as that for a broker that is restarting.
 Decision fill_new_brokers(const StageInput& input) {
-    return run_child(input, reassignment(input.goal));
+    constexpr std::chrono::minutes kUnattended{10};
+    return input.operation.by == kByChart ? run_child(input, reassignment(input.goal), kUnattended)
+                                          : run_child(input, reassignment(input.goal));
 }
 
 // Brokers that this operation has stopped may have the only replica of a new topic. One that does

@@ -196,6 +196,33 @@ TEST_F(ScaleStages, APodThatIsPendingIsWaitedForWithoutADeadline) {
     EXPECT_EQ(operation().state, OperationState::running);
 }
 
+TEST_F(ScaleStages, APodThatRunsButNeverServesHaltsTheOperation) {
+    instances.control = NodeControl::chart;
+    ASSERT_TRUE(begin_scale(5));
+    view = cluster_of(5, 1, kOrders);
+    std::ranges::find(view.nodes, "kafka-4", &NodeView::name)->state = "STARTING";
+    run_until();
+    EXPECT_EQ(operation().state, OperationState::halted);
+    EXPECT_THAT(operation().message, HasSubstr("do not serve yet: kafka-4"));
+}
+
+TEST_F(ScaleStages, AScaleOutOfTheChartOutlastsAPassingRefusalOfItsRebalance) {
+    instances.control = NodeControl::chart;
+    ASSERT_TRUE(begin_scale(5));
+    book.find_to_change(id)->by = kByChart;
+    view = cluster_of(5, 1, kOrders);
+    run_until("rebalance");
+    for (int second = 0; second < 300; ++second) {
+        if (const auto action = step()) {
+            note_outcome(memory, *action, fail(ErrorKind::refused, "kafka-1 is down"), view.now);
+        }
+    }
+    ASSERT_EQ(operation().state, OperationState::running);
+    EXPECT_THAT(operation().staged->current()->message, HasSubstr("kafka-1 is down"));
+    run_until();
+    EXPECT_EQ(operation().state, OperationState::done);
+}
+
 TEST_F(ScaleStages, WithHostBundlesItWaitsWithoutADeadlineAndChangesNothing) {
     instances = {.control = NodeControl::bundles};
     ASSERT_TRUE(begin_scale(5));
