@@ -87,7 +87,8 @@ class ApiScenario : public OperatorFixture<ApiScenario> {
         std::filesystem::remove_all(faults().data("kafka-1"));
         EXPECT_THAT(run_with_kills(R"({"kind":"replace-node","node":"kafka-1"})"),
                     IsSupersetOf({"start"}));
-        EXPECT_TRUE(faults().all_in_sync());
+        // The operation ends when the broker serves. It copies its partitions afterward.
+        EXPECT_TRUE(eventually([&] { return faults().all_in_sync(); }));
     }
 
   private:
