@@ -115,11 +115,6 @@ bool is_state_path(const std::string& path) {
     });
 }
 
-bool is_shared_secret(const std::string& path) {
-    return is_state_path(path) && !path.starts_with("pki/operator.") &&
-           (path.starts_with("pki/") || path.starts_with("users/"));
-}
-
 Result<StateFiles> read_state_files(const ClusterFolder& folder) {
     StateReader reader(folder.root);
     TRY_VOID(reader.read_directory(""));

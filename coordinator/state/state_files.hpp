@@ -24,9 +24,6 @@ inline constexpr const char* kReplacedState = "replaced";
 // and run-time files are not state. Neither are the journal's files, which cannot be copied.
 bool is_state_path(const std::string& path);
 
-// Whether it is the state of the CA, of API tokens or of users, which the coordinator owns.
-bool is_shared_secret(const std::string& path);
-
 // Follows symbolic links. A missing directory has no files. Errors: io, refused (too large).
 Result<StateFiles> read_state_files(const ClusterFolder& folder);
 

@@ -4,14 +4,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/base/base64.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/users/client_settings.hpp"
 #include "coordinator/admin/users/secret_import.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
-#include "coordinator/state/state_files.hpp"
+#include "coordinator/state/owned_files.hpp"
 
 namespace ballast {
 namespace {
@@ -108,14 +107,8 @@ Result<AdminAnswer> serve_client_settings(const AdminCluster& cluster,
 Result<AdminAnswer> export_secrets(const AdminCluster& cluster, const AdminRequest& /*request*/) {
     TRY(const auto lock, lock_state(cluster.folder));
     TRY(const auto files, read_state_files(cluster.folder));
-    AdminAnswer answer{.event = "exported the keys and credentials"};
-    answer.body["files"] = Json::objectValue;
-    for (const auto& [path, content] : files) {
-        if (is_shared_secret(path)) {
-            answer.body["files"][path] = to_base64(content);
-        }
-    }
-    return answer;
+    return AdminAnswer{.body = encode_owned_files(files),
+                       .event = "exported the keys and credentials"};
 }
 
 }  // namespace
@@ -157,9 +150,9 @@ std::vector<AdminRoute> user_routes() {
                                "SecretImportRequest");
     secrets.api.route.body_limit = kLargestImport;
 
-    auto backup =
-        admin_route("GET", "/v1/secrets", export_secrets, "exportSecrets",
-                    "Return the CA key and the credentials of users, for a backup", "SecretFiles");
+    auto backup = admin_route(
+        "GET", "/v1/secrets", export_secrets, "exportSecrets",
+        "Return the CA key, users, tokens and joined hosts, for a backup or a move", "SecretFiles");
     backup.api.route.least = http::Role::operator_;
 
     std::vector<AdminRoute> routes{

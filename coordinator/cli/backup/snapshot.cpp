@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "common/base/base64.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
@@ -13,6 +12,7 @@
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/state/file_lock.hpp"
 #include "coordinator/state/helm_release.hpp"
+#include "coordinator/state/owned_files.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 
 namespace ballast::cli {
@@ -91,15 +91,10 @@ Result<void> add_remote_secrets(const CoordinatorGet& get, Backup& backup) {
                    ? Result<void>()
                    : std::unexpected(in_context(answer.error(), "cannot save the keys and users"));
     }
-    TRY(const auto files, JsonView(*answer).object("files"));
-    for (const auto& path : (*answer)["files"].getMemberNames()) {
-        TRY(const auto text, files.string(path.c_str()));
-        auto content = from_base64(text);
-        if (!content || !is_shared_secret(path)) {
-            return fail(ErrorKind::invalid, "the coordinator sent an invalid file: " + path);
-        }
-        backup.files[path] = *std::move(content);
-    }
+    TRY(auto files, decode_owned_files(*answer));
+    TRY(backup.journal, with_owned_files(backup.journal, files));
+    files.merge(backup.files);
+    backup.files = std::move(files);
     return {};
 }
 

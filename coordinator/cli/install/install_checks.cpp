@@ -11,7 +11,9 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/net/address.hpp"
 #include "common/tls/authority.hpp"
+#include "coordinator/cli/hosts/host_setup.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/platform/hosts/bundle_keys.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
@@ -96,6 +98,20 @@ void keep_renewed_certificates(MachineFiles& bundle, const std::filesystem::path
     }
 }
 
+// A joined host keeps the URL that it joined with until the coordinator moves.
+Result<void> redirect_host_service(MachineFiles& bundle, const ClusterFolder& folder) {
+    const auto url = HostServiceFiles(folder.root).url();
+    if (!is_present(url)) {
+        return {};
+    }
+    TRY(const auto offered, cluster_in(bundle));
+    if (read_members(folder).value_or(ClusterNodes{}).coordinator != offered.coordinator) {
+        bundle[url.lexically_relative(folder.root)] =
+            "https://" + with_port(offered.coordinator, ports::kCoordinatorTls);
+    }
+    return {};
+}
+
 Result<HostUser> user_named(const std::string& name) {
     if (const auto* entry = ::getpwnam(name.c_str())) {
         return HostUser{.name = name, .id = entry->pw_uid};
@@ -149,6 +165,7 @@ Result<MachineFiles> files_to_install(MachineFiles bundle, const std::filesystem
                         "replaced the CA on purpose, add --replace-ca",
                         home.string(), record.cluster));
     }
+    TRY_VOID(redirect_host_service(bundle, folder));
     auto& text = bundle.at("cluster.yaml");
     bundle[kInstalledDocument] = text;
     // A coordinator that moves back to a host finds an outdated configuration there.

@@ -6,7 +6,9 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
+#include "coordinator/cli/install/bundle_secrets.hpp"
 #include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/state/owned_files.hpp"
 
 namespace ballast::cli {
 
@@ -31,8 +33,10 @@ Result<void> copy_journal(const ClusterFolder& folder, const std::string& addres
                 : fmt::format("cannot move the coordinator to {} now: {}", address,
                               journal.error().message));
     }
-    return write_file_durably(folder.coordinator().root / coordinator::kMovedJournal,
-                              to_json(*journal), kPrivateFile);
+    TRY(const auto files, fetch_owned_files(*present));
+    TRY(const auto text, with_owned_files(to_json(*journal), files));
+    return write_file_durably(folder.coordinator().root / coordinator::kMovedJournal, text,
+                              kPrivateFile);
 }
 
 }  // namespace ballast::cli

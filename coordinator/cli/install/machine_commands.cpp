@@ -261,9 +261,10 @@ CommandSpec coordinator_move_spec() {
             .summary = "Move the coordinator to another host",
             .text =
                 "Sets `coordinator:` in HOSTS and recreates the bundles, as `ballast nodes "
-                "prepare` does. The coordinator and its operation journal move when you install "
-                "the bundles: first on its current host, then on the new one. The nodes keep "
-                "running. Do not start an operation until the move is complete.",
+                "prepare` does. The coordinator moves with its journal, CA key, users, tokens and "
+                "joined hosts when you install the bundles: first on its current host, then on the "
+                "new one, then on the others. The nodes keep running. Do not start an operation "
+                "or change users, tokens or hosts until the move is complete.",
             .arguments = {{.value = value(ValueKind::text, "HOST"),
                            .help = "The new host, as named in HOSTS"},
                           {.value = value(ValueKind::file, "HOSTS"),

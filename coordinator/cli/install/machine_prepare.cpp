@@ -9,6 +9,7 @@
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/cli/install/bundle_secrets.hpp"
 #include "coordinator/cli/install/journal_copy.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/plan/document_steps.hpp"
@@ -275,6 +276,9 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     }
     TRY_VOID(make_folders(folder.root, kPrivateFolder));
     add_former_machines(folder, layout);
+    TRY_VOID(follow_ca_rotation(folder));
+    TRY(const auto dropped, drop_outdated_secrets(folder, source.warning.empty()));
+    made.warning += dropped;
     if (!inputs.without_journal) {
         TRY_VOID(copy_journal(folder, layout.cluster.coordinator));
     }

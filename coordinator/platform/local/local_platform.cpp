@@ -14,6 +14,7 @@
 #include "common/net/blocking.hpp"
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
+#include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revisions.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 #include "coordinator/store/sqlite_journal.hpp"
@@ -44,7 +45,7 @@ class LocalPlatform final : public Platform {
         auto journal = open_sound(file);
         if (journal) {
             TRY_VOID(take_moved(*journal));
-            return journal;
+            return mark_as_used(std::move(journal));
         }
         if (journal.error().code != "JOURNAL_DAMAGED") {
             return journal;
@@ -55,7 +56,7 @@ class LocalPlatform final : public Platform {
         std::error_code failed;
         std::filesystem::rename(file, aside, failed);
         std::filesystem::rename(file.string() + "-wal", aside + "-wal", failed);
-        return open_sound(file);
+        return mark_as_used(open_sound(file));
     }
 
     // Scaling and the installation of a host bundle change the list of nodes.
@@ -123,17 +124,37 @@ class LocalPlatform final : public Platform {
             return std::unexpected(in_context(moved.error(), file.string()));
         }
         TRY(const auto root, parse_json(*text, {.bytes = std::size_t{16} << 20U}));
-        // This precedes take_over(), which saves the epoch, so that it is repeated after a crash.
-        TRY(const auto settings, JsonView(root).string_or("live_settings", ""));
-        if (!settings.empty() && moved->epoch > journal.kept.epoch) {
-            TRY_VOID(inventories_.keep(kLiveSettings, settings));
+        if (moved->epoch > journal.kept.epoch || journal.kept.epoch == 0) {
+            TRY_VOID(import_journal(journal, *moved, root));
         }
-        TRY_VOID(take_over(*journal.store, journal.kept, *moved));
         TRY_VOID(take_revisions(cluster(), root));
         TRY(journal.kept, journal.store->load());
         std::error_code ignored;  // it is as old as the journal from now on
         std::filesystem::remove(file, ignored);
         return {};
+    }
+
+    // The epoch is saved last, so that all of this is repeated after a crash.
+    Result<void> import_journal(Journal& journal, KeptOperations moved, const Json::Value& root) {
+        ++moved.epoch;  // the copy on the previous host is the older one from now on
+        TRY(const auto settings, JsonView(root).string_or("live_settings", ""));
+        if (!settings.empty()) {
+            TRY_VOID(inventories_.keep(kLiveSettings, settings));
+        }
+        if (root.isMember(kOwnedFilesMember)) {
+            TRY(const auto files, decode_owned_files(root[kOwnedFilesMember]));
+            TRY_VOID(install_owned_files(cluster(), files, fmt::format("epoch-{}", moved.epoch)));
+        }
+        return take_over(*journal.store, journal.kept, moved);
+    }
+
+    // The epoch tells which of two copies of a journal is newer, but many operations never need
+    // one. Only a journal that no coordinator has used may keep the epoch 0.
+    static Result<Journal> mark_as_used(Result<Journal> journal) {
+        if (journal && journal->kept.epoch == 0) {
+            TRY_VOID(journal->store->save_epoch(++journal->kept.epoch));
+        }
+        return journal;
     }
 
     static Result<Journal> open_sound(const std::filesystem::path& file) {

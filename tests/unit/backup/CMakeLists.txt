@@ -1,1 +1,2 @@
-ballast_test(backup_test SOURCES backup_file_test.cpp backup_restore_test.cpp DEPS ballast_cli)
+ballast_test(backup_test SOURCES backup_file_test.cpp backup_restore_test.cpp owned_files_test.cpp
+  DEPS ballast_cli)

@@ -209,7 +209,8 @@ TEST_F(BackupAndRestore, OnHostsItSavesWhatOnlyTheCoordinatorHas) {
     EXPECT_EQ(state().at("cluster.yaml"), document::to_yaml(configuration_with(2)));
     EXPECT_EQ(state().at("users/remote/password"), "secret");
     EXPECT_TRUE(state().contains("coordinator/inventories/roll-1.json"));
-    EXPECT_THAT(read_stored_journal(folder_).value(), HasSubstr("revisions"));
+    EXPECT_THAT(read_stored_journal(folder_).value(),
+                AllOf(HasSubstr("revisions"), HasSubstr("users/remote/password")));
 }
 
 TEST_F(BackupAndRestore, RefusesAnotherClusterAndOtherDirectories) {
