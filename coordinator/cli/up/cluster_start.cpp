@@ -83,8 +83,10 @@ Result<void> ClusterStart::open() {
     TRY_VOID(make_folders(place_.folder.root, kPrivateFolder));
     auto lock = FileLock::take(place_.folder.lock());
     if (!lock) {
-        return std::unexpected(in_context(
-            std::move(lock).error(), "another `up` or `down` is already running for this cluster"));
+        return std::unexpected(
+            in_context(std::move(lock).error(),
+                       "another `up` or `down`, or an operation of the coordinator, is changing "
+                       "this cluster; try again in a moment"));
     }
     lock_ = *std::move(lock);
     return look();

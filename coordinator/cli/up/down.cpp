@@ -224,9 +224,10 @@ int Down::run() {
     }
     auto lock = FileLock::take(folder_.lock());
     if (!lock) {
-        return print_error(
-            terminal_, in_context(std::move(lock).error(),
-                                  "another `up` or `down` is already running for this cluster"));
+        return print_error(terminal_,
+                           in_context(std::move(lock).error(),
+                                      "another `up` or `down`, or an operation of the coordinator, "
+                                      "is changing this cluster; try again in a moment"));
     }
     // Before anything is deleted; where no broker has served there is no id and nothing of it.
     (void)keep_cluster_id(folder_);
