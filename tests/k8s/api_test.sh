@@ -23,10 +23,19 @@ curl_api() {
 }
 
 # The pod is deleted too, because Kubernetes delays each further restart of a killed container.
+# The list of pods can lag behind the coordinator that answers, or still have the previous one.
 kill_coordinator() {
-  local pod=(--selector "$cluster,app.kubernetes.io/component=coordinator") container
-  container=$(kube get pods "${pod[@]}" -o 'jsonpath={.items[0].status.containerStatuses[0].containerID}')
-  in_node ctr tasks kill --signal KILL "${container#*//}" && kube delete pod "${pod[@]}" --wait=false >/dev/null
+  local pod=(--selector "$cluster,app.kubernetes.io/component=coordinator") container end=$((SECONDS + 60))
+  while [ "$SECONDS" -lt "$end" ]; do
+    for container in $(kube get pods "${pod[@]}" -o 'jsonpath={.items[*].status.containerStatuses[*].containerID}'); do
+      if in_node ctr tasks kill --signal KILL "${container#*//}"; then
+        kube delete pod "${pod[@]}" --wait=false >/dev/null
+        return
+      fi
+    done
+    sleep 0.2
+  done
+  return 1
 }
 
 refresh_cli() {
