@@ -19,14 +19,14 @@ namespace ballast::agent_api {
 class Agent {
   public:
     virtual ~Agent() = default;
-    // The body of the answer. Used on one thread; to each route one request at a time. Errors:
+    // The body of the answer. Used on one thread; requests may overlap. Errors:
     // unreachable, timed_out, invalid (no HTTP, too large), and what the agent refuses with, under
     // its own code.
     virtual boost::asio::awaitable<Result<std::string>> ask(http::ClientRequest request,
                                                             std::chrono::milliseconds limit) = 0;
 };
 
-// Over mutual TLS, with a kept connection for each route.
+// Over mutual TLS, with kept connections that all routes share.
 std::unique_ptr<Agent> make_http_agent(const http::Endpoint& endpoint, const tls::Context& context);
 
 // Those of a cluster's nodes, each made when it is needed.
