@@ -49,11 +49,15 @@ Result<T> ask_any_broker(std::vector<BrokerAgent> agents, Ask ask,
         co_return co_await ask(one.exchange, each);
     };
     for (auto* const broker : brokers.all()) {
-        answer = std::move(brokers.ask_each<T>({broker}, ask_one).front());
+        auto next = std::move(brokers.ask_each<T>({broker}, ask_one).front());
         // Some changes only the controller makes.
-        if (answer || (answer.error().kind == ErrorKind::refused &&
-                       answer.error().code != "NOT_CONTROLLER")) {
-            break;
+        if (next ||
+            (next.error().kind == ErrorKind::refused && next.error().code != "NOT_CONTROLLER")) {
+            return next;
+        }
+        // The broker that timed out may have made the change, so no later error may hide that.
+        if (answer.error().kind != ErrorKind::timed_out) {
+            answer = std::move(next);
         }
     }
     return answer;

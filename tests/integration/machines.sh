@@ -116,10 +116,10 @@ waits_for_all() { # no ensemble begins before all its servers are there
   done
 }
 
-start_clients() {
+start_clients() { # [OPTION...] of `ballast canary run`
   ballast topic create judged --partitions 6 --replication-factor 3 --config min.insync.replicas=2 >/dev/null 2>&1 || true
   rm -f "$work/report"
-  ballast canary run --topic judged >"$work/report" 2>"$work/clients.log" &
+  ballast canary run --topic judged "$@" >"$work/report" 2>"$work/clients.log" &
   clients=$!
   local end=$((SECONDS + 60))
   until grep -qs ' records a second ' "$work/report"; do # all its clients are at work

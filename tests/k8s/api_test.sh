@@ -17,25 +17,13 @@ values=(--set 'zookeeper.replicas=0,controllers.replicas=1,kafka.config.offsets\
   --set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]')
 api_url=https://demo-coordinator.default.svc:8443
 pods=5
+quorum=controller
+kill_options=(--directory /data/ballast/demo/coordinator --address 127.0.0.1)
+# The pod is deleted too, because Kubernetes delays each further restart of a killed container.
+after_kill=("$here/in" kubectl delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" --wait=false)
 
 curl_api() {
   in_node curl --resolve "demo-coordinator.default.svc:8443:$coordinator_ip" "$@"
-}
-
-# The pod is deleted too, because Kubernetes delays each further restart of a killed container.
-# The list of pods can lag behind the coordinator that answers, or still have the previous one.
-kill_coordinator() {
-  local pod=(--selector "$cluster,app.kubernetes.io/component=coordinator") container end=$((SECONDS + 60))
-  while [ "$SECONDS" -lt "$end" ]; do
-    for container in $(kube get pods "${pod[@]}" -o 'jsonpath={.items[*].status.containerStatuses[*].containerID}'); do
-      if in_node ctr tasks kill --signal KILL "${container#*//}"; then
-        kube delete pod "${pod[@]}" --wait=false >/dev/null
-        return
-      fi
-    done
-    sleep 0.2
-  done
-  return 1
 }
 
 refresh_cli() {

@@ -93,12 +93,12 @@ install() {
 }
 
 # The judge runs beside the pods, as a client that knows their names and the operator's certificate.
-start_clients() {
+start_clients() { # [OPTION...] of `ballast canary run`
   rm -rf "$work/cluster"
   kube exec deploy/demo-coordinator -c coordinator -- tar -C /data/ballast -cf - demo | tar -C "$work" -xf -
   ballast topic create judged --partitions 12 --replication-factor 3 --config min.insync.replicas=2 >/dev/null 2>&1 || true
   clients_since=$(date -u +%FT%TZ)
-  in_cluster "$program" canary run --dir "$work/demo" --topic judged -o json >"$work/report" 2>"$work/clients.log" &
+  in_cluster "$program" canary run --dir "$work/demo" --topic judged -o json "$@" >"$work/report" 2>"$work/clients.log" &
   clients=$!
   sleep 3
 }

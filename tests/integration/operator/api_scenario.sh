@@ -1,8 +1,10 @@
-# The scenario of api_scenario_test.cpp for clusters on hosts and in Kubernetes; source it. The
-# cluster has three brokers, one dedicated controller and a SCRAM listener. The test defines:
+# One scenario through the HTTP API, for every platform; source it. The cluster has three brokers,
+# one quorum node and a SCRAM listener. The test defines:
+#   $quorum            the role of the quorum node: controller or zookeeper
 #   $api_url           the coordinator's URL, whose CA is in $work/ca.crt
+#   $kill_options      the options of kill_in_stages.py that find the coordinator
+#   $after_kill        optional: the words of a command to run after each kill
 #   curl_api ARG...    runs curl where it can reach that URL
-#   kill_coordinator   sends it SIGKILL
 #   refresh_cli        lets `ballast` follow a step of the CA rotation
 #   lose_disk          empties the disk of a node and prints the node's name
 # shellcheck shell=bash disable=SC2154,SC2317
@@ -13,46 +15,21 @@ api() {
     ${2:+-H 'Content-Type: application/json' -d "$2"} "$api_url$1"
 }
 
-# Prints these members of the JSON object on standard input, or "-" for each that it lacks.
-members() {
-  python3 -c '
-import json, sys
-try:
-    answer = json.load(sys.stdin)
-except ValueError:
-    answer = {}
-print(*(answer.get(name) or "-" for name in sys.argv[1:]))' "$@"
+member() { # NAME: of the JSON object on standard input
+  python3 -c 'import json, sys; print(json.load(sys.stdin)[sys.argv[1]])' "$1"
 }
 
-# run_with_kills REQUEST STAGE...: runs the operation and kills the coordinator once in each stage
-# that the test sees, which must include those that are named.
-run_with_kills() {
-  local end=$((SECONDS + 900)) id=- state stage by seen killed=' ' answer
-  until [ "$id" != - ]; do # a coordinator that has just started may not know enough yet
-    answer=$(api /v1/operations "$1") || true
-    read -r id state stage by < <(members id state stage by <<<"$answer")
-    [ "$id" != - ] || [ "$SECONDS" -lt $((end - 780)) ] || { echo "$answer"; return 1; }
-    [ "$id" != - ] || sleep 1
-  done
-  until [[ $state =~ DONE|CANCELLED|HALTED ]] || [ "$SECONDS" -ge "$end" ]; do
-    if [ "$state" = RUNNING ] && [[ $killed != *" $stage "* ]]; then
-      killed+="$stage "
-      kill_coordinator || return 1
-    fi
-    sleep 0.3
-    answer=$(api "/v1/operations/$id" 2>/dev/null) || true
-    read -r state stage by < <(members state stage by <<<"$answer")
-  done
-  say "        $id: the coordinator was killed in$killed" >&3
-  echo "$answer"
-  for seen in "${@:2}"; do
-    [[ $killed == *" $seen "* ]] || return 1
-  done
-  [ "$state $by" = "DONE alice" ]
+run_with_kills() { # REQUEST
+  local id stages result
+  result=$("$(dirname "${BASH_SOURCE[0]}")/kill_in_stages.py" "${kill_options[@]}" --header "$work/header" \
+    -- "$1" "${after_kill[@]}") || return 1
+  read -r id stages <<<"$result"
+  say "        $id: the coordinator was killed in $stages" >&3
+  api_says '"by" *: *"alice"' "/v1/operations/$id"
 }
 
-scale_by_api() { # ROLE REPLICAS STAGE...
-  run_with_kills "{\"kind\":\"scale\",\"role\":\"$1\",\"replicas\":$2}" "${@:3}"
+scale_by_api() { # ROLE REPLICAS
+  run_with_kills "{\"kind\":\"scale\",\"role\":\"$1\",\"replicas\":$2}"
 }
 
 rotate_ca_by_api() {
@@ -60,7 +37,7 @@ rotate_ca_by_api() {
   before=$(cat "$work/ca.crt")
   for step in trust sign forget; do
     run_with_kills "{\"kind\":\"rotate-ca\",\"step\":\"$step\"}" || return 1
-    api /v1/certificates/ca | members trusted >"$work/ca.next" && mv "$work/ca.next" "$work/ca.crt"
+    api /v1/certificates/ca | member trusted >"$work/ca.next" && mv "$work/ca.next" "$work/ca.crt"
     refresh_cli || return 1
   done
   grep -q 'BEGIN CERTIFICATE' "$work/ca.crt" && ! grep -qF -- "$(sed -n 2p <<<"$before")" "$work/ca.crt"
@@ -81,14 +58,15 @@ api_says() { # TEXT PATH [BODY]
 
 api_scenario() {
   ballast token create alice --role operator | sed 's/^/Authorization: Bearer /' >"$work/header"
-  start_clients
-  check "a broker joins and gets replicas" scale_by_api kafka 4 add rebalance
-  check "the broker is decommissioned" scale_by_api kafka 3 drain stop
-  check "two controllers join the quorum" scale_by_api controller 3 add voters
+  start_clients --rate 80
+  check "a broker joins and gets replicas" scale_by_api kafka 4
+  check "the broker is decommissioned" scale_by_api kafka 3
+  check "two nodes join the quorum" scale_by_api "$quorum" 3
   check "a user is created" api_says '"user" *: *"billing"' /v1/users '{"name":"billing"}'
+  check "an event says who asked" api_says 'billing \(by alice\)' '/v1/cluster/events?tail=1000'
   check "the CA is replaced" rotate_ca_by_api
   check "a node with an empty disk is replaced" replace_by_api
-  check "two controllers leave the quorum" scale_by_api controller 1 remove-voters stop
+  check "two nodes leave the quorum" scale_by_api "$quorum" 1
   check "the user's password has outlived the coordinators" \
     api_says '"password_hidden" *: *false' '/v1/client-config?user=billing&with_password=true'
   check "the cluster is healthy" api_says '"verdict" *: *"OK"' /v1/health

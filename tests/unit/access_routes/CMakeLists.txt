@@ -1,3 +1,3 @@
 ballast_test(access_routes_test
-  SOURCES ../coordinator_agents/fake_cluster.cpp access_routes_test.cpp
+  SOURCES ../coordinator_agents/fake_cluster.cpp access_routes_test.cpp any_broker_test.cpp
   DEPS ballast_cli)
