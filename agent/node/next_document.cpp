@@ -4,7 +4,10 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 
+#include "agent/facts/durable_folder.hpp"
+#include "agent/node/accepted_document.hpp"
 #include "common/base/json.hpp"
 
 namespace ballast::agent {
@@ -72,6 +75,21 @@ Result<void> offer_document(const NodeFolder& folders, const std::string& comman
     root["command"] = command;
     root["document"] = document::to_yaml(document);
     return write_file_durably(offer_file(folders), to_json(root), kPrivateFile, calls);
+}
+
+Result<bool> withdraw_offer_if_current(const NodeFolder& folders,
+                                       const document::Document& document, FileCalls& calls) {
+    const auto accepted = load_accepted(folders);
+    if (!accepted || document::to_yaml(*accepted) != document::to_yaml(document)) {
+        return false;
+    }
+    const auto file = offer_file(folders);
+    if (calls.unlink(file) != 0 && errno != ENOENT) {
+        const int error = errno;
+        return std::unexpected(system_error("cannot delete " + file.string(), error));
+    }
+    TRY_VOID(sync_folder(folders.state(), calls));
+    return true;
 }
 
 Result<Offer> load_offer(const NodeFolder& folders) {

@@ -17,6 +17,12 @@ namespace ballast::agent {
 Result<void> offer_document(const NodeFolder& folders, const std::string& command,
                             const document::Document& document, FileCalls& calls = system_files());
 
+// If `document` is the accepted configuration, removes any offer durably and returns true, so that
+// the next start changes nothing. Errors: io.
+Result<bool> withdraw_offer_if_current(const NodeFolder& folders,
+                                       const document::Document& document,
+                                       FileCalls& calls = system_files());
+
 struct Offer {
     std::string command;
     document::Document document;

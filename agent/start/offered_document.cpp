@@ -50,6 +50,14 @@ std::unexpected<Error> could_not_start(const std::string& code, const std::strin
 
 boost::asio::awaitable<Result<void>> Agent::take_offer(std::string command,
                                                        document::Document document) {
+    if (command.empty()) {
+        CO_TRY(const bool is_current, co_await run_blocking(disk_, [&] {
+                   return withdraw_offer_if_current(in_.folders, document);
+               }));
+        if (is_current) {
+            co_return Result<void>{};
+        }
+    }
     auto inputs = preparation();
     const auto found = co_await run_blocking(
         probes_, [&] { return find_other_version(inputs, command, document); });

@@ -63,24 +63,26 @@ void begin_batch(const Turns& turns, Operation& operation, Attention& attention,
 }
 
 // Whoever does not hear it runs by its own until the next document comes.
-void offer_to_the_others(const Operation& operation, Attention& attention, const Situation& now,
-                         Step& step) {
+void offer_to_all(const Operation& operation, Attention& attention, const Situation& now,
+                  Step& step) {
     constexpr std::chrono::seconds kOfferedAgain{10};
     const auto& document = operation.work.document;
     if (attention.offered && now.now - *attention.offered < kOfferedAgain) {
         return;
     }
     attention.offered = now.now;
+    if (document.revision.empty()) {
+        return;
+    }
+    // A node that already runs this revision may still have an earlier offer for its next start.
     for (const auto& node : now.view.nodes) {
-        if (!document.revision.empty() && node.config_revision != document.revision) {
-            step.orders.push_back({.kind = OrderKind::offer,
-                                   .node = node.name,
-                                   .command_id = {},
-                                   .incarnation = {},
-                                   .reason = {},
-                                   .partitions = {},
-                                   .document = document.text});
-        }
+        step.orders.push_back({.kind = OrderKind::offer,
+                               .node = node.name,
+                               .command_id = {},
+                               .incarnation = {},
+                               .reason = {},
+                               .partitions = {},
+                               .document = document.text});
     }
 }
 
@@ -95,7 +97,7 @@ void take_turns(const Turns& turns, Operation& operation, Attention& attention,
     const bool had_turns = std::ranges::find(operation.nodes, Turn::waiting,
                                              &OperationNode::turn) == operation.nodes.end();
     if (had_turns) {
-        offer_to_the_others(operation, attention, now, step);
+        offer_to_all(operation, attention, now, step);
     }
     if (had_turns && operation.work.document.later.empty()) {
         apply(operation, OperationEvent::complete, now.wall, {});

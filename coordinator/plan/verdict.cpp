@@ -45,8 +45,8 @@ constexpr std::array<TroubleRow, kTroubleKinds> kTroubles{{
     {Trouble::at_min_isr, "AT_MIN_ISR", Severity::warning, true, true,
      "the ISR of {} is at min.insync.replicas, so losing one more replica blocks writes with "
      "acks=all",
-     "wait until the missing replicas are in sync; until then, none of the brokers in the ISR can "
-     "be stopped"},
+     "start any broker that is down and wait until the missing replicas are in sync; until then, "
+     "none of the brokers in the ISR can be stopped"},
     {Trouble::under_replicated, "UNDER_REPLICATED", Severity::warning, false, false,
      "some replicas of {} are not in sync",
      "start the brokers that are down, or wait for the replicas to catch up"},

@@ -100,6 +100,9 @@ TEST_F(Apply, RestartsNobodyWhereBrokersTakeItWhileTheyRun) {
     EXPECT_EQ(cluster().ballast("operations", {"watch"}).exit_code, 0);
     EXPECT_THAT(in_force(), HasSubstr("num.io.threads=8 "));
     EXPECT_EQ(restarted(before), 0);
+    const auto rolled = cluster().ballast("roll", {"--node", "kafka-1", "--wait"}, Seconds{300});
+    ASSERT_EQ(rolled.exit_code, 0) << rolled.out << rolled.err;
+    EXPECT_THAT(properties("kafka-1"), Not(HasSubstr("num.io.threads=33")));
     EXPECT_TRUE(faults().lost().empty());
 }
 

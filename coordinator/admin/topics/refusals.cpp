@@ -53,7 +53,8 @@ constexpr std::array kReasons{
            {},
            ErrorKind::refused,
            "the topic already exists",
-           "`ballast topic describe` shows it; a pending deletion completes once all brokers with "
+           "`ballast topic describe` shows it, and --if-not-exists accepts an existing topic; a "
+           "pending deletion completes once all brokers with "
            "its replicas are running"},
     Reason{37, Deed::create, ErrorKind::invalid, "the number of partitions is invalid",
            "without --partitions, the brokers' num.partitions applies"},
@@ -66,7 +67,7 @@ constexpr std::array kReasons{
            {},
            ErrorKind::refused,
            "the replication factor is invalid",
-           "it cannot exceed the number of running brokers; without --replication-factor, the "
+           "it cannot exceed the number of registered brokers; without --replication-factor, the "
            "brokers' default.replication.factor applies"},
     Reason{40,
            {},

@@ -1,8 +1,10 @@
 #include "coordinator/admin/users/client_settings.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 #include "common/base/files.hpp"
@@ -95,10 +97,18 @@ Result<document::Listener> choose_listener(const document::Document& document,
         name.empty() ? options.user.empty() : name == clients.name) {
         return clients;
     }
-    return fail(ErrorKind::not_found, name.empty()
-                                          ? "no listener in the cluster configuration uses TLS or "
-                                            "authentication (kafka.listeners)"
-                                          : "the cluster configuration has no listener " + name);
+    if (name.empty()) {
+        return fail(ErrorKind::not_found,
+                    "no listener in the cluster configuration uses TLS or authentication "
+                    "(kafka.listeners)");
+    }
+    std::set<std::string> known{clients_listener(document.kafka).name};
+    for (const auto& listener : all) {
+        known.insert(listener.name);
+    }
+    return fail(ErrorKind::not_found,
+                fmt::format("the cluster configuration has no listener {}; its listeners are {}",
+                            name, fmt::join(known, ", ")));
 }
 
 std::filesystem::path authority_of(const AdminCluster& cluster, const document::Security& security,

@@ -66,7 +66,7 @@ Result<void> check_coordinator_stopped(const Backup& backup, const ClusterFolder
                           (std::filesystem::path(backup.directory) / "coordinator").string());
     return fail(ErrorKind::refused,
                 fmt::format("the coordinator is running: {}, which stops only the coordinator, "
-                            "then restore again",
+                            "then restore again; the restore names the command that starts it",
                             how),
                 "COORDINATOR_RUNNING");
 }
@@ -183,8 +183,9 @@ Result<RestoreOutcome> restore_backup(const Backup& backup, const ClusterFolder&
     auto& plan = outcome.plan;
     if (request.dry_run) {
         if (!stopped) {
-            plan.notes.push_back("the journals were not compared, because " +
-                                 stopped.error().message);
+            plan.notes.emplace_back(
+                "the journals were not compared, because the coordinator is running; this dry run "
+                "does not need it stopped, but the restore does");
         }
         return outcome;
     }

@@ -83,6 +83,11 @@ void print_dry_run(const Backup& backup, const RestorePlan& plan, Terminal& term
         table.add({{path}, {action}});
     }
     terminal.write(table.render(terminal));
+    if (plan.writes.contains(imported_journal_path())) {
+        terminal.write(
+            fmt::format("\nthe coordinator rebuilds its journal from {} at its next start\n",
+                        imported_journal_path()));
+    }
     if (!plan.conflicts.empty()) {
         terminal.write("\nthe restore needs --yes, because:\n");
     }

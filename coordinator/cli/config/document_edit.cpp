@@ -125,6 +125,12 @@ Result<document::Reading> with_values(const document::Document& document,
     }
     for (auto& problem : reading.error()) {
         problem.line = 0;  // of a text that nobody has written
+        const auto dotted = std::ranges::find_if(
+            keys, [&](const std::string& key) { return key.starts_with(problem.key + "."); });
+        if (dotted != keys.end() && !problem.key.contains('.') &&
+            problem.message == "unknown key") {
+            problem.hint += fmt::format(" (for a broker setting, write kafka.config.{})", *dotted);
+        }
     }
     return fail(ErrorKind::invalid, document::to_lines(reading.error()));
 }

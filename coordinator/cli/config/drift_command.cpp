@@ -12,7 +12,7 @@ namespace {
 
 std::string drift_page(const Json::Value& drift, const Terminal& terminal) {
     if (drift["settings"].empty()) {
-        return "no drift: the brokers run with the cluster configuration\n";
+        return "no drift: no dynamic broker setting overrides the cluster configuration\n";
     }
     Table table({{"BROKERS"}, {"SETTING"}, {"EFFECTIVE"}, {"CONFIGURED"}});
     for (const auto& setting : drift["settings"]) {

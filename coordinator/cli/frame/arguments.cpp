@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "coordinator/cli/frame/settled_arguments.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -259,7 +260,7 @@ std::variant<Arguments, HelpWanted, UsageError> collect(const CLI::App& root,
     const std::size_t given = arguments.positionals.size();
     if (given < expected.size() && expected[given].required) {
         return UsageError{path, fmt::format("{} is missing", expected[given].value.placeholder),
-                          std::string(expected[given].help)};
+                          describe_missing(expected[given].help)};
     }
     if (given > expected.size() && (expected.empty() || !expected.back().many)) {
         return unexpected_word(path, arguments.positionals[expected.size()]);

@@ -18,7 +18,7 @@ std::optional<UsageError> settle_option(const OptionSpec& option, Arguments& arg
     if (given == arguments.options.end()) {
         if (option.required) {
             return UsageError{std::string(arguments.command->path),
-                              fmt::format("--{} is missing", name), std::string(option.help)};
+                              fmt::format("--{} is missing", name), describe_missing(option.help)};
         }
         if (!option.fallback.empty()) {
             arguments.options[name] = {std::string(option.fallback)};
@@ -90,6 +90,13 @@ std::optional<UsageError> settle(Arguments& arguments) {
                           "--wait and --no-wait contradict each other", "give only one of them"};
     }
     return check_alternatives(arguments);
+}
+
+std::string describe_missing(std::string_view help) {
+    const bool is_noun =
+        help.starts_with("The ") || help.starts_with("A ") || help.starts_with("An ");
+    return is_noun ? fmt::format("give {}{}", to_lower(help.substr(0, 1)), help.substr(1))
+                   : std::string(help);
 }
 
 }  // namespace ballast::cli

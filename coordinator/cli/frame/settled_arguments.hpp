@@ -2,6 +2,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <string_view>
 
 #include "coordinator/cli/frame/arguments.hpp"
 
@@ -10,5 +12,8 @@ namespace ballast::cli {
 // Spells choices as the table does and adds the defaults. What is wrong with a value, or missing;
 // empty when all is right.
 std::optional<UsageError> settle(Arguments& arguments);
+
+// Turns the help of a missing argument, such as "The topic name", into "give the topic name".
+std::string describe_missing(std::string_view help);
 
 }  // namespace ballast::cli

@@ -31,7 +31,7 @@ std::string nodes_done(const Json::Value& operation) {
 }
 
 std::string time_left(const Json::Value& operation) {
-    return operation["eta_seconds"].isIntegral()
+    return operation["eta_seconds"].isIntegral() && operation["eta_seconds"].asInt64() > 0
                ? fmt::format(
                      ", about {} left",
                      format_duration(std::chrono::seconds(operation["eta_seconds"].asInt64())))

@@ -56,8 +56,11 @@ std::string disks_page(const Json::Value& plan, const Terminal& terminal) {
 std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
     std::string out;
     if (plan["partitions"].empty() && plan["refused"].empty()) {
-        out = fmt::format("no replica has to move: broker load is {} to {} of the target\n",
-                          percent(plan["before"]["least"]), percent(plan["before"]["most"]));
+        out = fmt::format(
+            "no replica has to move: broker load is {} to {} of the target, and no reassignment "
+            "would improve that\nA rebalance evens out bytes, not replica counts. Large "
+            "partitions, racks and free space limit how even the load can be.\n",
+            percent(plan["before"]["least"]), percent(plan["before"]["most"]));
     } else if (plan["refused"].empty()) {
         const auto bytes = plan["bytes"].asInt64();
         out = fmt::format("would reassign {} partitions and copy {}", plan["partitions"].size(),

@@ -159,9 +159,9 @@ class RotateCommand {
     void report_rotated(int issued) {
         set_result(issued);
         terminal_.write(step_ ? authority_step_text(*step_, folder_)
-                              : fmt::format("issued {} new certificate(s); {} (check with `ballast "
+                              : fmt::format("issued {} new certificate{}; {} (check with `ballast "
                                             "certificates`)\n",
-                                            issued,
+                                            issued, issued == 1 ? "" : "s",
                                             runs_in_pods(folder_)
                                                 ? "pods load them in a rolling restart"
                                                 : "agents and brokers load them within "

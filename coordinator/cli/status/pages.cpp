@@ -270,6 +270,9 @@ std::string plan_page(const Json::Value& plan, const Terminal& terminal) {
                                text_member(blocker, "message"));
         }
     }
+    if (!plan["refused"].empty() && !plan["batches"].empty()) {
+        out += "`ballast roll` would be refused and would restart no node\n";
+    }
     return out + (plan["batches"].empty()
                       ? fmt::format("\nthis plan restarts no node ({})\n", facts_age(plan))
                       : fmt::format("\nexpected duration: {} ({})\n",

@@ -18,12 +18,13 @@ namespace {
 
 using Paths = std::vector<std::filesystem::path>;
 
-constexpr std::array<std::string_view, 6> kClusterEntries = {
-    "pki", "coordinator", "cluster.yaml", "cluster-id", "users", "removed"};
+constexpr std::array<std::string_view, 10> kClusterEntries = {
+    "pki",     "coordinator", "cluster.yaml", "cluster-id", "users",
+    "removed", "replaced",    "state.lock",   "cli-token",  "before-migration.json"};
 // These go last, by name: they make a broken-off purge findable.
 constexpr std::array<std::string_view, 3> kLastEntries = {"nodes", "cluster.json", "up.lock"};
-constexpr std::array<std::string_view, 7> kNodeEntries = {
-    "pki", "run", "config", "log", "volume", "environment.json", "node.json"};
+constexpr std::array<std::string_view, 8> kNodeEntries = {
+    "pki", "run", "config", "log", "volume", "environment.json", "rack.json", "node.json"};
 
 template <std::size_t N>
 bool is_one_of(const std::array<std::string_view, N>& names, const std::string& name) {

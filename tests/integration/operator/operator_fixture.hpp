@@ -22,15 +22,15 @@ class OperatorFixture : public RollFixture<Suite> {
   protected:
     using RollFixture<Suite>::cluster;
 
-    static void start_with(const std::string& name, const std::string& more_of_kafka = {}) {
+    static void start_with(const std::string& name) {
         const auto file = std::filesystem::temp_directory_path() /
                           fmt::format("ballast-{}-{}.yaml", name, ::getpid());
         ASSERT_TRUE(write_file_durably(
             file, fmt::format("apiVersion: ballast/v1\n{}: {{replicas: 1}}\nkafka:\n  version: {}\n"
                               "  jvm: {{heap: 256Mi}}\n"
-                              "  config: {{offsets.topic.num.partitions: 3}}\n{}",
+                              "  config: {{offsets.topic.num.partitions: 3}}\n",
                               uses_zookeeper() ? "zookeeper" : "controllers",
-                              uses_zookeeper() ? "3.9.2" : "4.4.0", more_of_kafka)));
+                              uses_zookeeper() ? "3.9.2" : "4.4.0")));
         RollFixture<Suite>::start_cluster(name, {"--file", file});
         std::filesystem::remove(file);
         EXPECT_TRUE(cluster().create_topic(RollFixture<Suite>::kTopic, {"--partitions", "8"}));

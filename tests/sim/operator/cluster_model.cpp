@@ -445,12 +445,17 @@ void ClusterModel::check_settled() {
                 continue;
             }
             // A revision also covers the members and other roles, which need no restart.
-            const auto& runs = configurations_.at(found->second.revision);
-            require(runs.logging.level == document_.logging.level &&
-                        (role != Role::kafka || runs.kafka.config == document_.kafka.config) &&
-                        (role != Role::zookeeper ||
-                         runs.zookeeper.config == document_.zookeeper.config),
-                    "one_revision", name + " runs another configuration");
+            const auto is_current = [&](const std::string& revision) {
+                const auto& other = configurations_.at(revision);
+                return other.logging.level == document_.logging.level &&
+                       (role != Role::kafka || other.kafka.config == document_.kafka.config) &&
+                       (role != Role::zookeeper ||
+                        other.zookeeper.config == document_.zookeeper.config);
+            };
+            require(is_current(found->second.revision), "one_revision",
+                    name + " runs another configuration");
+            require(is_current(found->second.next_revision), "one_revision",
+                    name + " would restart with another configuration");
             require(role != Role::kafka || !throttled_brokers_.contains(id), "no_throttle_left",
                     name + " is throttled");
         }

@@ -62,6 +62,7 @@ TEST(DocumentEdit, SaysWhatIsWrong) {
     EXPECT_THAT(says("num.io.threads"), HasSubstr("expected KEY=VALUE"));
     EXPECT_THAT(says("=3"), HasSubstr("expected KEY=VALUE"));
     EXPECT_THAT(says("kafka.replica=3"), HasSubstr("did you mean"));
+    EXPECT_THAT(says("log.retention.ms=1"), HasSubstr("write kafka.config.log.retention.ms"));
     EXPECT_THAT(says("kafka.replicas=many"), HasSubstr("kafka.replicas"));
     EXPECT_THAT(says("kafka.jvm.options=["), HasSubstr("--set"));
     EXPECT_THAT(says("kafka.memroy=1Gi"), HasSubstr("--set kafka.memroy=1Gi: kafka.memroy: "));

@@ -94,6 +94,7 @@ constexpr Case kChanges[] = {
     {"restart", "roll"},
     {"restart kafka-0", "node restart kafka-0"},
     {"rollout restart statefulset kafka", "roll"},
+    {"rollback", "operations rollback"},
     {"-n td stop kafka-0", "-n td node stop kafka-0"},
     {"cordon kafka-0", "node hold kafka-0"},
     {"uncordon kafka-0", "node release kafka-0"},

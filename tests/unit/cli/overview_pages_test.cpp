@@ -145,6 +145,7 @@ TEST_F(OverviewPages, APlanHasItsBatchesAndItsRefusals) {
             HasSubstr("last: kafka-0: it is the controller"),
             HasSubstr("unavailable during the restart (allowed by --allow-unavailable):\n  RF_ONE"),
             HasSubstr("refused:\n  kafka-2  RF_AT_MIN_ISR  cannot be written")));
+    EXPECT_THAT(page, HasSubstr("`ballast roll` would be refused"));
     EXPECT_THAT(page, HasSubstr("expected duration: 1m35s (cluster state is at most 0.3 s old)"));
 }
 

@@ -199,7 +199,8 @@ TEST(Refusals, SayWhatKafkaSaysAndTheWayOut) {
          {Case{{38, "Replication factor: 3 larger than available brokers: 1."},
                Deed::create,
                ErrorKind::refused,
-               "larger than available brokers: 1. (it cannot exceed the number of running brokers; "
+               "larger than available brokers: 1. (it cannot exceed the number of registered "
+               "brokers; "
                "without --replication-factor, the brokers' default.replication.factor"},
           Case{{37, ""}, Deed::create, ErrorKind::invalid, "num.partitions"},
           Case{{37, ""}, Deed::alter, ErrorKind::invalid, "can only be increased"},

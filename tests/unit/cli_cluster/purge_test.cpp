@@ -53,6 +53,10 @@ class Purge : public ::testing::Test {
 };
 
 TEST_F(Purge, LeavesNothingOfACluster) {
+    for (const auto* file : {"state.lock", "cli-token", "before-migration.json",
+                             "replaced/1/pki/ca.key", "nodes/kafka-0/rack.json"}) {
+        put(folder_.root / file);
+    }
     run();
     EXPECT_FALSE(std::filesystem::exists(folder_.root));
     EXPECT_FALSE(std::filesystem::exists(secrets_));

@@ -45,6 +45,18 @@ TEST_F(NewSettings, ReachAllBrokersAndRestartNone) {
     EXPECT_EQ(*kept, last());
 }
 
+TEST_F(NewSettings, ThatAreRolledBackDoNotReturnWithTheNextRestart) {
+    for (auto& [name, node] : cluster.nodes) {
+        node.revision = "new";
+        node.offered = "rolled back";
+    }
+    begin_settings();
+    ASSERT_TRUE(run());
+    for (const auto& [name, node] : cluster.nodes) {
+        EXPECT_EQ(node.offered, "new") << name;
+    }
+}
+
 TEST_F(NewSettings, EndWithKafkasWords) {
     cluster.nodes.at("kafka-1").refuses = "Invalid value";
     begin_settings();

@@ -48,6 +48,16 @@ TEST_F(NextDocument, IsTakenOnce) {
     EXPECT_EQ(load_offer(folders()).error().kind, ErrorKind::not_found);
 }
 
+TEST_F(NextDocument, IsWithdrawnByAnOfferOfTheCurrentConfiguration) {
+    const auto current = load_accepted(folders()).value();
+    ASSERT_TRUE(offer_document(folders(), "", with("2Gi")));
+    EXPECT_FALSE(withdraw_offer_if_current(folders(), with("3Gi")).value());
+    EXPECT_TRUE(load_offer(folders()));
+    EXPECT_TRUE(withdraw_offer_if_current(folders(), current).value());
+    EXPECT_EQ(load_offer(folders()).error().kind, ErrorKind::not_found);
+    EXPECT_TRUE(withdraw_offer_if_current(folders(), current).value());
+}
+
 TEST_F(NextDocument, IsGivenUpWhereTheNodeCannotStartByIt) {
     take("2Gi");
     EXPECT_FALSE(gives_up(kFullDisk)) << "which passes, and is no fault of the document";
