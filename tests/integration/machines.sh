@@ -116,6 +116,7 @@ waits_for_all() { # no ensemble begins before all its servers are there
   done
 }
 
+# shellcheck disable=SC2120  # most callers pass no options
 start_clients() { # [OPTION...] of `ballast canary run`
   ballast topic create judged --partitions 6 --replication-factor 3 --config min.insync.replicas=2 >/dev/null 2>&1 || true
   rm -f "$work/report"

@@ -93,6 +93,7 @@ install() {
 }
 
 # The judge runs beside the pods, as a client that knows their names and the operator's certificate.
+# shellcheck disable=SC2120  # most callers pass no options
 start_clients() { # [OPTION...] of `ballast canary run`
   rm -rf "$work/cluster"
   kube exec deploy/demo-coordinator -c coordinator -- tar -C /data/ballast -cf - demo | tar -C "$work" -xf -

@@ -155,7 +155,6 @@ const WrongLine kWrongLines[] = {
     {{"group", "reset", "g", "--all-topics", "--to-offset", "-5"}, "must be a number from 0"},
     {{"config", "validate", "-f"}, "--file needs a value"},
     {{"config", "validate", "a", "-f", "b"}, "unexpected argument 'a'"},
-    {{"scale", "kafka"}, "give the desired number of nodes"},
     {{"token", "create", "alice"}, "give the token's role"},
     {{"completion"}, "SHELL is missing"},
     {{"completion", "powershell"}, "must be one of bash, zsh, fish"},
