@@ -45,12 +45,19 @@ coordinator_in_roll() {
 }
 
 evict() {
-  local pod
+  local pod before end
+  before=$(node_uids)
   for pod in $(kube get pods --selector "$nodes" -o 'jsonpath={.items[*].metadata.name}'); do
     until kube create --raw "/api/v1/namespaces/default/pods/$pod/eviction" -f - >/dev/null 2>&1 \
       <<<"{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"$pod\"}}"; do
       sleep 1 # the budget refuses it: 429
     done
+  done
+  # An eviction returns before its pod has ended, and the old pod can still be Ready.
+  end=$((SECONDS + 120))
+  while node_uids | grep -Fx "$before"; do
+    [ "$SECONDS" -lt "$end" ] || return 1
+    sleep 1
   done
   ready >/dev/null
 }
@@ -58,6 +65,7 @@ evict() {
 drain() {
   start_clients
   check "all pods are evicted, as a drain does it" evict
+  check "the cluster is healthy again" settled
   check "clients notice nothing" clients_noticed_nothing
 }
 
