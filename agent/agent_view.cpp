@@ -15,6 +15,7 @@ NodeReport Agent::report() const {
     report.rss_bytes = report.pid == 0 ? 0 : resident_bytes(report.pid);
     report.rack = in_.rack;
     report.born = !in_.identity.birth;
+    report.never_served = in_.identity.never_served ? std::optional(true) : std::nullopt;
     for (const auto& dir : watch_.facts().dirs) {
         report.disks.push_back({.path = dir.path.string(),
                                 .free_bytes = dir.free_bytes,

@@ -59,7 +59,8 @@ net::awaitable<Result<void>> Agent::take_peers(Peers peers) {
 // A server that served is a member of a born ensemble: from now on it never initialises again. And
 // a node that served has room enough to keep some back for the day when it has not.
 void Agent::on_served() {
-    if (std::exchange(in_.identity.birth, false)) {
+    const bool was_empty = std::exchange(in_.identity.never_served, false);
+    if (std::exchange(in_.identity.birth, false) || was_empty) {
         keep_birth();
     }
     net::post(disk_, [inputs = preparation()] {

@@ -44,11 +44,15 @@ std::expected<RunVerb, int> parse_arguments(int argc, char** argv) {
             "In Kubernetes: maintenance window in which chart changes start, in UTC, such as \"Sat "
             "02:00-05:00\"")
         ->needs(cluster);
+    auto* const hook = app.add_subcommand(
+        "await-status", "In Kubernetes: wait until the coordinator has judged the chart's values");
+    hook->add_option("--kubernetes", run.cluster, "Name of the cluster")->required();
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
         return std::unexpected(app.exit(error) == 0 ? 0 : 2);
     }
+    run.awaits_status = hook->parsed();
     return run;
 }
 

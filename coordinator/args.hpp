@@ -16,6 +16,7 @@ struct RunVerb {
     std::filesystem::path cluster_files;
     std::string rack_label;            // as in PodInputs
     std::optional<TimeWindow> window;  // likewise
+    bool awaits_status = false;        // `await-status` instead of `run`
 };
 
 // Or the exit code, after help, the version or a usage error was printed.

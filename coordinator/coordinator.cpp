@@ -27,6 +27,7 @@
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/reconciler.hpp"
 #include "coordinator/store/kept_inventories.hpp"
+#include "coordinator/upkeep/declarations_keeper.hpp"
 #include "coordinator/upkeep/registration_keeper.hpp"
 
 namespace ballast::coordinator {
@@ -403,6 +404,16 @@ int Coordinator::run() {
     if (const auto problem = tokens_.problem(); !problem.empty()) {
         log("token authentication is unavailable: " + problem);
     }
+    net::co_spawn(loop_,
+                  keep_declarations({.upkeep = upkeep_parts(NoticesOf::declarations),
+                                     .folder = {in_.tokens.parent_path().parent_path()},
+                                     .book = std::as_const(operations_).book(),
+                                     .administer = api_.administer,
+                                     .begin =
+                                         [this](OperationRequest wanted) {
+                                             return begin_unasked(std::move(wanted));
+                                         }}),
+                  rethrow_failure);
     attend_to_platform();
     net::co_spawn(loop_, settings_.run(), rethrow_failure);
     net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),
@@ -438,7 +449,17 @@ void Coordinator::attend_to_platform() {
                           std::string key) { return scale_for_chart(role, count, std::move(key)); },
              .active = [this] { return first_unfinished(std::as_const(operations_).book()); },
              .cancel = [this](std::string id) { return cancel_for_chart(std::move(id)); },
-             .offer = [this](std::string document) { return offer_to_all(std::move(document)); }}),
+             .offer = [this](std::string document) { return offer_to_all(std::move(document)); },
+             .book = [this]() -> const OperationBook& { return std::as_const(operations_).book(); },
+             .restore_vote =
+                 [this](std::string node, std::string key) {
+                     return restore_vote(std::move(node), std::move(key));
+                 },
+             .release =
+                 [this](std::set<std::string> nodes) {
+                     departures_.set_released(std::move(nodes));
+                 },
+             .features = [this] { return read_features(); }}),
         rethrow_failure);
 }
 

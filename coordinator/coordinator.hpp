@@ -46,7 +46,7 @@ class Coordinator {
     int run();
 
   private:
-    enum class NoticesOf : std::uint8_t { platform, settings, registrations };
+    enum class NoticesOf : std::uint8_t { platform, settings, registrations, declarations };
 
     Inputs in_;
     SystemClock clock_;
@@ -93,6 +93,8 @@ class Coordinator {
     boost::asio::awaitable<Result<Operation>> begin_for_chart(OperationRequest wanted);
     boost::asio::awaitable<Result<Operation>> scale_for_chart(Role role, int count,
                                                               std::string key);
+    boost::asio::awaitable<Result<Operation>> restore_vote(std::string node, std::string key);
+    boost::asio::awaitable<Result<Operation>> begin_unasked(OperationRequest wanted);
     boost::asio::awaitable<void> cancel_for_chart(std::string operation);
     boost::asio::awaitable<void> offer_to_all(std::string document);
     Result<void> listen(const std::string& address, std::uint16_t port, http::Router router,

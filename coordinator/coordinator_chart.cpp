@@ -21,6 +21,10 @@ net::awaitable<Result<Operation>> Coordinator::begin_for_chart(OperationRequest 
     wanted.supersede = other != nullptr && other->by == wanted.by &&
                        other->work.kind == OperationKind::apply &&
                        wanted.work.kind == OperationKind::apply;
+    co_return co_await begin_unasked(std::move(wanted));
+}
+
+net::awaitable<Result<Operation>> Coordinator::begin_unasked(OperationRequest wanted) {
     auto begun = co_await begin_operation(api_, std::move(wanted), Asker::cluster);
     co_return begun ? Result<Operation>(*std::move(begun))
                     : std::unexpected(http::to_error(begun.error()));
@@ -37,6 +41,19 @@ net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int co
     auto settled = co_await settle_staged(
         api_, {.work = {.kind = OperationKind::scale}, .key = std::move(key)}, to_json(body));
     co_return settled ? co_await begin_for_chart(*std::move(settled))
+                      : std::unexpected(http::to_error(settled.error()));
+}
+
+net::awaitable<Result<Operation>> Coordinator::restore_vote(std::string node, std::string key) {
+    Json::Value body;
+    body["node"] = node;
+    auto settled = co_await settle_staged(api_,
+                                          {.work = {.kind = OperationKind::replace_node},
+                                           .reason = node + " came back on an empty volume",
+                                           .by = "coordinator",
+                                           .key = std::move(key)},
+                                          to_json(body));
+    co_return settled ? co_await begin_unasked(*std::move(settled))
                       : std::unexpected(http::to_error(settled.error()));
 }
 

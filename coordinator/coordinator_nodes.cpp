@@ -8,6 +8,7 @@
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/coordinator.hpp"
+#include "coordinator/store/kept_inventories.hpp"
 
 namespace ballast::coordinator {
 
@@ -55,6 +56,11 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
                          .folder = {home.parent_path()},
                          .document = [this] { return in_.platform->document(); },
                          .save_secrets = [this] { return in_.platform->save_secrets(); }};
+    const std::string record(kAppliedDeclarations);
+    cluster.applied_declarations = [&] { return in_.platform->inventory_before(record); };
+    cluster.keep_applied_declarations = [&](const std::string& text) {
+        return in_.platform->keep_inventory(record, text);
+    };
     for (const auto& node : in_.identity.nodes) {
         cluster.nodes.push_back({.cluster = cluster.name,
                                  .role = node.role,

@@ -14,6 +14,7 @@
 #include "coordinator/coordinator.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_platform.hpp"
+#include "coordinator/platform/kubernetes/release_status.hpp"
 #include "coordinator/platform/local/local_nodes.hpp"
 #include "coordinator/platform/local/local_platform.hpp"
 
@@ -21,6 +22,23 @@ namespace {
 
 using namespace ballast;
 using namespace ballast::coordinator;
+
+std::string values_checksum() {
+    const char* const checksum = getenv("BALLAST_VALUES_CHECKSUM");
+    return checksum == nullptr ? "" : checksum;
+}
+
+// Helm shows this output.
+int await_status(const std::string& cluster) {
+    constexpr std::chrono::seconds kLongestWait{280};
+    const auto status = [&]() -> Result<std::string> {
+        TRY(auto place, KubernetesApi::place_of_pod());
+        TRY(const auto api, KubernetesApi::open(std::move(place)));
+        return await_release_status(api, {cluster, values_checksum()}, kLongestWait);
+    }();
+    fmt::print("{}\n", status ? *status : "failed: " + status.error().message);
+    return status ? 0 : 1;
+}
 
 Result<std::unique_ptr<Platform>> platform_of(const RunVerb& verb) {
     if (verb.cluster.empty()) {
@@ -35,7 +53,8 @@ Result<std::unique_ptr<Platform>> platform_of(const RunVerb& verb) {
                                      .files = verb.cluster_files,
                                      .api = std::move(api),
                                      .rack_label = verb.rack_label,
-                                     .window = verb.window});
+                                     .window = verb.window,
+                                     .checksum = values_checksum()});
 }
 
 Result<Coordinator::Inputs> load(const RunVerb& verb) {
@@ -79,6 +98,9 @@ int main(int argc, char** argv) {
     const auto verb = parse_arguments(argc, argv);
     if (!verb) {
         return verb.error();
+    }
+    if (verb->awaits_status) {
+        return await_status(verb->cluster);
     }
     forbid_core_dumps();
     ::umask(077);  // keys and tokens are nobody else's

@@ -95,7 +95,9 @@ Result<std::vector<std::filesystem::path>> with_zookeeper(const KafkaFiles& kafk
     if (version.empty() || version == program_version(Role::zookeeper, kafka.jars)) {
         return kafka.jars;
     }
-    const auto folder = kafka.home.parent_path().parent_path() / "zookeeper" / version;
+    // An image has one Kafka, in /opt/kafka, and ZooKeeper beside it.
+    const auto all = kafka.home.filename() == "kafka" ? kafka.home : kafka.home.parent_path();
+    const auto folder = all.parent_path() / "zookeeper" / version;
     std::vector<std::string> needed{"zookeeper-", "zookeeper-jute-"};
     if (has_tls) {
         needed.emplace_back("netty-handler-");

@@ -92,6 +92,20 @@ void add_oauth(const document::Security& security, ListenerKeys& keys, Propertie
     }
 }
 
+constexpr const char* kScramJaas =
+    "org.apache.kafka.common.security.scram.ScramLoginModule required;";
+
+// The handler finds the broker's SCRAM credentials through the AGENT listener (agent/extensions).
+void add_plain(ListenerKeys& keys, Properties& out) {
+    keys.set("plain.sasl.jaas.config",
+             "org.apache.kafka.common.security.plain.PlainLoginModule required;");
+    keys.set("plain.sasl.server.callback.handler.class", "ballast.PlainPasswordCheck");
+    ListenerKeys agent("agent", out);
+    agent.set("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
+    agent.set("scram-sha-256.sasl.jaas.config", kScramJaas);
+    agent.set("scram-sha-512.sasl.jaas.config", kScramJaas);
+}
+
 }  // namespace
 
 std::string secret(const NodePaths& paths, std::string_view file) {
@@ -168,12 +182,12 @@ bool controllers_reload_themselves(const Document& document) {
 }
 
 bool needs_extensions(const Document& document, Role role) {
-    const auto is_guarded = [&](const Listener& listener) {
-        return guards_reserved_names(document, listener);
+    const auto has_class = [&](const Listener& listener) {
+        return guards_reserved_names(document, listener) || accepts(listener, "plain");
     };
     return role != Role::zookeeper &&
            (controllers_reload_themselves(document) ||
-            (role == Role::kafka && std::ranges::any_of(document.kafka.listeners, is_guarded)));
+            (role == Role::kafka && std::ranges::any_of(document.kafka.listeners, has_class)));
 }
 
 void add_clients_login(const Document& document, const Listener& listener, std::string_view host,
@@ -190,17 +204,20 @@ void add_clients_login(const Document& document, const Listener& listener, std::
     if (guards_reserved_names(document, listener)) {
         keys.set("principal.builder.class", "ballast.ClientPrincipalBuilder");
     }
-    if (const auto mechanism = sasl_mechanism(listener); !mechanism.empty()) {
-        keys.set("sasl.enabled.mechanisms", std::string(mechanism));
+    if (!sasl_mechanism(listener).empty()) {
+        keys.set("sasl.enabled.mechanisms", sasl_mechanisms(listener));
     }
-    if (uses_scram(listener)) {
-        keys.set(listener.authentication + ".sasl.jaas.config",
-                 "org.apache.kafka.common.security.scram.ScramLoginModule required;");
-    } else if (listener.authentication == "kerberos") {
-        out["sasl.kerberos.service.name"] = service_name(document);
-        keys.set("gssapi.sasl.jaas.config", kerberos_jaas(document, host, paths));
-    } else if (listener.authentication == "oauthbearer") {
-        add_oauth(document.security, keys, out);
+    for (const auto& way : by_authentication(listener)) {
+        if (uses_scram(way)) {
+            keys.set(way.authentication + ".sasl.jaas.config", kScramJaas);
+        } else if (way.authentication == "plain") {
+            add_plain(keys, out);
+        } else if (way.authentication == "kerberos") {
+            out["sasl.kerberos.service.name"] = service_name(document);
+            keys.set("gssapi.sasl.jaas.config", kerberos_jaas(document, host, paths));
+        } else if (way.authentication == "oauthbearer") {
+            add_oauth(document.security, keys, out);
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 #include "agent/extensions/extensions.hpp"
 
 #include <string_view>
+#include <utility>
 
 #include "common/base/files.hpp"
 
@@ -8,6 +9,8 @@ namespace ballast::agent {
 
 namespace embedded {
 extern const std::string_view kClientPrincipalBuilder;
+extern const std::string_view kPlainPasswordCheck;
+extern const std::string_view kScramCredentials;
 extern const std::string_view kReloadingSslEngineFactory;
 extern const std::string_view kShutdownWithoutQuorum;
 }  // namespace embedded
@@ -15,10 +18,14 @@ extern const std::string_view kShutdownWithoutQuorum;
 Result<void> write_extensions(const std::filesystem::path& folder) {
     const auto package = folder / "ballast";
     TRY_VOID(make_folders(package, kPrivateFolder));
-    TRY_VOID(write_file_durably(package / "ClientPrincipalBuilder.class",
-                                embedded::kClientPrincipalBuilder, kPrivateFile));
-    return write_file_durably(package / "ReloadingSslEngineFactory.class",
-                              embedded::kReloadingSslEngineFactory, kPrivateFile);
+    for (const auto& [name, content] :
+         {std::pair{"ClientPrincipalBuilder.class", embedded::kClientPrincipalBuilder},
+          std::pair{"PlainPasswordCheck.class", embedded::kPlainPasswordCheck},
+          std::pair{"ScramCredentials.class", embedded::kScramCredentials},
+          std::pair{"ReloadingSslEngineFactory.class", embedded::kReloadingSslEngineFactory}}) {
+        TRY_VOID(write_file_durably(package / name, content, kPrivateFile));
+    }
+    return {};
 }
 
 std::string_view shutdown_without_quorum_jar() {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -9,7 +10,10 @@
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/machine_rack.hpp"
 #include "common/base/files.hpp"
+#include "common/base/sealed_text.hpp"
+#include "common/cluster/mark_keys.hpp"
 #include "common/cluster/replication_password.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/protocol_version.hpp"
 
@@ -85,6 +89,14 @@ Result<void> take_credentials(const JoinInputs& inputs, FileCalls& calls) {
 Result<void> take_first_document(const JoinInputs& inputs, const ClusterNodes& cluster, bool born,
                                  FileCalls& calls) {
     auto file = settled(inputs.document, inputs, born);
+    if (const auto sealed = read_file(inputs.born.parent_path() / kSealedDocument);
+        sealed && born) {
+        TRY(const auto password, read_file(inputs.pki / kReplicationPassword));
+        // Without the key, the chart's configuration is the only one that has the secrets.
+        const auto text = unseal_text(*sealed, password);
+        file = text ? inputs.secrets / "cluster.yaml" : inputs.document;
+        TRY_VOID(text ? write_file_durably(file, *text, kPrivateFile, calls) : Result<void>());
+    }
     if (!born && !cluster.born_together) {
         TRY(const auto given, read_document(file));
         const auto document = document::with_principal_mapping(given, nullptr);
@@ -95,6 +107,43 @@ Result<void> take_first_document(const JoinInputs& inputs, const ClusterNodes& c
     }
     TRY([[maybe_unused]] const auto accepted, accept_document(inputs.folder, file, calls));
     return {};
+}
+
+// A rollback of the Helm chart can bring back an image whose Kafka cannot read the volume.
+Result<void> check_image_can_read(const JoinInputs& inputs, Role role) {
+    const auto oldest = read_file(inputs.born.parent_path() / kOldestKafka).value_or("");
+    const auto jars = list_jars(inputs.kafka_home);
+    const auto version = jars ? program_version(Role::kafka, *jars) : "";
+    if (!runs_kafka(role) || oldest.empty() || version.empty() ||
+        !document::is_older_minor(version, oldest)) {
+        return {};
+    }
+    return fail(ErrorKind::refused,
+                fmt::format("this image has Kafka {}, but the cluster's data needs Kafka {} or "
+                            "later; set kafka.version in your values and run `helm upgrade`",
+                            version, oldest),
+                "IMAGE_TOO_OLD");
+}
+
+// Whether a log directory on another volume exists.
+bool has_data_elsewhere(const fs::path& document_file) {
+    const auto document = read_document(document_file);
+    return !document || std::ranges::any_of(document->kafka.storage_dirs, [](const fs::path& dir) {
+        std::error_code absent;
+        return dir.is_absolute() && fs::exists(dir, absent);
+    });
+}
+
+// The node waited for a cluster whose volumes were all gone, and a new cluster begins now. Its
+// volume holds only what it had prepared for the old one.
+Result<void> put_unused_volume_aside(const NodeFolder& folder, FileCalls& calls) {
+    const auto aside = folder.root / "volume.unused";
+    std::error_code error;
+    if (!fs::exists(folder.volume(), error)) {
+        return {};
+    }
+    fs::remove_all(aside, error);
+    return rename_durably(folder.volume(), aside, calls);
 }
 
 // An image brings its Kafka, whatever ran before. Brokers go on speaking as before, so that there
@@ -151,7 +200,16 @@ Result<NodeIdentity> join_cluster(const JoinInputs& inputs, FileCalls& calls) {
     if (is_running(folder)) {
         return fail(ErrorKind::refused, node->name + " is already running", "NODE_RUNNING");
     }
-    TRY(const auto before, identity_before(folder, cluster, *node));
+    TRY(auto before, identity_before(folder, cluster, *node));
+    if (born) {
+        TRY_VOID(check_image_can_read(inputs, node->role));
+    } else if (before.never_served) {
+        TRY_VOID(put_unused_volume_aside(folder, calls));
+        before = {.birth = true};
+    }
+    std::error_code error;
+    const bool is_empty = before.name.empty() && !fs::exists(folder.volume(), error) &&
+                          !has_data_elsewhere(settled(inputs.document, inputs, born));
     const NodeIdentity identity{
         .cluster = cluster.cluster,
         .role = node->role,
@@ -165,11 +223,11 @@ Result<NodeIdentity> join_cluster(const JoinInputs& inputs, FileCalls& calls) {
         .quorum = cluster.cluster_id.empty() ? before.quorum : cluster.quorum_for(node->role),
         .birth = before.birth &&
                  (cluster.asks_for_birth(node->role) || (!cluster.born_together && !born)),
+        .never_served = born && !cluster.born_together && (is_empty || before.never_served),
         .archive_dir = inputs.archive_dir,
         .secrets_dir = inputs.secrets / node->name};
     TRY_VOID(make_folders(folder.run(), kPrivateFolder));
     TRY_VOID(take_credentials(inputs, calls));
-    std::error_code error;
     if (!fs::exists(folder.accepted(), error)) {
         TRY_VOID(take_first_document(inputs, cluster, born, calls));
     }

@@ -16,7 +16,7 @@ constexpr std::string_view kCode = "CERTIFICATE_EXPIRING";
 constexpr std::chrono::days kEarly{60};
 constexpr std::string_view kNextStep =
     "run `ballast up` to issue a new certificate; this also works on a running cluster and "
-    "restarts nothing";
+    "restarts nothing. In Kubernetes, run `ballast roll`";
 
 std::optional<Finding> while_running(const RunningFacts& facts) {
     if (!facts.certificate_left || *facts.certificate_left >= kEarly) {

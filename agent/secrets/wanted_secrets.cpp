@@ -67,8 +67,8 @@ fs::path path_of(const Document& document, const NodeIdentity& identity, const s
 
 std::vector<std::string> kerberos_principals(const Document& document,
                                              const NodeIdentity& identity) {
-    auto hosts = hosts_of(document, identity,
-                          [](const Listener& one) { return one.authentication == "kerberos"; });
+    auto hosts =
+        hosts_of(document, identity, [](const Listener& one) { return accepts(one, "kerberos"); });
     std::ranges::transform(hosts, hosts.begin(), [&](const std::string& host) {
         return kerberos_principal(document, host);
     });

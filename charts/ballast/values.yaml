@@ -1,6 +1,8 @@
 # All values and their defaults. `kafka`, `zookeeper`, `controllers` and `logging` hold the cluster
 # configuration (cluster.yaml) together with the pod settings. README.md describes each value.
 
+enabled: true                  # the usual condition of a subchart
+
 kafka:
   version: 3.9.2               # Kafka 4, e.g. 4.4.0, runs in KRaft mode
   replicas: 3                  # 1 to 100: a pod's ordinal is its broker ID, and controllers start at 100
@@ -15,10 +17,19 @@ kafka:
     size: 10Gi                 # size of each broker's volume
     # firstSize: 10Gi          # when you increase `size`, set this to the size at installation
     class: ""                  # StorageClass; empty uses the default class
+    # volumes: []              # more volumes for each broker (JBOD), e.g. [{name: disk-2, size: 10Gi}]
   resources:
     requests: {cpu: 100m, memory: 1Gi}
     limits: {memory: 1Gi}
   image: ""                    # full image name; overrides the top-level `image`
+  serviceAccountName: ""
+  podLabels: {}
+  podAnnotations: {}
+  env: []
+  extraVolumes: []
+  extraVolumeMounts: []
+  sidecars: []
+  initContainers: []
   priorityClassName: ""
   nodeSelector: {}
   tolerations: []
@@ -34,6 +45,14 @@ zookeeper:
     requests: {cpu: 50m, memory: 512Mi}
     limits: {memory: 512Mi}
   image: ""
+  serviceAccountName: ""
+  podLabels: {}
+  podAnnotations: {}
+  env: []
+  extraVolumes: []
+  extraVolumeMounts: []
+  sidecars: []
+  initContainers: []
   priorityClassName: ""
   nodeSelector: {}
   tolerations: []
@@ -48,6 +67,14 @@ controllers:
     requests: {cpu: 50m, memory: 768Mi}
     limits: {memory: 768Mi}
   image: ""
+  serviceAccountName: ""
+  podLabels: {}
+  podAnnotations: {}
+  env: []
+  extraVolumes: []
+  extraVolumeMounts: []
+  sidecars: []
+  initContainers: []
   priorityClassName: ""
   nodeSelector: {}
   tolerations: []
@@ -62,13 +89,25 @@ logging: {level: INFO, format: text}  # format is text or json
 # kerberos: {realm: "", kdc: [], keytab: /secrets/my-keytab/keytab}
 # oauth: {issuer: "", keys: "", audience: ""}
 
+# topics: [{name: orders, partitions: 12}]
+# users: [{name: billing, acls: [{operations: [produce], topics: [orders]}]}]
+# acls: []
+# quotas: []
+
 operations: {window: ""}       # maintenance window for changed values, in UTC, e.g. "Sat 02:00-05:00"
 
 coordinator:
   resources:
     requests: {cpu: 20m, memory: 64Mi}
-    limits: {memory: 256Mi}
+    limits: {memory: 512Mi}     # `ballast kafka` runs a JVM in this pod
   image: ""
+  podLabels: {}
+  podAnnotations: {}
+  env: []
+  extraVolumes: []
+  extraVolumeMounts: []
+  sidecars: []
+  initContainers: []
   priorityClassName: ""
   nodeSelector: {}
   tolerations: []
@@ -79,12 +118,16 @@ image:
   repository: ballast          # e.g. registry.example.com/ballast; the default is not in any registry
   tag: ""                      # empty uses the chart's appVersion
   pullPolicy: ""               # empty uses Never for imported ballast/... images, otherwise IfNotPresent
+  architecture: amd64          # pods select Kubernetes nodes with it; empty selects any
   pullSecrets: []              # e.g. [{name: my-registry}]
 
-pdb: {create: true}            # allow only one broker, controller or ZooKeeper pod to be evicted at a time
+pdb: {create: true}            # a PodDisruptionBudget for each role, which the coordinator opens and closes
+admissionPolicy: {enabled: false}  # refuses too old a Kafka in any rollback; needs cluster-wide permissions
+statusHook: auto               # auto, always or never: the Helm hook that reports refused values
+commonLabels: {}
 
 networkPolicy:
-  enabled: false
+  enabled: true
   clients: []                  # NetworkPolicyPeers that may connect to the brokers; empty allows all
 
 metrics:                       # for the Prometheus Operator and the Grafana dashboard sidecar

@@ -172,6 +172,7 @@ void members(auto& json, NodeReport& report) {
     json("canary", report.canary);
     json("topics_known", report.topics_known);
     json.if_any("born", report.born);
+    json.if_any("never_served", report.never_served);
     json("next_start", report.next_start);
     json.if_any("controller", report.controller);
     json.if_any("metadata_from", report.metadata_from);

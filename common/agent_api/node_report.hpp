@@ -176,6 +176,7 @@ struct NodeReport {
     std::optional<bool> topics_known;
     // The node has served before; empty: an older agent does not say.
     std::optional<bool> born;
+    std::optional<bool> never_served;  // as in its identity; empty: false
     // What would hold the next start; none: it would start, as far as this machine shows.
     std::optional<Finding> next_start;
     std::optional<ControllerFigures> controller;

@@ -86,8 +86,9 @@ std::string KafkaQuorum::controller_addresses() const {
 Result<NodeIdentity> parse_node_identity(std::string_view json) {
     TRY(const auto root, parse_json(json));
     const JsonView view(root);
-    TRY_VOID(view.only({"cluster", "role", "id", "name", "address", "kafka_home", "java_home",
-                        "zookeepers", "quorum", "birth", "archive_dir", "secrets_dir"}));
+    TRY_VOID(
+        view.only({"cluster", "role", "id", "name", "address", "kafka_home", "java_home",
+                   "zookeepers", "quorum", "birth", "never_served", "archive_dir", "secrets_dir"}));
     NodeIdentity identity;
     TRY(identity.cluster, view.string("cluster"));
     TRY(const auto role, view.string("role"));
@@ -104,6 +105,7 @@ Result<NodeIdentity> parse_node_identity(std::string_view json) {
         TRY(identity.quorum, parse_quorum(quorum));
     }
     TRY(identity.birth, view.boolean_or("birth", false));
+    TRY(identity.never_served, view.boolean_or("never_served", false));
     TRY(identity.archive_dir, view.string_or("archive_dir", ""));
     TRY(identity.secrets_dir, view.string("secrets_dir"));
     return identity;
@@ -123,6 +125,9 @@ std::string to_json(const NodeIdentity& identity) {
         root["quorum"] = to_json_value(identity.quorum);
     }
     root["birth"] = identity.birth;
+    if (identity.never_served) {  // earlier versions refuse the member
+        root["never_served"] = true;
+    }
     root["archive_dir"] = identity.archive_dir.string();
     root["secrets_dir"] = identity.secrets_dir.string();
     return to_json(root, true) + "\n";

@@ -56,6 +56,8 @@ struct NodeIdentity {
     bool has_left_zookeeper() const { return zookeepers.empty() && quorum.is_used(); }
     // True only while the ensemble, or the quorum, was never seen serving: allows to begin one.
     bool birth = false;
+    // It joined a bootstrapped cluster on an empty volume, and has not served since.
+    bool never_served = false;
     std::filesystem::path archive_dir;  // class-data archives; empty: none
     std::filesystem::path secrets_dir;  // on tmpfs
     // Not in node.json, which older agents read: nodes.json beside it has them.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
@@ -16,7 +17,8 @@ namespace ballast::document {
 namespace {
 
 constexpr std::array<std::string_view, 2> kOwnNames{"replication", "agent"};
-constexpr std::array<std::string_view, 4> kTypes{"internal", "nodeport", "loadbalancer", "name"};
+constexpr std::array<std::string_view, 5> kTypes{"internal", "nodeport", "loadbalancer", "name",
+                                                 "tlsroute"};
 // Brokers of one machine add their ids.
 constexpr int kHighestPort = 65'000;
 
@@ -75,9 +77,39 @@ void check_authentication(const std::string& key, const Listener& listener, Find
     if (std::ranges::find(kLogins, listener.authentication, &Login::word) == kLogins.end()) {
         out.add(key,
                 fmt::format("'{}' is not a supported authentication type", listener.authentication),
-                "use none, mtls, scram-sha-256, scram-sha-512, kerberos or oauthbearer");
+                "use none, mtls, scram-sha-256, scram-sha-512, plain, kerberos or oauthbearer");
     } else if (listener.authentication == "mtls" && !listener.tls) {
         out.add(key, "clients can present a certificate only over TLS", "add tls: true");
+    }
+}
+
+void check_mechanisms(const std::string& key, const Listener& listener, Findings& out) {
+    if (listener.more_mechanisms.size() >= kLogins.size()) {
+        out.add(key, "the list has too many entries", "list each SASL mechanism once");
+        return;
+    }
+    const auto known = out.size();
+    std::set<std::string> seen;
+    for (const auto& way : by_authentication(listener)) {
+        check_authentication(key, way, out);
+        if (out.size() != known || listener.more_mechanisms.empty()) {
+            return;
+        }
+        if (sasl_mechanism(way).empty()) {
+            out.add(key, "only SASL mechanisms can share a port",
+                    "use another listener for mtls, or for clients without authentication");
+        } else if (!seen.insert(way.authentication).second) {
+            out.add(key, fmt::format("{} appears twice", way.authentication),
+                    "list each SASL mechanism once");
+        }
+    }
+}
+
+void check_bootstrap(const std::string& key, const Listener& listener, Findings& out) {
+    const auto endpoint = bootstrap_endpoint(listener);
+    if (!listener.bootstrap.empty() && !endpoint) {
+        out.add(key, endpoint.error().message,
+                "use the host:port that leads to any broker, like \"kafka.example.com:9094\"");
     }
 }
 
@@ -140,7 +172,12 @@ void check_listeners(const Kafka& kafka, Findings& out) {
         const auto key = fmt::format("kafka.listeners[{}]", i);
         check_name(key + ".name", kafka.listeners, i, out);
         check_port(key + ".port", kafka.listeners, i, out);
-        check_authentication(key + ".authentication", listener, out);
+        check_mechanisms(key + ".authentication", listener, out);
+        check_bootstrap(key + ".bootstrap", listener, out);
+        if (listener.type == "tlsroute" && !listener.tls) {
+            out.add(key + ".type", "a Gateway routes connections by their TLS server name",
+                    "add tls: true");
+        }
         if (std::ranges::find(kTypes, listener.type) == kTypes.end()) {
             out.add(
                 key + ".type", fmt::format("'{}' is not a valid listener type", listener.type),

@@ -126,9 +126,7 @@ void check_zookeeper_tls(const Document& document, Findings& out) {
 void check_needs(const Document& document, Findings& out) {
     const auto& security = document.security;
     const auto asks_for = [&](std::string_view login) {
-        return std::ranges::any_of(document.kafka.listeners, [&](const Listener& listener) {
-            return listener.authentication == login;
-        });
+        return any_listener_accepts(document.kafka, login);
     };
     if (asks_for("kerberos") && (security.realm.empty() || security.keytab.empty())) {
         out.add(security.realm.empty() ? "kerberos.realm" : "kerberos.keytab",

@@ -42,6 +42,10 @@ void check_storage(const std::vector<std::string>& dirs, Findings& out);
 // Values of `config:` that do not fit to the cluster's size or to each other.
 void check_config_values(const Document& document, Findings& out);
 
+void check_declarations(const Declarations& declared, Findings& out);
+// Whether the cluster has the brokers, listeners and authorizer that its declarations need.
+void check_declarations_fit(const Document& document, Findings& out);
+
 void check_removed(const Document& document, Findings& out);
 
 }  // namespace ballast::document

@@ -11,6 +11,8 @@
 #include <utility>
 #include <vector>
 
+#include "common/document/declarations.hpp"
+
 namespace ballast::document {
 
 struct Jvm {
@@ -24,10 +26,12 @@ struct Jvm {
 struct Listener {
     std::string name;  // a-z and 0-9; Kafka has it in upper case
     int port = 0;
-    std::string type;        // "internal", "nodeport", "loadbalancer" or "name"
+    std::string type;        // "internal", "nodeport", "loadbalancer", "tlsroute" or "name"
     std::string advertised;  // host:port, with {id} and {port}; empty where it is internal
     bool tls = false;
     std::string authentication = {};  // a word of kLogins (listeners.hpp); empty: none
+    std::vector<std::string> more_mechanisms = {};  // likewise; SASL only, on the same port
+    std::string bootstrap = {};  // host:port that leads to any broker; empty: there is none
 };
 
 struct Kafka {
@@ -129,6 +133,8 @@ struct Document {
     Metrics metrics;
     Authorization authorization = {};
     Security security = {};
+    // Only read() fills it. to_yaml(), revision() and changes() leave it out.
+    Declarations declared = {};
 };
 
 bool has_zookeeper(const Document& document);
@@ -168,6 +174,10 @@ std::expected<Reading, std::vector<Problem>> read(std::string_view text, const s
 // A document that was accepted once, as to_yaml() wrote it: it opens in every later version.
 std::expected<Document, std::vector<Problem>> read_accepted(std::string_view text,
                                                             const std::string& file);
+
+// Reads a text that has only the keys `topics`, `users`, `acls` and `quotas`, or is empty.
+std::expected<Declarations, std::vector<Problem>> read_declarations(std::string_view text,
+                                                                    const std::string& file);
 
 // Checks what depends on several keys (RF above the broker count, even ensembles ...). Called when
 // a document is read; call it again after flags changed it. Empty when all is well.

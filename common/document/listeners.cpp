@@ -102,18 +102,79 @@ bool uses_scram(const Listener& listener) {
     return listener.authentication.starts_with("scram-");
 }
 
+bool uses_password(const Listener& listener) {
+    return uses_scram(listener) || listener.authentication == "plain";
+}
+
+std::vector<Listener> by_authentication(const Listener& listener) {
+    std::vector<Listener> each(listener.more_mechanisms.size() + 1, listener);
+    for (std::size_t i = 0; i < each.size(); ++i) {
+        each[i].authentication = i == 0 ? listener.authentication : listener.more_mechanisms[i - 1];
+        each[i].more_mechanisms.clear();
+    }
+    return each;
+}
+
+std::string sasl_mechanisms(const Listener& listener) {
+    std::vector<std::string> mechanisms;
+    for (const auto& way : by_authentication(listener)) {
+        mechanisms.emplace_back(sasl_mechanism(way));
+    }
+    return join(mechanisms, ",");
+}
+
+bool accepts(const Listener& listener, std::string_view authentication) {
+    return listener.authentication == authentication ||
+           std::ranges::count(listener.more_mechanisms, authentication) != 0;
+}
+
+bool any_listener_accepts(const Kafka& kafka, std::string_view authentication) {
+    return std::ranges::any_of(kafka.listeners, [&](const Listener& listener) {
+        return accepts(listener, authentication);
+    });
+}
+
+std::optional<Listener> listener_of_user(const Document& document, const DeclaredUser& user) {
+    for (const auto& listener : document.kafka.listeners) {
+        for (auto& way : by_authentication(listener)) {
+            const bool is_issued =
+                uses_password(way) || (way.authentication == "mtls" && user.password_file.empty() &&
+                                       document.security.certificates.empty());
+            if (is_issued && (user.listener.empty() || user.listener == way.name) &&
+                (user.authentication.empty() || user.authentication == way.authentication)) {
+                return std::move(way);
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+Result<Endpoint> bootstrap_endpoint(const Listener& listener) {
+    if (listener.bootstrap.contains("{id}")) {
+        return fail(ErrorKind::invalid,
+                    "the address is the same for all brokers, so it has no {id}");
+    }
+    return advertised_endpoint(
+        {.name = {}, .port = listener.port, .type = {}, .advertised = listener.bootstrap}, {}, 0);
+}
+
 std::string security_protocol(const Listener& listener) {
     return fmt::format("{}{}", sasl_mechanism(listener).empty() ? "" : "SASL_",
                        listener.tls ? "SSL" : "PLAINTEXT");
 }
 
 std::string to_text(const Listener& listener) {
+    const auto authentication = listener.more_mechanisms.empty()
+                                    ? listener.authentication
+                                    : fmt::format("[{}, {}]", listener.authentication,
+                                                  join(listener.more_mechanisms, ", "));
     return fmt::format(
-        "{{name: {}, port: {}, type: {}{}{}{}{}{}}}", yaml::quote(listener.name), listener.port,
+        "{{name: {}, port: {}, type: {}{}{}{}{}{}{}}}", yaml::quote(listener.name), listener.port,
         yaml::quote(listener.type), listener.advertised.empty() ? "" : ", advertised: ",
         listener.advertised.empty() ? "" : yaml::quote(listener.advertised),
         listener.tls ? ", tls: true" : "",
-        listener.authentication.empty() ? "" : ", authentication: ", listener.authentication);
+        listener.authentication.empty() ? "" : ", authentication: ", authentication,
+        listener.bootstrap.empty() ? "" : ", bootstrap: " + yaml::quote(listener.bootstrap));
 }
 
 }  // namespace ballast::document

@@ -29,15 +29,29 @@ struct Login {
     std::string_view word;       // in the document; empty: everybody is let in
     std::string_view mechanism;  // of SASL; empty: none
 };
-constexpr std::array<Login, 6> kLogins{{{"", ""},
+constexpr std::array<Login, 7> kLogins{{{"", ""},
                                         {"mtls", ""},
                                         {"scram-sha-256", "SCRAM-SHA-256"},
                                         {"scram-sha-512", "SCRAM-SHA-512"},
+                                        {"plain", "PLAIN"},
                                         {"kerberos", "GSSAPI"},
                                         {"oauthbearer", "OAUTHBEARER"}}};
 std::string_view sasl_mechanism(const Listener& listener);
 // With a password of Ballast's own making.
 bool uses_scram(const Listener& listener);
+// SCRAM or PLAIN.
+bool uses_password(const Listener& listener);
+// The functions above look only at a listener's first type of authentication. This returns one
+// copy of the listener for each of its types.
+std::vector<Listener> by_authentication(const Listener& listener);
+// As in sasl.enabled.mechanisms: "SCRAM-SHA-512,PLAIN".
+std::string sasl_mechanisms(const Listener& listener);
+bool accepts(const Listener& listener, std::string_view authentication);
+bool any_listener_accepts(const Kafka& kafka, std::string_view authentication);
+// The listener through which a declared user connects, with only that user's authentication.
+std::optional<Listener> listener_of_user(const Document& document, const DeclaredUser& user);
+// Errors: invalid, where `bootstrap` is not a host and a port.
+Result<Endpoint> bootstrap_endpoint(const Listener& listener);
 
 // That of every broker, as the document or else Ballast has it.
 constexpr std::string_view kClients = "clients";

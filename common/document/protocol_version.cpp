@@ -10,6 +10,18 @@ std::string minor_version(std::string_view version) {
                             : std::string(parts[0]) + "." + std::string(parts[1]);
 }
 
+bool is_older_minor(std::string_view version, std::string_view than) {
+    const auto numbers = [](std::string_view text) {
+        const auto minor = minor_version(text);
+        std::vector<std::int64_t> all;
+        for (const auto part : split(minor, '.')) {
+            all.push_back(parse_integer(part).value_or(0));
+        }
+        return all;
+    };
+    return numbers(version) < numbers(than);
+}
+
 std::string protocol_version(const Document& document) {
     const auto named = document.kafka.config.find(kProtocolKey);
     return minor_version(named == document.kafka.config.end() || !has_zookeeper(document)

@@ -13,6 +13,8 @@ inline constexpr const char* kProtocolKey = "inter.broker.protocol.version";
 
 // "3.9" of "3.9.2" and of "3.9-IV0".
 std::string minor_version(std::string_view version);
+// Compares the minor versions of two versions.
+bool is_older_minor(std::string_view version, std::string_view than);
 // Kafka's own one where the document names none.
 std::string protocol_version(const Document& document);
 

@@ -82,7 +82,8 @@ class DocumentReader {
     // All problems in the order of the text; none: the document is good.
     Problems problems() {
         // What is written of it must be taken back.
-        if (out_.problems().empty() && to_yaml(document).size() > yaml::kMaxBytes) {
+        if (out_.problems().empty() &&
+            to_yaml(document).size() + to_yaml(document.declared).size() > yaml::kMaxBytes) {
             out_.add({1, 1}, "",
                      "the cluster configuration is larger than 1 MiB when Ballast stores it",
                      "use fewer keys");
@@ -187,6 +188,8 @@ std::expected<Reading, std::vector<Problem>> read(std::string_view text, const s
                     "existing cluster run `ballast migrate kraft`");
     }
     review_security(document, accepted, refused, warnings);
+    check_declarations(document.declared, refused);
+    check_declarations_fit(document, refused);
     reader.refuse(check(document));
     reader.refuse(refused.take());
     if (auto problems = reader.problems(); !problems.empty()) {
@@ -205,6 +208,26 @@ std::expected<Document, std::vector<Problem>> read_accepted(std::string_view tex
         return std::unexpected(std::move(problems));
     }
     return std::move(reader.document);
+}
+
+std::expected<Declarations, std::vector<Problem>> read_declarations(std::string_view text,
+                                                                    const std::string& file) {
+    // The version comes last, so that the lines keep their numbers.
+    const auto whole = fmt::format("{}\napiVersion: ballast/v1\n", text);
+    DocumentReader reader(whole, file);
+    if (reader.take_values()) {
+        Findings refused;
+        check_declarations(reader.document.declared, refused);
+        for (const auto& change : changes(Document{}, reader.document)) {
+            refused.add(change.key, "is not a declaration",
+                        "use only the keys topics, users, acls and quotas");
+        }
+        reader.refuse(refused.take());
+    }
+    if (auto problems = reader.problems(); !problems.empty()) {
+        return std::unexpected(std::move(problems));
+    }
+    return std::move(reader.document.declared);
 }
 
 }  // namespace ballast::document

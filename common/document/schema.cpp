@@ -4,6 +4,7 @@
 
 #include <array>
 
+#include "common/document/declaration_readers.hpp"
 #include "common/document/value_readers.hpp"
 
 namespace ballast::document {
@@ -44,6 +45,7 @@ constexpr std::string_view kKafkaNodes = "Rolling restart of the brokers and con
 constexpr std::string_view kControllers = "Rolling restart of the controllers.";
 constexpr std::string_view kServers = "Rolling restart of the ZooKeeper servers.";
 constexpr std::string_view kAllNodes = "Rolling restart of all nodes.";
+constexpr std::string_view kNoRestart = "No restart.";
 constexpr std::string_view kDowntime = "Full cluster restart.";
 
 constexpr std::string_view kAbsolutePath = "An absolute path.";
@@ -212,11 +214,12 @@ constexpr std::array kSchema{
               "`secret-id`. It is required unless `login` is `kubernetes`. `{node}` stands for the "
               "node's name.",
               kBrokers, into<read_string, BALLAST_MEMBER(security.vault.credentials)>},
-    SchemaKey{"tls.certificates", "path", "Issued by the cluster's CA",
-              "An absolute path or a [Vault reference](#vault-references).",
-              "A directory with `tls.crt`, `tls.key` and `ca.crt`, which the client listeners use "
-              "as keystore and truststore. `{node}` stands for the node's name.",
-              kBrokers, into<read_string, BALLAST_MEMBER(security.certificates)>},
+    SchemaKey{
+        "tls.certificates", "path", "Issued by the cluster's CA",
+        "An absolute path or a [Vault reference](#vault-references).",
+        "A directory with `tls.crt`, `tls.key` and `ca.crt`, or with a JKS or PKCS#12 "
+        "keystore and truststore, for the client listeners. `{node}` stands for the node's name.",
+        kBrokers, into<read_string, BALLAST_MEMBER(security.certificates)>},
     SchemaKey{
         "tls.replication", "boolean", "`false`", kBooleans,
         "Whether inter-broker traffic is encrypted with TLS.",
@@ -262,6 +265,17 @@ constexpr std::array kSchema{
               "The audience that tokens must have. Listeners with `authentication: oauthbearer` "
               "require it from Kafka 4.4 on.",
               kBrokers, into<read_string, BALLAST_MEMBER(security.oauth_audience)>},
+    SchemaKey{"topics", "list", "`[]`", "[Declared topics](../declarations.md#topics).",
+              "The topics that the coordinator creates and keeps as declared.", kNoRestart,
+              read_declared_topics},
+    SchemaKey{"users", "list", "`[]`", "[Declared users](../declarations.md#users).",
+              "The users that the coordinator creates, with their ACLs and quotas.", kNoRestart,
+              read_declared_users},
+    SchemaKey{"acls", "list", "`[]`", "[Declared ACLs](../declarations.md#acls).",
+              "The ACLs of principals that are not in `users`.", kNoRestart, read_declared_acls},
+    SchemaKey{"quotas", "list", "`[]`", "[Declared quotas](../declarations.md#quotas).",
+              "The quotas of client IDs, IP addresses and defaults.", kNoRestart,
+              read_declared_quotas},
 };
 
 #undef BALLAST_MEMBER

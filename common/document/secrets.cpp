@@ -171,4 +171,12 @@ Document without_secrets(Document document) {
     return document;
 }
 
+std::vector<std::string> literal_secrets(const Document& document) {
+    std::vector<std::string> keys;
+    for (auto& change : changes(without_secrets(document), document)) {
+        keys.push_back(std::move(change.key));
+    }
+    return keys;
+}
+
 }  // namespace ballast::document

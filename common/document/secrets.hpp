@@ -26,4 +26,7 @@ std::string shown_value(std::string_view key, std::string_view value);
 // The document as it may be printed.
 Document without_secrets(Document document);
 
+// The keys whose values contain a literal secret.
+std::vector<std::string> literal_secrets(const Document& document);
+
 }  // namespace ballast::document

@@ -114,15 +114,28 @@ class SecurityReview {
     }
 
     void check_sasl(const Listener& listener) {
-        const auto mechanism = sasl_mechanism(listener);
-        if (mechanism.empty()) {
+        if (sasl_mechanism(listener).empty()) {
             return;
         }
+        const auto mechanism = sasl_mechanisms(listener);
         if (const auto entry = setting(listener.name, "sasl.enabled.mechanisms");
             entry && entry->value != mechanism) {
             add(warnings_, path(entry->key),
                 fmt::format("has no effect: listener {} offers only {}", listener.name, mechanism),
-                "remove it, and add a listener for each `authentication` that clients use");
+                "remove it, and list the mechanisms in the listener's `authentication`");
+        }
+        for (const auto& way : by_authentication(listener)) {
+            check_mechanism(way);
+        }
+    }
+
+    void check_mechanism(const Listener& listener) {
+        if (listener.authentication == "plain" && !listener.tls) {
+            add(warnings_, "kafka.listeners",
+                fmt::format("listener {} uses SASL/PLAIN without TLS, so passwords cross the "
+                            "network in plaintext",
+                            listener.name),
+                "add tls: true");
         }
         if (const auto entry = sasl_setting(listener, "sasl.jaas.config")) {
             add(warnings_, path(entry->key),

@@ -74,10 +74,27 @@ void read_authentication(std::string& into, const std::string& path, const Node&
     into = canonical_authentication(into);
 }
 
+// One type, or a list of SASL mechanisms.
+void read_authentications(Listener& into, const std::string& path, const Node& node,
+                          Reporter& out) {
+    if (node.kind != Kind::sequence) {
+        read_authentication(into.authentication, path, node, out);
+        return;
+    }
+    if (node.items.empty()) {
+        out.add(node.position, path, "the list is empty",
+                "list the SASL mechanisms, or use none for a listener without authentication");
+    }
+    for (std::size_t i = 0; i < node.items.size(); ++i) {
+        read_authentication(i == 0 ? into.authentication : into.more_mechanisms.emplace_back(),
+                            fmt::format("{}[{}]", path, i), node.items[i], out);
+    }
+}
+
 void read_of_listener(Listener& into, const std::string& listener, const yaml::Entry& entry,
                       Reporter& out) {
-    static const std::vector<std::string> kKeys{"name",       "port", "type",
-                                                "advertised", "tls",  "authentication"};
+    static const std::vector<std::string> kKeys{"name", "port",           "type",     "advertised",
+                                                "tls",  "authentication", "bootstrap"};
     const auto path = listener + "." + entry.key;
     if (entry.key == "port") {
         read_integer(into.port, path, entry.value, out);
@@ -90,7 +107,9 @@ void read_of_listener(Listener& into, const std::string& listener, const yaml::E
     } else if (entry.key == "tls") {
         read_boolean(into.tls, path, entry.value, out);
     } else if (entry.key == "authentication") {
-        read_authentication(into.authentication, path, entry.value, out);
+        read_authentications(into, path, entry.value, out);
+    } else if (entry.key == "bootstrap") {
+        read_string(into.bootstrap, path, entry.value, out);
     } else {
         const auto near = nearest(entry.key, kKeys);
         out.add(entry.position, path, "unknown key",

@@ -5,9 +5,8 @@ BUILD_PACKAGES=(clang-19 lld-19 llvm-19 cmake ninja-build ccache pkg-config
   libboost1.81-dev libboost-filesystem1.81-dev libjsoncpp-dev libyaml-cpp-dev libssl-dev
   prometheus-cpp-dev librdkafka-dev libsqlite3-dev zlib1g-dev libarchive-dev libfmt-dev libcli11-dev libgtest-dev libgmock-dev
   librapidcheck-dev)
-TEST_PACKAGES=(clang-tidy-19 clang-format-19 libclang-rt-19-dev shellcheck python3 git curl
-  chromium chromium-driver python3-selenium python3-venv python3-yaml iproute2 debootstrap faketime kcat
-  krb5-kdc krb5-admin-server krb5-user libsasl2-modules-gssapi-mit)
+# Every run of the tests needs these. tests/suite/needs.sh has what only some tests need.
+TEST_PACKAGES=(python3 git curl iproute2)
 
 as_root() {
   if [ "$(id -u)" -eq 0 ]; then

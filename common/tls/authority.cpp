@@ -24,7 +24,6 @@ namespace {
 using Extension = std::unique_ptr<X509_EXTENSION, Release<&X509_EXTENSION_free>>;
 using Number = std::unique_ptr<BIGNUM, Release<&BN_free>>;
 
-constexpr long kClockSlack = 3600;
 constexpr std::size_t kNameLimit = 64;  // ub-common-name of RFC 5280
 
 std::unexpected<Error> crypto_failed(const std::string& what) {
@@ -60,7 +59,7 @@ Certificate new_certificate(EVP_PKEY* key, std::string_view name, std::string_vi
     Certificate certificate(X509_new());
     if (!certificate || X509_set_version(certificate.get(), X509_VERSION_3) != 1 ||
         !set_random_serial(certificate.get()) ||
-        X509_gmtime_adj(X509_getm_notBefore(certificate.get()), -kClockSlack) == nullptr ||
+        X509_gmtime_adj(X509_getm_notBefore(certificate.get()), -kClockSlack.count()) == nullptr ||
         X509_gmtime_adj(X509_getm_notAfter(certificate.get()), seconds) == nullptr ||
         X509_set_pubkey(certificate.get(), key) != 1) {
         return nullptr;

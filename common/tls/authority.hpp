@@ -14,6 +14,9 @@
 
 namespace ballast::tls {
 
+// A certificate is valid from this long before it was issued, for clocks that are behind.
+inline constexpr std::chrono::seconds kClockSlack{3600};
+
 // A certificate and its private key, both PEM (the key PKCS#8, unencrypted). The key is wiped when
 // the object ends; copies are not made silently.
 struct Credentials {

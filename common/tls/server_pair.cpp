@@ -6,10 +6,13 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
+#include <iterator>
 #include <vector>
 
 #include "common/base/files.hpp"
 #include "common/tls/handles.hpp"
+#include "common/tls/java_stores.hpp"
 
 namespace ballast::tls {
 namespace {
@@ -36,7 +39,59 @@ std::string_view without_mark(std::string_view text) {
     return text.starts_with("\xEF\xBB\xBF") ? text.substr(3) : text;
 }
 
-Result<Certificates> read_certificates(const std::filesystem::path& file) {
+// The first of these files that exists, without its line end.
+std::optional<std::string> read_store_password(std::initializer_list<std::filesystem::path> files) {
+    for (const auto& file : files) {
+        if (const auto text = read_file(file, kLargest)) {
+            const auto line = without_mark(*text);
+            return std::string(line.substr(0, line.find_first_of("\r\n")));
+        }
+    }
+    return std::nullopt;
+}
+
+Result<JavaStore> read_store_file(const std::filesystem::path& file) {
+    TRY(const auto content, read_file(file, kLargest));
+    const auto folder = file.parent_path();
+    const std::string own =
+        file.stem().string().ends_with("truststore") ? "truststore.password" : "keystore.password";
+    const StorePasswords passwords{
+        .store = read_store_password({folder / own, folder / "password"}),
+        .key = read_store_password({folder / "key.password"})};
+    auto store = read_java_store(content, passwords);
+    if (!store) {
+        return unusable(file, fmt::format("{}; the password is read from the file {} beside it",
+                                          store.error().message, own));
+    }
+    return store;
+}
+
+// The store of this kind in the folder; empty if there is none.
+std::filesystem::path find_store(const std::filesystem::path& folder, std::string_view kind) {
+    for (const auto* const prefix : {"", "kafka."}) {
+        for (const auto* const extension : {"p12", "jks", "pfx"}) {
+            auto file = folder / fmt::format("{}{}.{}", prefix, kind, extension);
+            if (std::error_code absent; std::filesystem::exists(file, absent)) {
+                return file;
+            }
+        }
+    }
+    return {};
+}
+
+// Of a keystore, `only_chain` leaves out the certificates that do not belong to its key.
+Result<Certificates> read_certificates(const std::filesystem::path& file, bool only_chain) {
+    if (is_java_store(file)) {
+        TRY(auto store, read_store_file(file));
+        if (!only_chain) {
+            std::ranges::move(store.trusted, std::back_inserter(store.chain));
+        }
+        return store.chain.empty()
+                   ? Result<Certificates>(
+                         unusable(file, only_chain ? "contains no private key with a certificate"
+                                                   : "contains no certificate"))
+                   : std::move(store.chain);
+    }
     TRY(const auto content, read_file(file, kLargest));
     const auto text = without_mark(content);
     const Buffer buffer(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
@@ -51,6 +106,10 @@ Result<Certificates> read_certificates(const std::filesystem::path& file) {
 
 // Errors tell a key with a pass phrase from one that is none.
 Result<Key> read_key(const std::filesystem::path& file) {
+    if (is_java_store(file)) {
+        TRY(auto store, read_store_file(file));
+        return std::move(store.key);
+    }
     TRY(auto content, read_file(file, kLargest));
     auto key = parse_key(without_mark(content));
     const bool is_encrypted = content.contains("ENCRYPTED");
@@ -119,18 +178,32 @@ std::string to_pem(const Key& key) {
     return text_in(buffer);
 }
 
+bool is_java_store(const std::filesystem::path& file) {
+    const auto extension = file.extension();
+    return extension == ".p12" || extension == ".jks" || extension == ".pfx";
+}
+
 Files files_in(const std::filesystem::path& folder) {
     std::error_code error;
     const auto size = std::filesystem::file_size(folder / "ca.crt", error);
     const bool lacks_ca = error ? error == std::errc::no_such_file_or_directory : size == 0;
+    const auto keystore = find_store(folder, "keystore");
+    if (!keystore.empty() && !std::filesystem::exists(folder / "tls.crt", error)) {
+        const auto truststore = find_store(folder, "truststore");
+        return {.ca = !truststore.empty() ? truststore
+                      : lacks_ca          ? keystore
+                                          : folder / "ca.crt",
+                .certificate = keystore,
+                .key = keystore};
+    }
     return {.ca = folder / (lacks_ca ? "tls.crt" : "ca.crt"),
             .certificate = folder / "tls.crt",
             .key = folder / "tls.key"};
 }
 
 Result<ServerPair> read_server_pair(const Files& files, WallTime now) {
-    TRY(const auto trusted, read_certificates(files.ca));
-    TRY(const auto shown, read_certificates(files.certificate));
+    TRY(const auto trusted, read_certificates(files.ca, false));
+    TRY(const auto shown, read_certificates(files.certificate, true));
     TRY(const auto key, read_key(files.key));
     if (X509_check_private_key(shown.front().get(), key.get()) != 1) {
         return unusable(files.key,

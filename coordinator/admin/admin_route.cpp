@@ -40,8 +40,9 @@ Result<AdminAnswer> call_route(const AdminRoute& route, const AdminCluster& clus
 const std::vector<AdminRoute>& admin_routes() {
     static const auto kRoutes = [] {
         std::vector<AdminRoute> all;
-        for (const auto rows : {topic_routes, group_routes, access_routes, user_routes,
-                                certificate_routes, token_routes, support_routes, host_routes}) {
+        for (const auto rows :
+             {topic_routes, group_routes, access_routes, user_routes, certificate_routes,
+              token_routes, support_routes, host_routes, declaration_routes}) {
             std::ranges::move(rows(), std::back_inserter(all));
         }
         return all;

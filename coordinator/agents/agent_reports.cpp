@@ -66,6 +66,7 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
                             : std::nullopt;
     node.topics_known = report.topics_known;
     node.born = report.born;
+    node.never_served = report.never_served.value_or(false);
     node.offline_log_dirs = report.broker ? report.broker->offline_log_dirs.value_or(0) : 0;
     node.metadata_from = parse_metadata_from(report.metadata_from.value_or(""));
     node.controllers = report.controllers;

@@ -39,6 +39,12 @@ std::expected<Document, Response> read_wanted(const std::string& text, const Doc
         return std::unexpected(
             http::error_response(422, "INVALID_DOCUMENT", document::to_lines(reading.error())));
     }
+    if (!reading->document.declared.empty()) {
+        return std::unexpected(http::error_response(422, "INVALID_DOCUMENT",
+                                                    "topics, users, acls and quotas are not part "
+                                                    "of a revision; remove these keys, and send "
+                                                    "them to PUT /v1/declarations"));
+    }
     if (reading->document.name.empty()) {
         reading->document.name = present.name;
     }

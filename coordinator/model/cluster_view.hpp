@@ -69,6 +69,7 @@ struct NodeView {
     // Addresses of those that it knows; no value: its agent is too old to be told.
     std::optional<std::string> controllers;
     ControllerView controller = {};
+    bool never_served = false;  // it started on an empty volume, and has not served since
 };
 
 // Who keeps the metadata where there is no ZooKeeper, as the leader of them tells it.
@@ -129,6 +130,10 @@ struct Notice {
     std::string code;  // upper case, for programs
     std::string message;
     std::string next_step;
+    bool degrades = false;  // it is a warning, so the verdict is not OK
+    // What becomes of the change that it is about, if it is about one.
+    enum class Outlook : std::uint8_t { none, scheduled, retried, refused };
+    Outlook outlook = Outlook::none;
 
     bool operator==(const Notice&) const = default;
 };

@@ -143,6 +143,31 @@ Result<void> ensure_coordinator(Issuer& issuer, const ClusterFolder& folder,
     return {};
 }
 
+// A broker's pod has the address NAME-kafka-ID.NAME-kafka.NAMESPACE.svc.DOMAIN. Other nodes have no
+// such Services.
+std::vector<std::string> bootstrap_service_names(const document::Document& document,
+                                                 const NodeIdentity& node) {
+    const auto pod = fmt::format("{0}-{1}.{0}-kafka.", node.cluster, node.name);
+    const auto domain = node.address.substr(std::min(pod.size(), node.address.size()));
+    const auto name_space = domain.substr(0, domain.find('.'));
+    if (!node.address.starts_with(pod) || !domain.starts_with(name_space + ".svc.")) {
+        return {};
+    }
+    std::vector<std::string> services{node.cluster + "-kafka-bootstrap"};
+    for (const auto& listener : document.kafka.listeners) {
+        if (listener.tls && listener.type != "internal") {
+            services.push_back(fmt::format("{}-kafka-{}", node.cluster, listener.name));
+        }
+    }
+    std::vector<std::string> names;
+    for (const auto& service : services) {
+        const auto in_namespace = fmt::format("{}.{}", service, name_space);
+        names.insert(names.end(), {service, in_namespace, in_namespace + ".svc",
+                                   fmt::format("{}.{}", service, domain)});
+    }
+    return names;
+}
+
 }  // namespace
 
 NodeNames names_for_clients(const document::Document& document,
@@ -156,6 +181,14 @@ NodeNames names_for_clients(const document::Document& document,
             if (told && told->host != node.address) {
                 names[node.name].push_back(told->host);
             }
+            if (const auto any = bootstrap_endpoint(listener); told && any) {
+                names[node.name].push_back(any->host);
+            }
+        }
+    }
+    for (const auto& node : nodes) {
+        for (auto& name : bootstrap_service_names(document, node)) {
+            names[node.name].push_back(std::move(name));
         }
     }
     return names;

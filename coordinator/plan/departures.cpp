@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "coordinator/plan/ensemble.hpp"
+#include "coordinator/plan/evictions.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -94,7 +95,7 @@ MayStop Departures::ask(const ClusterView& view, const std::string& node, Steady
     const bool is_needless = self == nullptr
                                  ? is_known_to_be_empty(view, node)
                                  : self->role == Role::zookeeper && !needs_zookeeper(view);
-    if (is_needless) {
+    if (is_needless || released_.contains(node)) {
         return {.answer = Answer::yes, .nodes = {node}, .blockers = {}, .costs = {}};
     }
     auto& leaver = leavers_[node];
@@ -112,14 +113,19 @@ MayStop Departures::ask(const ClusterView& view, const std::string& node, Steady
     }
     std::vector<std::string> gone{node};
     for (const auto& [name, other] : leavers_) {
-        if (other.let_go && name != node) {
+        const auto* const seen = find_node(view, name);
+        // A node of another role counts only until its JVM has exited, which may start an election.
+        const bool counts = self == nullptr || seen == nullptr || seen->role == self->role ||
+                            (seen->silence.empty() && !seen->incarnation.empty() &&
+                             seen->incarnation == other.incarnation);
+        if (other.let_go && name != node && counts) {
             gone.push_back(name);
         }
     }
     // What can never be spared must go all the same: its machine ends.
     auto answer = self != nullptr && is_drained(view, *self)
                       ? MayStop{.answer = Answer::yes, .nodes = {node}, .blockers = {}, .costs = {}}
-                      : may_stop(view, gone, {.spare = 0, .allow_unavailable = true});
+                      : may_stop(view, gone, kEvictionPolicy);
     if (answer.answer == Answer::yes && !leaver.let_go) {
         leaver.let_go = now;
     }

@@ -4,7 +4,9 @@
 
 #include <chrono>
 #include <map>
+#include <set>
 #include <string>
+#include <utility>
 
 #include "common/base/clock.hpp"
 #include "coordinator/plan/may_stop.hpp"
@@ -17,6 +19,9 @@ class Departures {
     // is back, or for kForget: the view is a second behind.
     MayStop ask(const ClusterView& view, const std::string& node, SteadyTime now);
 
+    // These nodes get a yes whatever the cluster can spare, because waiting cannot save them.
+    void set_released(std::set<std::string> nodes) { released_ = std::move(nodes); }
+
     static constexpr std::chrono::minutes kForget{5};
     static constexpr std::chrono::seconds kStillAsks{10};
 
@@ -27,6 +32,7 @@ class Departures {
         std::optional<SteadyTime> let_go;
     };
     std::map<std::string, Leaver> leavers_;
+    std::set<std::string> released_;
 
     void forget(const ClusterView& view, SteadyTime now);
     std::vector<std::string> brokers_before(const ClusterView& view, const std::string& node) const;

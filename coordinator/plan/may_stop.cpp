@@ -68,7 +68,7 @@ MayStop may_stop_brokers(const ClusterView& view, const std::vector<const NodeVi
     if (!result.blockers.empty()) {
         return conclude(std::move(result));
     }
-    for (auto& blocker : broker_blockers(view)) {
+    for (auto& blocker : broker_blockers(view, policy.by_role)) {
         if (std::ranges::find(result.nodes, blocker.node) == result.nodes.end()) {
             result.blockers.push_back(std::move(blocker));  // else the stop itself may mend that
         }
@@ -155,8 +155,10 @@ MayStop may_stop(const ClusterView& view, std::span<const std::string> names,
     if (servers == 0) {
         return may_stop_brokers(view, nodes, std::move(result), policy);
     }
-    auto stop =
-        may_stop_server(view, *nodes.front(), brokers_object(view, nodes.front()->role), policy);
+    auto stop = may_stop_server(
+        view, *nodes.front(),
+        policy.by_role ? std::vector<Blocker>() : brokers_object(view, nodes.front()->role),
+        policy);
     append(result.blockers, std::move(stop.blockers));
     result.costs = std::move(stop.costs);
     return conclude(std::move(result));

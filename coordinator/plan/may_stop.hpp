@@ -20,6 +20,9 @@ struct StopPolicy {
     // Partitions that can never spare a replica (RF 1, RF = min ISR) and a lone ZooKeeper server
     // may be unavailable meanwhile; what that costs is in MayStop::costs.
     bool allow_unavailable = false;
+    // A broker may stop while dedicated controllers or ZooKeeper have only a majority, and one of
+    // those may stop while a broker is down.
+    bool by_role = false;
 };
 
 struct MayStop {

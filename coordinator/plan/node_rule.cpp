@@ -78,13 +78,19 @@ std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node
     return blockers;
 }
 
-std::vector<Blocker> broker_blockers(const ClusterView& view) {
+std::vector<Blocker> broker_blockers(const ClusterView& view, bool by_role) {
     if (auto missing = missing_facts(view); !missing.empty()) {
         return missing;
     }
     std::vector<Blocker> blockers;
     for (const auto& ensemble : ensembles_of(view)) {
-        std::ranges::move(ensemble_blockers(ensemble), std::back_inserter(blockers));
+        const auto* const member =
+            ensemble.members.empty() ? nullptr : find_node(view, ensemble.members.front());
+        const bool is_enough = by_role && member != nullptr && member->role != Role::kafka &&
+                               ensemble.leader && ensemble.serving >= ensemble.majority();
+        if (!is_enough) {
+            std::ranges::move(ensemble_blockers(ensemble), std::back_inserter(blockers));
+        }
     }
     if (!view.kafka.controller) {
         blockers.push_back({.code = "CONTROLLER_UNKNOWN",

@@ -21,7 +21,8 @@ std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node
 
 // Why no broker at all may be stopped: something is not known, the ensemble is not whole, or nobody
 // would move the leaders.
-std::vector<Blocker> broker_blockers(const ClusterView& view);
+// With `by_role`, a majority of the dedicated controllers or ZooKeeper servers is enough.
+std::vector<Blocker> broker_blockers(const ClusterView& view, bool by_role = false);
 
 // The code of what is wrong with stopping these brokers together; empty: the partition spares them.
 std::string_view harm_to(const PartitionView& partition, const MinIsr& min_isr,

@@ -79,7 +79,9 @@ std::vector<std::string> cut_off_listeners(const Document& from, const Document&
     for (const auto& before : listeners_of(from)) {
         const auto now = std::ranges::find(after, before.name, &Listener::name);
         if (now == after.end() || now->port != before.port || now->tls != before.tls ||
-            now->authentication != before.authentication) {
+            !std::ranges::all_of(by_authentication(before), [&](const Listener& way) {
+                return accepts(*now, way.authentication);
+            })) {
             names.push_back(before.name);
         }
     }

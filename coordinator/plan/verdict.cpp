@@ -353,8 +353,11 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
     for (const auto& node : view.nodes) {
         add_node(view, node, planned.contains(node), found);
     }
-    for (const auto& [code, message, next_step] : view.notices) {
-        found.push_back({.code = code, .message = message, .next_step = next_step});
+    for (const auto& notice : view.notices) {
+        found.push_back({.code = notice.code,
+                         .severity = notice.degrades ? Severity::warning : Severity::info,
+                         .message = notice.message,
+                         .next_step = notice.next_step});
     }
     excuse_planned(planned, found);
     Health health{.findings = tell_planned(view, planned),

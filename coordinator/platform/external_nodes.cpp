@@ -33,7 +33,7 @@ class ExternalNodes final : public NodePlatform {
                           "RUNS_ON_MACHINES")
                    : fail(ErrorKind::refused,
                           "in Kubernetes, the Helm chart adds and removes the pods; change the "
-                          "number of replicas with `helm upgrade`",
+                          "number of replicas in your values and run `helm upgrade` with -f",
                           "KEPT_BY_CHART");
     }
 };

@@ -6,6 +6,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
 #include "common/cluster/replication_password.hpp"
+#include "common/document/listeners.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 
@@ -62,9 +63,16 @@ Result<void> write_placed_cluster(const ClusterFolder& folder, const document::D
     return {};
 }
 
-Result<void> make_credentials(const ClusterFolder& folder, const ClusterNodes& cluster) {
+Result<void> make_credentials(const ClusterFolder& folder, const ClusterNodes& cluster,
+                              const std::vector<document::Listener>& planned) {
     const auto nodes = node_identities(cluster);
-    const auto document = read_cluster_document(folder).value_or(document::Document{});
+    auto document = read_cluster_document(folder).value_or(document::Document{});
+    for (const auto& listener : planned) {
+        auto& all = document.kafka.listeners;
+        if (std::ranges::count(all, to_text(listener), document::to_text) == 0) {
+            all.push_back(listener);
+        }
+    }
     TRY([[maybe_unused]] const int made,
         ensure_certificates(folder, cluster.cluster, nodes, SystemClock().wall(), system_files(),
                             cluster.coordinator, names_for_clients(document, nodes)));

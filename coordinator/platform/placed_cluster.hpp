@@ -21,6 +21,8 @@ Result<void> write_placed_cluster(const ClusterFolder& folder, const document::D
 
 // Makes the keys, certificates and passwords that are missing, or end soon, and the coordinator's
 // folder. Errors: as ensure_certificates().
-Result<void> make_credentials(const ClusterFolder& folder, const ClusterNodes& cluster);
+// The certificates also have the names of `planned`, listeners that the cluster is about to get.
+Result<void> make_credentials(const ClusterFolder& folder, const ClusterNodes& cluster,
+                              const std::vector<document::Listener>& planned = {});
 
 }  // namespace ballast

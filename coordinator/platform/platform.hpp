@@ -6,11 +6,13 @@
 #include <boost/asio/thread_pool.hpp>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "common/base/result.hpp"
 #include "common/document/document.hpp"
+#include "common/kafka/features.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/model/revision.hpp"
 #include "coordinator/operations/operation_book.hpp"
@@ -18,6 +20,11 @@
 #include "coordinator/platform/node_platform.hpp"
 
 namespace ballast::coordinator {
+
+// Who started an operation that the declared topics asked for.
+inline constexpr const char* kByDeclarations = "declarations";
+// The code of the notice about declarations that are still to be applied.
+inline constexpr const char* kDeclarationsPending = "DECLARATIONS_PENDING";
 
 class Platform {
   public:
@@ -52,6 +59,14 @@ class Platform {
         std::function<boost::asio::awaitable<void>(std::string operation)> cancel;
         // To all nodes that are heard, for their next start.
         std::function<boost::asio::awaitable<void>(std::string document)> offer;
+        std::function<const OperationBook&()> book;
+        // Starts a `node replace` that makes this controller a voter again.
+        std::function<boost::asio::awaitable<Result<Operation>>(std::string node, std::string key)>
+            restore_vote;
+        // As Departures::set_released().
+        std::function<void(std::set<std::string>)> release;
+        // The finalized feature levels, as a serving broker reports them.
+        std::function<boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>()> features;
     };
     // For as long as the event loop runs.
     virtual boost::asio::awaitable<void> attend(Coordinator coordinator) = 0;
@@ -61,6 +76,9 @@ class Platform {
     // `not_before` counts as changed.
     virtual boost::asio::awaitable<Result<bool>> replace(std::string node, Preparing first,
                                                          WallTime not_before) = 0;
+
+    // Whether an operation that nobody asked for at this moment may start.
+    virtual bool is_in_maintenance_window() const { return true; }
 
     // Starts, stops and removes nodes. It lives as long as this platform.
     virtual NodePlatform& nodes() = 0;

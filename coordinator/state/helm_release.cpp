@@ -26,7 +26,8 @@ std::string helm_command(const HelmRelease& release, LocalCommand command) {
     const auto& [name, name_space] = release;
     switch (command) {
         case LocalCommand::up:
-            return fmt::format("change it with `helm upgrade {} CHART -n {}`", name, name_space);
+            return fmt::format("change your values and run `helm upgrade {} CHART -n {} -f VALUES`",
+                               name, name_space);
         case LocalCommand::down:
             return fmt::format("stop it with `helm uninstall {} -n {}`, which keeps its volumes",
                                name, name_space);

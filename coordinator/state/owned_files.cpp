@@ -7,6 +7,7 @@
 
 #include "common/base/base64.hpp"
 #include "common/base/json.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast {
 namespace {
@@ -16,7 +17,7 @@ constexpr std::size_t kLargestMovedJournal = std::size_t{16} << 20U;
 bool is_owned_file(const std::string& path) {
     return is_state_path(path) && !path.starts_with("pki/operator.") &&
            (path.starts_with("pki/") || path.starts_with("users/") || path.starts_with("hosts/") ||
-            path == "members-changed");
+            path == "members-changed" || path == kDeclarationsFile);
 }
 
 Result<void> store_private_file(const std::filesystem::path& file, const std::string& content,

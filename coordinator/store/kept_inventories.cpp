@@ -24,6 +24,7 @@ std::int64_t number_of(const std::string& operation) {
 
 std::vector<std::string> beyond_newest(std::vector<std::string> operations, std::size_t most) {
     std::erase(operations, kLiveSettings);
+    std::erase(operations, kAppliedDeclarations);
     std::ranges::sort(operations, std::greater(), number_of);
     operations.erase(operations.begin(), operations.begin() + static_cast<std::ptrdiff_t>(std::min(
                                                                   most, operations.size())));

@@ -41,5 +41,7 @@ class KeptInventories {
 inline constexpr std::string_view kBeforeMigration = "migration";
 // Likewise: the record of Ballast's own dynamic broker settings. It never rotates out.
 inline constexpr std::string_view kLiveSettings = "live-settings";
+// Likewise: the record of the declarations that were applied.
+inline constexpr std::string_view kAppliedDeclarations = "applied-declarations";
 
 }  // namespace ballast::coordinator

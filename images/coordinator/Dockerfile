@@ -17,6 +17,6 @@ LABEL org.opencontainers.image.title="Ballast coordinator" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}" \
       org.opencontainers.image.created="${CREATED}"
-ENV PATH=/usr/bin LANG=C.UTF-8
+ENV PATH=/usr/bin:/opt/java/bin JAVA_HOME=/opt/java LANG=C.UTF-8
 USER 10001:10001
 ENTRYPOINT ["/usr/bin/ballast-init"]

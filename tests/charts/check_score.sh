@@ -15,6 +15,7 @@ options=(
   --ignore-test container-image-pull-policy                     # tags are versions, and images may be imported
   --ignore-test pod-probes-identical                            # a coordinator that answers can do all it does
   --ignore-test pod-networkpolicy                               # the chart's are about who gets in, not out
+  --ignore-test poddisruptionbudget-has-policy                  # the coordinator sets maxUnavailable
   --ignore-test deployment-replicas                             # there is one coordinator
   --ignore-test deployment-strategy                             # and never two
 )

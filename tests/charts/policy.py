@@ -127,16 +127,16 @@ def ports_exist(objects):
     for key, labels, spec, _ in pods(objects):
         names = {port["name"] for container in containers(spec) for port in container.get("ports", [])}
         wanted = {container[probe]["httpGet"]["port"] for container in containers(spec)
-                  for probe in ("startupProbe", "livenessProbe", "readinessProbe") if probe in container}
+                  for probe in ("startupProbe", "livenessProbe", "readinessProbe") if "httpGet" in container.get(probe, {})}
         for item in objects.values():
             if item["kind"] == "Service" and matches(item["spec"]["selector"], labels):
                 wanted |= {port.get("targetPort", port["port"]) for port in item["spec"]["ports"]}
-        yield from ((key, f"has no port {name}") for name in wanted - names)
+        yield from ((key, f"has no port {name}") for name in wanted - names if isinstance(name, str))
 
 
 def is_everywhere(item):
     """Of no namespace."""
-    return item["kind"].startswith("ClusterRole")
+    return item["kind"].startswith(("ClusterRole", "ValidatingAdmissionPolicy"))
 
 
 def few_rights_everywhere(objects):

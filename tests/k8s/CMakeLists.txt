@@ -1,13 +1,19 @@
 add_executable(check_clients check_clients.cpp)
 target_link_libraries(check_clients PRIVATE ballast_judge)
-add_dependencies(system_tests check_clients)
 
 # Counted as skipped where the programs of `tests/k8s/build` are not there.
-foreach(name images cluster changes security controllers api upgrade)
+foreach(name images cluster changes security controllers api)
   add_test(NAME kubernetes.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.sh)
   set_tests_properties(kubernetes.${name} PROPERTIES LABELS "kubernetes;slow" RUN_SERIAL TRUE
     TIMEOUT 2700 SKIP_RETURN_CODE 77)
 endforeach()
+foreach(name platform upgrade)
+  foreach(quorum kraft zookeeper)
+    add_test(NAME kubernetes.${name}.${quorum} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.sh)
+    set_tests_properties(kubernetes.${name}.${quorum} PROPERTIES LABELS "kubernetes;slow"
+      RUN_SERIAL TRUE TIMEOUT 2700 SKIP_RETURN_CODE 77 ENVIRONMENT QUORUM=${quorum})
+  endforeach()
+endforeach()
 add_test(NAME kubernetes.install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install_test.sh)
-set_tests_properties(kubernetes.install PROPERTIES LABELS kubernetes PROCESSORS 2 TIMEOUT 1200
+set_tests_properties(kubernetes.install PROPERTIES LABELS "kubernetes;slow" PROCESSORS 2 TIMEOUT 1200
   SKIP_RETURN_CODE 77)

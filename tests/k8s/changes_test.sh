@@ -41,18 +41,6 @@ topic_was_kept() {
   ballast export --before "$(ballast operations list -o json | grep -o '"[a-z]*-[0-9]*"' | head -n 1 | tr -d '"')" | grep -w "$1"
 }
 
-# broker_has KEY VALUE waits until every broker has the value and the operation has ended.
-# The controller restarts last, so no single broker shows that.
-broker_has() {
-  local node end=$((SECONDS + 180))
-  for node in kafka-0 kafka-1 kafka-2; do
-    until [ "$(ballast config get "$node" "$1" 2>/dev/null)" = "$2" ] && [[ $(ballast operations list) != *RUNNING* ]]; do
-      [ "$SECONDS" -lt "$end" ] || { ballast operations explain; ballast health; return 1; }
-      sleep 1
-    done
-  done
-}
-
 # The chart's number of brokers. Who is sent away by hand comes back: there is data on that volume.
 resized() {
   start_clients

@@ -39,7 +39,7 @@ coordinator_in_roll() {
   local roll
   roll=$(ballast roll -o json | python3 -c 'import json, sys; print(json.load(sys.stdin)["id"])')
   kube delete pod --selector app.kubernetes.io/component=coordinator --now >/dev/null
-  kube rollout status deploy/demo-coordinator --timeout=120s >/dev/null
+  coordinator_answers
   check "a roll goes on when the coordinator's pod was deleted" ballast operations watch "$roll"
   check "clients notice nothing" clients_noticed_nothing
 }
@@ -48,10 +48,7 @@ evict() {
   local pod before end
   before=$(node_uids)
   for pod in $(kube get pods --selector "$nodes" -o 'jsonpath={.items[*].metadata.name}'); do
-    until kube create --raw "/api/v1/namespaces/default/pods/$pod/eviction" -f - >/dev/null 2>&1 \
-      <<<"{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"$pod\"}}"; do
-      sleep 1 # the budget refuses it: 429
-    done
+    says Success evict_pod "$pod" || return
   done
   # An eviction returns before its pod has ended, and the old pod can still be Ready.
   end=$((SECONDS + 120))
@@ -183,7 +180,7 @@ told() {
 
 # Another cluster beside the first: its broker cannot start, and says why instead of ending again and again.
 refused_option() {
-  in_node helm install other "$chart" --set kafka.replicas=1,zookeeper.replicas=1 --set 'kafka.jvm.options={-XX:NoSuchOption}' >/dev/null
+  in_node helm install other "$chart" --no-hooks --set kafka.replicas=1,zookeeper.replicas=1 --set 'kafka.jvm.options={-XX:NoSuchOption}' >/dev/null
   check "a JVM option that does not exist is told" other_tells JVM_OPTION_REFUSED
   check "and the pod is not started again and again" test \
     "$(kube get pod other-kafka-0 -o 'jsonpath={.status.containerStatuses[0].restartCount}')" = 0

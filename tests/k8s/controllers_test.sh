@@ -33,9 +33,7 @@ born_without() {
   check "all pods are deleted at once, and go one by one" delete_at_once demo-kafka-{0,1,2}
   check "and are well" settled
   wipe -- demo-kafka-1 >/dev/null
-  check "one with an empty volume has no vote" says CONTROLLER_WITHOUT_VOTE ballast health
-  ready >/dev/null
-  check "until it is replaced" ballast node replace kafka-1
+  check "one with an empty volume regains its vote" says '^replace-node-.*DONE' ballast operations list
   check "all is well" settled
   check "clients notice nothing" clients_noticed_nothing
 }

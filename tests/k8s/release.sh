@@ -4,7 +4,7 @@
 chart=$here/../../charts/ballast
 program=${BALLAST_BIN:-$here/../../build/release/bin}/ballast
 kafka=${XDG_CACHE_HOME:-$HOME/.cache}/ballast/kafka/3.9.2
-cluster='app.kubernetes.io/instance=demo,app.kubernetes.io/component!=test'
+cluster='app.kubernetes.io/instance=demo,app.kubernetes.io/component notin (test,hook)'
 nodes=$cluster',app.kubernetes.io/component!=coordinator'
 failed=0
 pods=7 # with the coordinator
@@ -34,9 +34,62 @@ check() {
   fi
 }
 
+# Without hooks, Helm neither waits for the values nor fails if the coordinator refuses them.
 helm_demo() { # install or upgrade, and more options
-  in_node helm "$1" demo "$chart" --values "$here/cluster_test.yaml" "${@:2}" >/dev/null
-  kube rollout status deploy/demo-coordinator --timeout=120s >/dev/null # its pod may be another
+  in_node helm "$1" demo "$chart" --values "$here/cluster_test.yaml" --no-hooks "${@:2}" >/dev/null &&
+    coordinator_answers
+}
+
+# The pod of the current values runs. It is Ready only later, when they are applied.
+coordinator_answers() {
+  local counts='{.metadata.generation} {.status.observedGeneration} {.status.replicas} {.status.updatedReplicas}'
+  says '^([0-9]+) \1 1 1$' kube get deployment demo-coordinator -o "jsonpath=$counts" &&
+    says '^answers$' eval 'ballast operations list >/dev/null && echo answers'
+}
+
+fails_with() { # PATTERN command...
+  local said
+  said=$("${@:2}" 2>&1) && { echo "it succeeded: $said"; return 1; }
+  grep -E -- "$1" <<<"$said" || { echo "$said"; return 1; }
+}
+
+prints() { # PATTERN command...: at once, whatever its exit code is
+  local said
+  said=$("${@:2}" 2>&1 || true)
+  grep -E -- "$1" <<<"$said" || { echo "$said"; return 1; }
+}
+
+lacks() { # TEXT command...: the command succeeds, and does not print it
+  local said
+  said=$("${@:2}") && ! grep -F -- "$1" <<<"$said"
+}
+
+# broker_has KEY VALUE waits until every broker has the value and the operation has ended.
+# The controller restarts last, so no single broker shows that.
+broker_has() {
+  local node end=$((SECONDS + 180))
+  for node in kafka-0 kafka-1 kafka-2; do
+    until [ "$(ballast config get "$node" "$1" 2>/dev/null)" = "$2" ] && [[ $(ballast operations list) != *RUNNING* ]]; do
+      [ "$SECONDS" -lt "$end" ] || { ballast operations explain; ballast health; return 1; }
+      sleep 1
+    done
+  done
+}
+
+evict_pod() {
+  kube create --raw "/api/v1/namespaces/default/pods/$1/eviction" -f - \
+    <<<"{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"$1\"}}"
+}
+
+# drain_with POD...: drains the only node as if it held just these pods, which then stay Pending.
+drain_with() {
+  check "a drain of the node that holds $* finishes" kube drain node --delete-emptydir-data --timeout=240s \
+    --pod-selector "statefulset.kubernetes.io/pod-name in ($(tr ' ' , <<<"$*"))"
+  check "health names the Pending pod" health_tells "the pod of ${1#demo-} is Pending"
+  check "no other broker can be evicted" fails_with 'disruption budget' evict_pod demo-kafka-1
+  kube uncordon node >/dev/null
+  check "the pods return" ready
+  check "and the cluster is healthy" settled
 }
 
 uids() {
@@ -48,7 +101,7 @@ node_uids() {
 }
 
 ready() { # all pods of the cluster
-  kube rollout status deploy/demo-coordinator --timeout=120s
+  coordinator_answers
   local end=$((SECONDS + 180))
   until [ "$(kube get pods --selector "$cluster" -o name | wc -l)" -ge "$pods" ]; do
     [ "$SECONDS" -lt "$end" ] || { kube get pods; return 1; }
@@ -173,7 +226,20 @@ wipe() {
   kube delete "${options[@]}" "${@/#/pod/}"
 }
 
+print_pod_logs() {
+  kube get pods --output wide
+  kube get events --field-selector type=Warning | tail -n 15
+  kube logs --selector "$cluster" --all-containers --prefix --tail 15 | cut -c1-400
+}
+
 on_exit() {
+  if [ $? -ne 0 ]; then
+    print_pod_logs || true
+    if [ -n "${BALLAST_KEEP:-}" ]; then
+      echo "The node is still running. Use 'tests/k8s/in kubectl get pods', and end it with tests/k8s/down."
+      was_up=yes
+    fi
+  fi
   [ "$was_up" = yes ] || "$here/down"
   rm -rf "$work"
 }

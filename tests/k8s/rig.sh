@@ -5,7 +5,7 @@ RIG_HOME=${BALLAST_K8S:-$HOME/.cache/ballast-k8s}
 RIG_BIN=$RIG_HOME/bin
 RIG_RUN=$RIG_HOME/run # all that one node leaves, gone after `down`
 RIG_PROGRAMS=(kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl helm coredns)
-RIG_PACKAGES=(etcd-server containerd runc containernetworking-plugins conntrack iptables iproute2)
+RIG_PACKAGES=(etcd-server containerd runc containernetworking-plugins conntrack iptables iproute2 ipset)
 
 die() {
   printf 'error: %s\n' "$*" >&2
@@ -24,7 +24,7 @@ missing_programs() {
 missing_rig_packages() {
   local pair
   for pair in etcd-server=etcd containerd=containerd runc=runc conntrack=conntrack iptables=iptables \
-    iproute2=ip containernetworking-plugins=/usr/lib/cni/bridge; do
+    iproute2=ip ipset=ipset containernetworking-plugins=/usr/lib/cni/bridge; do
     command -v "${pair#*=}" >/dev/null || echo "${pair%=*}"
   done
 }

@@ -7,6 +7,24 @@
 {{- $name -}}
 {{- end }}
 
+{{/* Empty if a parent chart has turned this one off. Values of an earlier release lack the key. */}}
+{{- define "ballast.enabled" -}}
+{{- if ne (toString .Values.enabled) "false" }}true{{ end -}}
+{{- end }}
+
+{{/* Other values give the coordinator a new pod, which becomes Ready when they are applied. */}}
+{{- define "ballast.checksum" -}}
+{{- list .Chart.Version .Values | toJson | sha256sum -}}
+{{- end }}
+
+{{/* Takes the root and a user's name. The coordinator computes the same (user_secrets.cpp). */}}
+{{- define "ballast.user_secret" -}}
+{{- $user := last . | toString -}}
+{{- $plain := lower $user | replace "_" "-" | replace "." "-" -}}
+{{- include "ballast.name" (first .) }}-user-{{ $plain }}
+{{- if or (ne $plain $user) (hasSuffix "-" $user) (eq $user "credentials") }}-{{ sha256sum $user | trunc 8 }}{{ end -}}
+{{- end }}
+
 {{/* The roles that have pods, each with its first id. Kafka 4 has no ZooKeeper. */}}
 {{- define "ballast.roles" -}}
 kafka: 0
@@ -34,6 +52,9 @@ app.kubernetes.io/component: {{ last . }}
 
 {{- define "ballast.labels" -}}
 {{- $root := first . -}}
+{{- with omit ($root.Values.commonLabels | default dict) "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/component" "app.kubernetes.io/version" "app.kubernetes.io/managed-by" "helm.sh/chart" -}}
+{{ toYaml . }}
+{{ end -}}
 {{ include "ballast.selector" . }}
 app.kubernetes.io/version: {{ $root.Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ $root.Release.Service }}
@@ -55,12 +76,16 @@ labels:
 {{- $part := include "ballast.section" (last .) -}}
 {{- $image := $root.Values.image -}}
 {{- $tag := $image.tag | default $root.Chart.AppVersion -}}
+{{- $repository := $image.repository -}}
+{{- with ($root.Values.global).imageRegistry -}}
+{{- $repository = printf "%s/%s" . (regexReplaceAll "^[^/]*[.:][^/]*/" $repository "") -}}
+{{- end -}}
 {{- if (index $root.Values $part).image -}}
 {{- (index $root.Values $part).image -}}
 {{- else if eq $part "coordinator" -}}
-{{- printf "%s/coordinator:%s" $image.repository $tag -}}
+{{- printf "%s/coordinator:%s" $repository $tag -}}
 {{- else -}}
-{{- printf "%s/node:%s-kafka-%s" $image.repository $tag $root.Values.kafka.version -}}
+{{- printf "%s/node:%s-kafka-%s" $repository $tag $root.Values.kafka.version -}}
 {{- end -}}
 {{- end }}
 

@@ -5,14 +5,22 @@
 enableServiceLinks: false
 securityContext:
   {{- toYaml $root.Values.podSecurityContext | nindent 2 }}
-{{- with $root.Values.image.pullSecrets }}
+{{- $pull := $root.Values.image.pullSecrets | default list }}
+{{- range ($root.Values.global).imagePullSecrets }}
+{{- $pull = append $pull (kindIs "string" . | ternary (dict "name" .) .) }}
+{{- end }}
+{{- with uniq $pull }}
 imagePullSecrets:
   {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- with $values.priorityClassName }}
 priorityClassName: {{ . }}
 {{- end }}
-{{- with $values.nodeSelector }}
+{{- $selector := deepCopy ($values.nodeSelector | default dict) }}
+{{- with $root.Values.image.architecture }}
+{{- $selector = merge $selector (dict "kubernetes.io/arch" .) }}
+{{- end }}
+{{- with $selector }}
 nodeSelector:
   {{- toYaml . | nindent 2 }}
 {{- end }}
@@ -20,6 +28,23 @@ nodeSelector:
 tolerations:
   {{- toYaml . | nindent 2 }}
 {{- end }}
+{{- end }}
+
+{{/* The user's labels cannot replace those of the selector. */}}
+{{- define "ballast.pod_metadata" -}}
+{{- $root := first . -}}
+{{- $values := index $root.Values (include "ballast.section" (last .)) -}}
+labels:
+  {{- merge (include "ballast.selector" . | fromYaml) ($values.podLabels | default dict) ($root.Values.commonLabels | default dict) | toYaml | nindent 2 }}
+{{- with $values.podAnnotations }}
+annotations:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* Takes a list of the user's, which may be empty, and continues a list in the template. */}}
+{{- define "ballast.more" -}}
+{{- with . }}{{ toYaml . }}{{ end -}}
 {{- end }}
 
 {{/* Where nothing else is said, on different machines and in different zones if there are any. */}}

@@ -1,43 +1,61 @@
-{{- /* Where clients find the brokers: all of them, and each for those outside. */ -}}
+{{- if include "ballast.enabled" . }}
+{{- /* The bootstrap Services, and a Service for each broker of an external listener. */ -}}
 {{- $name := include "ballast.name" . -}}
+{{- /*
+The coordinator marks the Services that brokers still advertise. They stay in the release until it
+deletes them, because Helm cannot roll back to an object that it has dropped but not deleted.
+*/ -}}
+{{- $in_use := dict -}}
+{{- range (lookup "v1" "Service" .Release.Namespace "").items -}}
+{{- if and (dig "annotations" "ballast.dev/in-use" "" .metadata) (eq $name (dig "labels" "app.kubernetes.io/instance" "" .metadata)) (ne (toString .spec.clusterIP) "None") -}}
+{{- $_ := set $in_use .metadata.name . -}}
+{{- end -}}
+{{- end }}
 apiVersion: v1
 kind: Service
 metadata:
   {{- include "ballast.metadata" (list . "kafka" "kafka-bootstrap") | nindent 2 }}
 spec:
-  publishNotReadyAddresses: true
   selector:
     {{- include "ballast.selector" (list . "kafka") | nindent 4 }}
   ports:
     - {name: clients, port: 9092, targetPort: clients}
+    {{- range .Values.kafka.listeners }}
+    {{- if and (eq .type "internal") (ne .name "clients") }}
+    - {name: {{ .name }}, port: {{ .port }}}
+    {{- end }}
+    {{- end }}
 {{- range $listener := .Values.kafka.listeners }}
-{{- if has .type (list "nodeport" "loadbalancer") }}
-{{- range $id := until (int $.Values.kafka.replicas) }}
-{{- $advertised := $listener.advertised | replace "{id}" (toString $id) | replace "{port}" (toString $listener.port) }}
-{{- $port := 0 }}
-{{- range splitList ":" $advertised | last | splitList "+" }}
-{{- $port = add $port (int .) }}
+{{- if ne .type "internal" }}
+{{- $bootstrap := printf "%s-kafka-%s" $name .name }}
+{{- if ne .name "bootstrap" }}
+{{ include "ballast.listener_service" (dict "root" $ "listener" $listener) }}
+{{- $_ := unset $in_use $bootstrap }}
+{{- else if .bootstrap }}
+{{- fail "a listener named bootstrap cannot have a bootstrap address, because its Service would have the name of the internal one: rename the listener" }}
 {{- end }}
+{{- range $id := until (eq .type "name" | ternary 0 100) }}
+{{- $service := printf "%s-%d" $bootstrap $id }}
+{{- if or (lt $id (int $.Values.kafka.replicas)) (hasKey $in_use $service) }}
+{{ include "ballast.listener_service" (dict "root" $ "listener" $listener "id" $id) }}
+{{- $_ := unset $in_use $service }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- /* Those of a listener that the values no longer have. */}}
+{{- range $service, $live := omit $in_use (printf "%s-kafka-bootstrap" $name) }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  {{- include "ballast.metadata" (list $ "kafka" (printf "kafka-%s-%d" $listener.name $id)) | nindent 2 }}
-  {{- with $listener.annotations }}
+  name: {{ $service }}
+  namespace: {{ $.Release.Namespace }}
+  labels:
+    {{- toYaml $live.metadata.labels | nindent 4 }}
   annotations:
-    {{- toYaml . | replace "{id}" (toString $id) | nindent 4 }}
-  {{- end }}
+    {{- omit $live.metadata.annotations "ballast.dev/in-use" "helm.sh/resource-policy" "argocd.argoproj.io/sync-options" | toYaml | nindent 4 }}
 spec:
-  type: {{ eq $listener.type "nodeport" | ternary "NodePort" "LoadBalancer" }}
-  publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: {{ $name }}-kafka-{{ $id }}
-  ports:
-    {{- if eq $listener.type "nodeport" }}
-    - {name: {{ $listener.name }}, port: {{ $listener.port }}, nodePort: {{ $port }}}
-    {{- else }}
-    - {name: {{ $listener.name }}, port: {{ $port }}, targetPort: {{ $listener.port }}}
-    {{- end }}
-{{- end }}
+  {{- pick $live.spec "type" "selector" "ports" "publishNotReadyAddresses" "loadBalancerSourceRanges" "loadBalancerClass" "externalTrafficPolicy" | toYaml | nindent 2 }}
 {{- end }}
 {{- end }}

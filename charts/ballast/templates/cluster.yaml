@@ -1,10 +1,22 @@
+{{- if include "ballast.enabled" . }}
 {{- /* The document, which is the wish, and who is who. */ -}}
 {{- $name := include "ballast.name" . -}}
 {{- $document := dict "apiVersion" "ballast/v1" "name" $name "logging" .Values.logging -}}
-{{- range $section := list "authorization" "secrets" "tls" "kerberos" "oauth" -}}
+{{- range $section := list "authorization" "secrets" "tls" "kerberos" "oauth" "topics" "acls" "quotas" -}}
 {{- with index $.Values $section -}}
 {{- $_ := set $document $section . -}}
 {{- end -}}
+{{- end -}}
+{{- $users := list -}}
+{{- range $index, $user := .Values.users -}}
+{{- $declared := omit $user "passwordSecret" -}}
+{{- if $user.passwordSecret -}}
+{{- $_ := set $declared "passwordFile" (printf "/passwords/%s/password" (include "ballast.user_secret" (list $ $user.name))) -}}
+{{- end -}}
+{{- $users = append $users $declared -}}
+{{- end -}}
+{{- with $users -}}
+{{- $_ := set $document "users" . -}}
 {{- end -}}
 {{- $nodes := list -}}
 {{- $quorum := "" -}}
@@ -21,14 +33,21 @@
 {{- end -}}
 {{- range $role, $first_id := $roles -}}
 {{- $values := index $.Values (include "ballast.section" $role) -}}
-{{- $part := omit $values "image" "resources" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "storage" "rack" "secrets" -}}
-{{- with omit $values.storage "size" "firstSize" "class" -}}
-{{- $_ := set $part "storage" . -}}
+{{- $part := omit $values "image" "resources" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "storage" "rack" "secrets" "podLabels" "podAnnotations" "env" "extraVolumes" "extraVolumeMounts" "sidecars" "initContainers" "serviceAccountName" -}}
+{{- $dirs := $values.storage.dirs -}}
+{{- range $values.storage.volumes -}}
+{{- $dirs = append ($dirs | default (list "data")) (printf "/disks/%s/data" .name) -}}
+{{- end -}}
+{{- with $dirs -}}
+{{- $_ := set $part "storage" (dict "dirs" .) -}}
+{{- end -}}
+{{- if and (eq $role "zookeeper") ($.Values.tls).zookeeper (not $part.version) -}}
+{{- $_ := set $part "version" "3.8.6" -}}
 {{- end -}}
 {{- with $values.listeners -}}
 {{- $listeners := list -}}
 {{- range . -}}
-{{- $listeners = append $listeners (omit . "annotations") -}}
+{{- $listeners = append $listeners (omit . "annotations" "bootstrapAnnotations" "loadBalancerSourceRanges" "loadBalancerClass" "externalTrafficPolicy" "parentRefs") -}}
 {{- end -}}
 {{- $_ := set $part "listeners" $listeners -}}
 {{- end -}}
@@ -38,7 +57,7 @@
 {{- $address := printf "%s-%s-%d.%s-%s.%s.svc.%s" $name $role $id $name $role $.Release.Namespace $.Values.clusterDomain -}}
 {{- $nodes = append $nodes (dict "name" (printf "%s-%d" $role $id) "role" $role "id" $id "address" $address) -}}
 {{- end -}}
-{{- end -}}
+{{- end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -52,3 +71,4 @@ data:
       {{ toJson $node }}
     {{- end }}
     ]}
+{{- end }}

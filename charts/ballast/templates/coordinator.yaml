@@ -1,10 +1,14 @@
+{{- if include "ballast.enabled" . }}
 {{- $name := include "ballast.name" . -}}
 {{- $part := list . "coordinator" -}}
+{{- $values := .Values.coordinator -}}
+{{- $certificates := regexFind "^/secrets/[^/{]+$" ((.Values.tls).certificates | default "") }}
 apiVersion: v1
 kind: Service
 metadata:
   {{- include "ballast.metadata" $part | nindent 2 }}
 spec:
+  publishNotReadyAddresses: true # nodes need the coordinator while it applies the values
   selector:
     {{- include "ballast.selector" $part | nindent 4 }}
   ports:
@@ -17,15 +21,13 @@ metadata:
 spec:
   replicas: 1
   strategy: {type: Recreate}
+  progressDeadlineSeconds: 86400 # a rolling restart or a scale-in can take hours
   selector:
     matchLabels:
       {{- include "ballast.selector" $part | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "ballast.selector" $part | nindent 8 }}
-      annotations: # wrong files end it, and corrected ones start it at once
-        checksum/cluster: {{ include (print .Template.BasePath "/cluster.yaml") . | sha256sum }}
+      {{- include "ballast.pod_metadata" $part | nindent 6 }}
     spec:
       serviceAccountName: {{ $name }}-coordinator
       automountServiceAccountToken: true
@@ -34,13 +36,22 @@ spec:
       affinity:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+      {{- with $values.initContainers }}
+      initContainers:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       containers:
         - name: coordinator
           command: [ballast-coordinator]
           args: [run, --node-dir, /data/ballast/{{ $name }}/coordinator, --kubernetes, {{ $name }}, --cluster-files, /cluster{{ with include "ballast.rack_label" . }}, --rack-label, {{ quote . }}{{ end }}{{ with .Values.operations.window }}, --window, {{ quote . }}{{ end }}]
+          workingDir: /tmp
+          terminationMessagePolicy: FallbackToLogsOnError
           env:
+            - {name: BALLAST_VALUES_CHECKSUM, value: {{ include "ballast.checksum" . | quote }}}
+            - {name: KAFKA_HEAP_OPTS, value: -Xmx128m}
             - {name: XDG_DATA_HOME, value: /data}
             - {name: XDG_CACHE_HOME, value: /tmp}
+            {{- include "ballast.more" $values.env | nindent 12 }}
           {{- include "ballast.container" $part | nindent 10 }}
           resources:
             {{- toYaml .Values.coordinator.resources | nindent 12 }}
@@ -51,14 +62,20 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          readinessProbe:
-            httpGet: {path: /healthz, port: api, scheme: HTTPS}
+          readinessProbe: # the values are applied, which is what `helm --wait` waits for
+            exec: {command: [test, -e, /data/ballast/{{ $name }}/ready]}
             periodSeconds: 2
             timeoutSeconds: 5
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: cluster, mountPath: /cluster}
             - {name: tmp, mountPath: /tmp}
+            - {name: secret-passwords, mountPath: /passwords, readOnly: true}
+            {{- with $certificates }}
+            - {name: secret-ca, mountPath: {{ . }}, readOnly: true}
+            {{- end }}
+            {{- include "ballast.more" $values.extraVolumeMounts | nindent 12 }}
+        {{- include "ballast.more" $values.sidecars | nindent 8 }}
       volumes:
         - name: data
           emptyDir: {medium: Memory, sizeLimit: 64Mi}
@@ -66,3 +83,21 @@ spec:
           configMap: {name: {{ $name }}}
         - name: tmp
           emptyDir: {}
+        - name: secret-passwords
+          projected:
+            defaultMode: 0440
+            sources:
+              {{- range $user := .Values.users }}
+              {{- with .passwordSecret }}
+              - secret:
+                  name: {{ .name }}
+                  optional: true
+                  items: [{key: {{ .key | default "password" | quote }}, path: {{ include "ballast.user_secret" (list $ $user.name) }}/password}]
+              {{- end }}
+              {{- end }}
+        {{- with $certificates }}
+        - name: secret-ca # for the Secrets of the users; the key stays with the brokers
+          secret: {secretName: {{ base . }}, optional: true, items: [{key: ca.crt, path: ca.crt}]}
+        {{- end }}
+        {{- include "ballast.more" $values.extraVolumes | nindent 8 }}
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if include "ballast.enabled" . }}
 {{- /* Helm deletes the pods of a role that the values lose: not while they keep the metadata. */ -}}
 {{- $mark := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-born" (include "ballast.name" .)) -}}
 {{- $present := dig "data" "cluster.yaml" "" $mark | fromYaml -}}
@@ -10,3 +11,13 @@
 {{- if and (dig "controllers" "replicas" 0 $present) (not $roles.controller) (ne $phase "reverted") -}}
 {{- fail (print "this cluster needs its controllers, and these values would delete their pods: keep controllers.replicas as it is; to roll back a KRaft migration, run `ballast migrate revert`" $anew) -}}
 {{- end -}}
+{{- $keep := "; if you did not mean to change this, pass your values with -f" -}}
+{{- if and $present (not (dig "zookeeper" "replicas" 0 $present)) $roles.zookeeper -}}
+{{- fail (print "this cluster runs in KRaft mode, and these values select ZooKeeper" $keep $anew) -}}
+{{- end -}}
+{{- with dig "data" "oldest-kafka" "" $mark -}}
+{{- if semverCompare (printf "<%s.0" .) $.Values.kafka.version -}}
+{{- fail (printf "Kafka %s cannot read the data of this cluster, which needs %s or later%s%s" $.Values.kafka.version . $keep $anew) -}}
+{{- end -}}
+{{- end -}}
+{{- end }}

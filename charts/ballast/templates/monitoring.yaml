@@ -1,3 +1,4 @@
+{{- if include "ballast.enabled" . }}
 {{- $name := include "ballast.name" . -}}
 {{- $part := list . "cluster" "" -}}
 {{- with .Values.metrics.serviceMonitor }}
@@ -48,5 +49,6 @@ metadata:
   {{- end }}
 data:
   {{- ($.Files.Glob "monitoring/dashboards/*.json").AsConfig | nindent 2 }}
+{{- end }}
 {{- end }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- if include "ballast.enabled" . }}
 {{- /* Who reaches which port. Kubelets always reach the pods of their node. */ -}}
 {{- if .Values.networkPolicy.enabled }}
 {{- $cluster := dict "app.kubernetes.io/name" "ballast" "app.kubernetes.io/instance" (include "ballast.name" .) }}
@@ -28,6 +29,9 @@ spec:
         {{- range $name, $port := omit $ports "metrics" "probes" }}
         - {port: {{ $port }}}
         {{- end }}
+        {{- if eq $part "zookeeper" }}
+        - {port: 2281} # for clients with TLS
+        {{- end }}
         {{- if eq $part "kafka" }}
         - {port: 9089} # where brokers meet once they have moved while they ran
         - {port: 9088} # of those that are controllers, too
@@ -46,5 +50,6 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     {{- end }}
+{{- end }}
 {{- end }}
 {{- end }}

@@ -1,8 +1,16 @@
+{{- if include "ballast.enabled" . }}
 {{- /* The pods of each role, and the headless Services that give them their names. */ -}}
 {{- $name := include "ballast.name" . -}}
 {{- range $role, $first_id := include "ballast.roles" . | fromYaml }}
 {{- $part := list $ $role }}
 {{- $values := index $.Values (include "ballast.section" $role) }}
+{{- /* The claim templates cannot change, so a global class applies only to a new StatefulSet. */}}
+{{- $live := lookup "apps/v1" "StatefulSet" $.Release.Namespace (printf "%s-%s" $name $role) }}
+{{- $class := ($.Values.global).defaultStorageClass | default ($.Values.global).storageClass }}
+{{- with $live }}
+{{- $class = (first .spec.volumeClaimTemplates).spec.storageClassName }}
+{{- end }}
+{{- $volumes := prepend ($values.storage.volumes | default list) (merge (dict "name" "data") $values.storage) }}
 {{- $logs_in := and (eq $role "kafka") (eq "kubernetes" (dig "vault" "login" "" ($.Values.secrets | default dict))) }}
 ---
 apiVersion: v1
@@ -25,6 +33,9 @@ metadata:
   annotations:
     ballast.dev/replicas: {{ $values.replicas | quote }}
     ballast.dev/storage: {{ $values.storage.size | quote }}
+    {{- range $values.storage.volumes }}
+    ballast.dev/storage-{{ .name }}: {{ .size | quote }}
+    {{- end }}
 spec:
   serviceName: {{ $name }}-{{ $role }}
   podManagementPolicy: Parallel
@@ -37,15 +48,19 @@ spec:
       {{- include "ballast.selector" $part | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "ballast.selector" $part | nindent 8 }}
+      {{- include "ballast.pod_metadata" $part | nindent 6 }}
     spec:
+      {{- with $values.serviceAccountName }}
+      serviceAccountName: {{ . }}
+      {{- end }}
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 300
       {{- include "ballast.pod" $part | nindent 6 }}
       {{- include "ballast.spread" $part | trim | nindent 6 }}
       initContainers:
+        {{- include "ballast.more" $values.initContainers | nindent 8 }}
         - name: join
+          terminationMessagePolicy: FallbackToLogsOnError
           command: [ballast-agent]
           args:
             - join
@@ -79,6 +94,9 @@ spec:
             {{- toYaml $values.resources | nindent 12 }}
           volumeMounts:
             - {name: data, mountPath: /ballast}
+            {{- range $values.storage.volumes }}
+            - {name: {{ .name }}, mountPath: /disks/{{ .name }}}
+            {{- end }}
             - {name: secrets, mountPath: /run/ballast}
             - {name: tmp, mountPath: /tmp}
             - {name: cluster, mountPath: /cluster}
@@ -91,6 +109,10 @@ spec:
         - name: {{ $role }}
           command: [ballast-init]
           args: [--node-dir, /ballast/node, --agent, /usr/bin/ballast-agent]
+          {{- with $values.env }}
+          env:
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
           {{- include "ballast.container" $part | nindent 10 }}
           resources: *resources
           ports:
@@ -113,6 +135,9 @@ spec:
             failureThreshold: 2
           volumeMounts:
             - {name: data, mountPath: /ballast}
+            {{- range $values.storage.volumes }}
+            - {name: {{ .name }}, mountPath: /disks/{{ .name }}}
+            {{- end }}
             - {name: secrets, mountPath: /run/ballast}
             - {name: tmp, mountPath: /tmp}
             {{- range $values.secrets }}
@@ -121,6 +146,8 @@ spec:
             {{- if $logs_in }}
             - {name: vault, mountPath: /var/run/secrets/vault, readOnly: true}
             {{- end }}
+            {{- include "ballast.more" $values.extraVolumeMounts | nindent 12 }}
+        {{- include "ballast.more" $values.sidecars | nindent 8 }}
       volumes:
         - name: secrets
           emptyDir: {medium: Memory, sizeLimit: 8Mi}
@@ -141,14 +168,22 @@ spec:
           projected:
             sources: [{serviceAccountToken: {path: token, audience: vault, expirationSeconds: 600}}]
         {{- end }}
+        {{- include "ballast.more" $values.extraVolumes | nindent 8 }}
   volumeClaimTemplates:
+    {{- range $volumes }}
     - metadata:
-        name: data
+        name: {{ .name }}
+        {{- with $values.storage.annotations }}
+        annotations:
+          {{- toYaml . | nindent 10 }}
+        {{- end }}
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with $values.storage.class }}
+        {{- with .class | default $values.storage.class | default $class }}
         storageClassName: {{ . }}
         {{- end }}
         resources:
-          requests: {storage: {{ $values.storage.firstSize | default $values.storage.size }}}
+          requests: {storage: {{ .firstSize | default .size }}}
+    {{- end }}
+{{- end }}
 {{- end }}

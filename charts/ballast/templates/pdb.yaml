@@ -1,14 +1,16 @@
-{{- if .Values.pdb.create -}}
+{{- if include "ballast.enabled" . }}
+{{- if .Values.pdb.create }}
+{{- range $role := include "ballast.roles" . | fromYaml | keys | sortAlpha }}
+---
+# The coordinator sets maxUnavailable: 1 while the role can spare a pod, and 0 otherwise.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  {{- include "ballast.metadata" (list . "cluster" "") | nindent 2 }}
+  {{- include "ballast.metadata" (list $ $role) | nindent 2 }}
 spec:
-  maxUnavailable: 1
   selector:
     matchLabels:
-      app.kubernetes.io/name: ballast
-      app.kubernetes.io/instance: {{ include "ballast.name" . }}
-    matchExpressions:
-      - {key: app.kubernetes.io/component, operator: In, values: [kafka, zookeeper, controller]}
+      {{- include "ballast.selector" (list $ $role) | nindent 6 }}
+{{- end }}
+{{- end }}
 {{- end }}

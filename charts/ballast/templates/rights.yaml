@@ -1,9 +1,10 @@
+{{- if include "ballast.enabled" . }}
 {{- /* The coordinator's rights: what it makes itself, by name where Kubernetes can tell names apart. */ -}}
 {{- $name := include "ballast.name" . -}}
 {{- $part := list . "coordinator" -}}
 {{- if has (printf "%s-user-credentials" $name) (.Values.kafka.secrets | default list) -}}
 {{- fail (printf "kafka.secrets must not contain %s-user-credentials, because it holds the passwords and keys of all users" $name) -}}
-{{- end -}}
+{{- end }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -22,9 +23,21 @@ rules:
     resources: [secrets]
     resourceNames: [{{ $name }}-ca, {{ $name }}-nodes, {{ $name }}-user-credentials]
     verbs: [get, update, patch]
+  {{- $secrets := list }}
+  {{- range .Values.users }}
+  {{- if ne (lower (.authentication | default "")) "external" }}
+  {{- $secrets = append $secrets (include "ballast.user_secret" (list $ .name)) }}
+  {{- end }}
+  {{- end }}
+  {{- with $secrets }}
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: {{ toJson . }}
+    verbs: [get, update, delete]
+  {{- end }}
   - apiGroups: [""]
     resources: [configmaps]
-    resourceNames: [{{ $name }}-operations, {{ $name }}-inventories, {{ $name }}-born]
+    resourceNames: [{{ $name }}-operations, {{ $name }}-inventories, {{ $name }}-born, {{ $name }}-status, {{ $name }}-hook, {{ $name }}-ca-cert]
     verbs: [get, update, patch, delete]
   - apiGroups: [""]
     resources: [configmaps]
@@ -39,6 +52,22 @@ rules:
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, list, watch]
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper, {{ $name }}-controller]
+    verbs: [patch, delete]
+  - apiGroups: [policy]
+    resources: [poddisruptionbudgets]
+    resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper, {{ $name }}-controller]
+    verbs: [get, patch]
+  - apiGroups: [""] # without names, because it deletes those that the chart no longer has
+    resources: [services]
+    verbs: [list, patch, delete]
+  {{- if contains "\"type\":\"tlsroute\"" (toJson .Values.kafka.listeners) }}
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [tlsroutes]
+    verbs: [get, patch]
+  {{- end }}
   - apiGroups: [apps]
     resources: [statefulsets/scale]
     resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper, {{ $name }}-controller]
@@ -85,4 +114,5 @@ subjects:
   - kind: ServiceAccount
     name: {{ $name }}-coordinator
     namespace: {{ .Release.Namespace }}
+{{- end }}
 {{- end }}

@@ -36,7 +36,8 @@ Result<std::vector<Acl>> present_acls(const AdminCluster& cluster) {
         return fail(ErrorKind::refused,
                     "authorization is not enabled, so the brokers allow every request; run "
                     "`ballast apply --set authorization.allowEveryoneIfNoAclFound=true` to "
-                    "enable ACLs without denying any client yet");
+                    "enable ACLs without denying any client yet; in Kubernetes, set that key in "
+                    "your values");
     }
     return *std::move(acls);
 }

@@ -94,7 +94,7 @@ bool has_unlisted_users(const document::Document& document) {
            std::ranges::any_of(document.kafka.listeners, [&](const document::Listener& listener) {
                return listener.authentication == "mtls"
                           ? !document.security.certificates.empty()
-                          : !listener.authentication.empty() && !uses_scram(listener);
+                          : accepts(listener, "kerberos") || accepts(listener, "oauthbearer");
            });
 }
 

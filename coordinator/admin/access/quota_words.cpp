@@ -3,39 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
-#include <cmath>
 
 #include "common/base/text.hpp"
-#include "common/base/units.hpp"
+#include "common/document/declarations.hpp"
 
 namespace ballast {
 
 using coordinator::kEveryOther;
 using coordinator::kQuotaTypes;
-
-namespace {
-
-// 10485760, 10M, 10Mi, 10MB/s, 0.5 and 50%.
-std::optional<double> quantity(std::string_view text) {
-    if (text.ends_with('%')) {
-        text.remove_suffix(1);
-    }
-    for (const std::string_view unit : {"/s", "B"}) {
-        if (text.ends_with(unit)) {
-            text.remove_suffix(unit.size());
-        }
-    }
-    double number = 0;
-    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (read.ec == std::errc{} && read.ptr == text.data() + text.size()) {
-        return number >= 0 && std::isfinite(number) ? std::optional(number) : std::nullopt;
-    }
-    const auto size = parse_size(text);
-    return size ? std::optional(static_cast<double>(*size)) : std::nullopt;
-}
-
-}  // namespace
 
 Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options) {
     kafka::AlterClientQuotas request{.entity = {}, .changes = {}, .validate_only = options.dry_run};
@@ -59,7 +34,8 @@ Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options) {
                 fmt::format("{}: expected QUOTA=VALUE, for example producer_byte_rate=10M", word));
         }
         const auto value = word.substr(equals + 1);
-        const auto number = quantity(value);
+        const double amount = document::quota_amount(value);
+        const auto number = amount < 0 ? std::nullopt : std::optional(amount);
         if (!value.empty() && !number) {
             return fail(ErrorKind::invalid,
                         fmt::format("{}: expected a number, a rate such as 10M or 10MB/s, or an "

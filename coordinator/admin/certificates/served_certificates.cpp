@@ -107,7 +107,9 @@ std::vector<KeptCertificate> kept_certificates(const ClusterFolder& folder,
         if (!listeners.empty()) {
             const std::filesystem::path given =
                 document::path_for(security.certificates, node.name);
-            const bool is_fetched = document::vault_place(security.certificates, {}).has_value();
+            // Only the agent's copy of these is PEM.
+            const bool is_fetched = document::vault_place(security.certificates, {}).has_value() ||
+                                    tls::is_java_store(tls::files_in(given).certificate);
             kept.push_back(
                 {.whose = node.name + ", for clients",
                  .file = is_fetched ? node.secrets_dir / tls::kClientsPair : given / "tls.crt",

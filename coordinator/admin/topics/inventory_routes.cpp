@@ -26,13 +26,8 @@ using coordinator::InventoryChanges;
 constexpr std::chrono::seconds kEachAnswer{15};  // request: a large cluster's topics take seconds
 constexpr std::size_t kImportedTopicsPerRequest = 500;
 
-Result<Inventory> read_present(const AdminCluster& cluster) {
-    return ask_any_broker<Inventory>(broker_agents(cluster), coordinator::read_inventory,
-                                     kEachAnswer);
-}
-
 Result<AdminAnswer> export_inventory(const AdminCluster& cluster, const AdminRequest& /*request*/) {
-    TRY(const auto inventory, read_present(cluster));
+    TRY(const auto inventory, read_cluster_inventory(cluster));
     return AdminAnswer{.body = coordinator::to_json_value(inventory)};
 }
 
@@ -109,12 +104,7 @@ Result<void> restore(const AdminCluster& cluster, TopicClient& client,
     for (const auto& plan : plans) {
         TRY_VOID(counted(alter_topic(client, plan.name, plan.change, false)));
     }
-    return counted(ask_any_broker<void>(
-        broker_agents(cluster),
-        [&](kafka::Exchange& exchange, kafka::CallLimit each) {
-            return restore_others(exchange, each, changes);
-        },
-        kEachAnswer));
+    return counted(change_access(cluster, changes));
 }
 
 // They are imported all the same, since an export has to restore what the cluster had.
@@ -143,7 +133,7 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     TRY(const auto wanted, coordinator::parse_inventory(to_json(request.body["inventory"])));
     TRY(const bool prune, body.boolean_or("prune", false));
     TRY(const bool accepts_loss, body.boolean_or("accept_loss", false));
-    TRY(const auto present, read_present(cluster));
+    TRY(const auto present, read_cluster_inventory(cluster));
     auto changes = coordinator::compare(present, wanted, prune);
     const auto next = keep_import_page(changes, coordinator::text_of(request.http, "after"),
                                        kImportedTopicsPerRequest);
@@ -191,6 +181,20 @@ Result<AdminAnswer> apply_import(const AdminCluster& cluster, const AdminRequest
 }
 
 }  // namespace
+
+Result<Inventory> read_cluster_inventory(const AdminCluster& cluster) {
+    return ask_any_broker<Inventory>(broker_agents(cluster), coordinator::read_inventory,
+                                     kEachAnswer);
+}
+
+Result<void> change_access(const AdminCluster& cluster, const InventoryChanges& changes) {
+    return ask_any_broker<void>(
+        broker_agents(cluster),
+        [&](kafka::Exchange& exchange, kafka::CallLimit each) {
+            return restore_others(exchange, each, changes);
+        },
+        kEachAnswer);
+}
 
 std::vector<AdminRoute> inventory_routes() {
     auto exported =

@@ -4,9 +4,16 @@
 #include <vector>
 
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/inventory/inventory_changes.hpp"
 
 namespace ballast {
 
 std::vector<AdminRoute> inventory_routes();
+
+// Both block. Errors: as ask_any_broker().
+Result<coordinator::Inventory> read_cluster_inventory(const AdminCluster& cluster);
+// Makes the changes to ACLs, quotas and cluster-wide settings.
+Result<void> change_access(const AdminCluster& cluster,
+                           const coordinator::InventoryChanges& changes);
 
 }  // namespace ballast

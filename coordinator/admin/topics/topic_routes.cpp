@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/document/config_values.hpp"
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/declared/declaration_pass.hpp"
 #include "coordinator/admin/topics/inventory_routes.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -180,7 +181,12 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
     if (topic.in_force.empty()) {  // Without the current settings, a loss cannot be detected.
         return fail(ErrorKind::unreachable, topic.config_failure);
     }
-    TRY(const auto change, plan_change(topic, options));
+    TRY(auto change, plan_change(topic, options));
+    if (!change.is_empty() && !check_topic_not_declared(cluster.folder, name)) {
+        change.warnings.emplace_back(
+            "this topic is declared in the cluster configuration: the coordinator sets declared "
+            "values back within 30 s, unless that could lose records");
+    }
     const bool does = applies && !change.is_empty();
     if (does && !change.losses.empty() && !accepts_loss) {
         return fail(ErrorKind::refused,
@@ -208,6 +214,7 @@ Result<AdminAnswer> post_alteration(const AdminCluster& cluster, const AdminRequ
 Result<AdminAnswer> remove_topic(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(const auto name, checked_topic_name(request.http.parameters.at("topic")));
     TRY_VOID(JsonView(request.body).only({}));
+    TRY_VOID(check_topic_not_declared(cluster.folder, name));
     if (coordinator::text_of(request.http, "confirm") != name) {
         return fail(
             ErrorKind::refused,

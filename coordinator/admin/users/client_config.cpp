@@ -19,12 +19,23 @@ namespace {
 
 constexpr const char* kPackage = "org.apache.kafka.common.security";
 
+// Escaped once for the quotes of JAAS, and once for the properties file.
+std::string in_jaas_property(std::string_view text) {
+    std::string quoted;
+    for (const char c : text) {
+        quoted.append(c == '"' || c == '\\' ? 1 : 0, '\\').push_back(c);
+    }
+    return escape_value(quoted);
+}
+
 // What only the user has, by the name under which it is to be put in.
 std::string java_login(const ClientLogin& login) {
     const auto& authentication = login.listener.authentication;
-    if (uses_scram(login.listener)) {
-        return fmt::format("{}.scram.ScramLoginModule required username=\"{}\" password=\"{}\";\n",
-                           kPackage, login.user, login.password);
+    if (uses_password(login.listener)) {
+        return fmt::format(
+            "{}.{} required username=\"{}\" password=\"{}\";\n", kPackage,
+            uses_scram(login.listener) ? "scram.ScramLoginModule" : "plain.PlainLoginModule",
+            login.user, in_jaas_property(login.password));
     }
     if (authentication == "kerberos") {
         return fmt::format(
@@ -44,7 +55,7 @@ using Settings = std::vector<std::pair<std::string, std::string>>;
 
 Settings librdkafka_login(const ClientLogin& login) {
     const auto& authentication = login.listener.authentication;
-    if (uses_scram(login.listener)) {
+    if (uses_password(login.listener)) {
         return {{"sasl.username", login.user}, {"sasl.password", login.password}};
     }
     if (authentication == "kerberos") {

@@ -23,7 +23,7 @@ namespace {
 // Which `ballast user create` made; others have theirs from a KDC, an issuer of tokens, or an
 // authority of their own.
 bool has_own_login(const document::Listener& listener, const document::Security& security) {
-    return uses_scram(listener) ||
+    return uses_password(listener) ||
            (listener.authentication == "mtls" && security.certificates.empty());
 }
 
@@ -32,7 +32,7 @@ Result<void> check_credentials(const ClientConfigOptions& options,
                                const document::Listener& listener, const UserFiles& files,
                                CredentialIssuer& issuer, Json::Value& warnings) {
     const auto& name = options.user;
-    const bool needs_password = uses_scram(listener);
+    const bool needs_password = uses_password(listener);
     if (needs_password && files.pending_password) {
         if (options.with_password) {
             return fail(ErrorKind::not_found, unfinished_change(name, files));
@@ -111,10 +111,27 @@ Result<document::Listener> choose_listener(const document::Document& document,
                             name, fmt::join(known, ", ")));
 }
 
+Result<document::Listener> choose_mechanism(const document::Listener& listener,
+                                            const std::string& wanted) {
+    for (auto& way : by_authentication(listener)) {
+        if (wanted.empty() || to_lower(wanted) == way.authentication ||
+            to_upper(wanted) == sasl_mechanism(way)) {
+            return std::move(way);
+        }
+    }
+    const auto offered = sasl_mechanisms(listener);
+    return fail(ErrorKind::not_found,
+                fmt::format("listener {} does not offer {}; it offers {}", listener.name, wanted,
+                            offered.empty() ? "no SASL mechanism" : offered));
+}
+
 std::filesystem::path authority_of(const AdminCluster& cluster, const document::Security& security,
                                    const NodeIdentity& broker, const ClusterFolder& client) {
     const auto& given = security.certificates;
-    if (document::vault_place(given, broker.name)) {
+    const std::filesystem::path folder = document::path_for(given, broker.name);
+    const auto files = tls::files_in(folder);
+    if (document::vault_place(given, broker.name) ||
+        (!given.empty() && tls::is_java_store(files.ca))) {
         const auto nodes = read_nodes(cluster.folder).value_or(std::vector<NodeIdentity>());
         const auto stored = std::ranges::find(nodes, broker.name, &NodeIdentity::name);
         return (stored == nodes.end() ? broker : *stored).secrets_dir / tls::kClientsAuthority;
@@ -123,8 +140,6 @@ std::filesystem::path authority_of(const AdminCluster& cluster, const document::
         return client.ca_certificate();
     }
     // Without ca.crt, clients rely on their default CAs. The files may also be on another machine.
-    const std::filesystem::path folder = document::path_for(given, broker.name);
-    const auto files = tls::files_in(folder);
     std::error_code ignored;
     const bool is_public = files.ca == files.certificate && exists(files.certificate, ignored);
     return is_public ? std::filesystem::path() : folder / "ca.crt";
@@ -132,6 +147,9 @@ std::filesystem::path authority_of(const AdminCluster& cluster, const document::
 
 Result<std::string> bootstrap_servers_of(const AdminCluster& cluster,
                                          const document::Listener& listener) {
+    if (const auto any = bootstrap_endpoint(listener)) {
+        return with_port(any->host, any->port);
+    }
     std::vector<std::string> servers;
     for (const auto& node : cluster.nodes) {
         if (node.role == Role::kafka) {
@@ -150,7 +168,8 @@ Result<Json::Value> client_settings(const AdminCluster& cluster,
         return fail(ErrorKind::invalid, "the format must be java, librdkafka, kcat or python");
     }
     TRY(const auto document, cluster.document());
-    TRY(const auto listener, choose_listener(document, options));
+    TRY(const auto chosen, choose_listener(document, options));
+    TRY(const auto listener, choose_mechanism(chosen, options.mechanism));
     if (!listener.authentication.empty() && options.user.empty()) {
         return fail(
             ErrorKind::not_found,
@@ -188,7 +207,7 @@ Result<Json::Value> client_settings(const AdminCluster& cluster,
         .kafka_version = document.kafka.version};
     out["config"] = client_config_json(login, options.format);
     out["note"] = client_note(login, options.format);
-    out["password_hidden"] = uses_scram(listener) && !shows_password;
+    out["password_hidden"] = uses_password(listener) && !shows_password;
     if (options.with_files) {
         out["files"] = credential_files_json(files);
         if (listener.tls && login.authority == client.ca_certificate()) {

@@ -11,8 +11,9 @@
 namespace ballast {
 
 struct ClientConfigOptions {
-    std::string user = {};      // empty: of nobody
-    std::string listener = {};  // empty: the first with authentication, else the first with TLS
+    std::string user = {};       // empty: of nobody
+    std::string listener = {};   // empty: the first with authentication, else the first with TLS
+    std::string mechanism = {};  // empty: the listener's first
     std::string format = "java";
     bool with_password = false;
     bool with_files = false;               // adds the files that the settings refer to

@@ -10,6 +10,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
+#include "common/document/listeners.hpp"
 
 namespace ballast {
 namespace {
@@ -51,13 +52,22 @@ Error left_unfinished(Error error, std::string_view verb, const std::string& nam
 
 }  // namespace
 
-bool is_plain_user_name(std::string_view name) {
-    constexpr std::size_t kLongest = 64;
-    return !name.empty() && name.size() <= kLongest && !name.starts_with('.') &&
-           std::ranges::all_of(name, [](char c) {
-               return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '-' ||
-                      c == '_' || c == '.';
-           });
+RequiredCredentials required_credentials(const document::Document& document,
+                                         std::string_view authentication) {
+    const auto asks_for = [&](std::string_view type) {
+        return (authentication.empty() || authentication == type) &&
+               any_listener_accepts(document.kafka, type);
+    };
+    RequiredCredentials required;
+    required.certificate = asks_for("mtls") && document.security.certificates.empty();
+    if (asks_for("scram-sha-256")) {
+        required.mechanisms.push_back(ScramMechanism::sha_256);
+    }
+    // Brokers check a PLAIN password against the SCRAM credential.
+    if (asks_for("scram-sha-512") || asks_for("plain")) {
+        required.mechanisms.push_back(ScramMechanism::sha_512);
+    }
+    return required;
 }
 
 Result<CredentialFiles> read_credential_files(const std::filesystem::path& directory) {
@@ -177,6 +187,23 @@ Result<std::string> UserAccounts::rotate(const std::string& name) {
         name, in_kafka.empty() ? "" : ", and its old password no longer works");
 }
 
+Result<void> UserAccounts::complete(const std::string& name, std::string password) {
+    TRY(const auto in_kafka, check_and_look_up(name));
+    const auto here = files(name);
+    if (password.empty() && !here.pending_password && here.password) {
+        TRY(const auto stored, read_file(users_ / name / kUserPassword));
+        password = trim(stored);
+    }
+    if (password.empty() && !here.pending_password && !in_kafka.empty()) {
+        return fail(ErrorKind::refused,
+                    fmt::format("it exists in Kafka with a password that the coordinator does not "
+                                "have; give the password with passwordFile (passwordSecret in the "
+                                "chart), or replace it with `ballast user rotate {}`",
+                                name));
+    }
+    return issue(name, in_kafka, required_.certificate, password);
+}
+
 Result<std::string> UserAccounts::remove(const std::string& name) {
     TRY(const auto in_kafka, issuer_.mechanisms(name));
     const bool has_folder = files(name).folder;
@@ -212,7 +239,7 @@ Result<std::string> UserAccounts::remove(const std::string& name) {
 
 // `mechanisms` are those that Kafka has: the old password must not stay valid with any of them.
 Result<void> UserAccounts::issue(const std::string& name, std::vector<ScramMechanism> mechanisms,
-                                 bool with_certificate) {
+                                 bool with_certificate, const std::string& given) {
     const auto folder = users_ / name;
     TRY(const auto before, read_credential_files(folder));
     TRY_VOID(make_folders(folder, kPrivateFolder));
@@ -227,7 +254,7 @@ Result<void> UserAccounts::issue(const std::string& name, std::vector<ScramMecha
             mechanisms.push_back(mechanism);
         }
     }
-    TRY(auto password, pending_password(name));
+    TRY(auto password, pending_password(name, given));
     TRY(const auto with_pending, read_credential_files(folder));
     // Kafka must never get a password that would be lost with the coordinator.
     auto done = save_or_restore(name, before);
@@ -265,14 +292,15 @@ Result<void> UserAccounts::write_certificate(const std::string& name) {
 }
 
 // That of an interrupted command is used again, because its request may still reach Kafka.
-Result<std::string> UserAccounts::pending_password(const std::string& name) {
+Result<std::string> UserAccounts::pending_password(const std::string& name,
+                                                   const std::string& given) {
     constexpr std::size_t kBytes = 24;
     const auto file = users_ / name / kUserPendingPassword;
     if (const auto kept = read_file(file);
-        kept && files(name).pending_password && trim(*kept).size() == 2 * kBytes) {
+        given.empty() && kept && files(name).pending_password && trim(*kept).size() == 2 * kBytes) {
         return std::string(trim(*kept));
     }
-    auto password = random_hex(kBytes);
+    auto password = given.empty() ? random_hex(kBytes) : given;
     TRY_VOID(write_file_durably(file, password + "\n", kPrivateFile, calls_));
     return password;
 }

@@ -20,8 +20,7 @@ namespace ballast {
 // A new password is written here before Kafka gets it, and moved once Kafka has confirmed it.
 constexpr const char* kUserPendingPassword = "password.pending";
 
-// Whether the name is safe in file names, certificates, JAAS and ACLs.
-bool is_plain_user_name(std::string_view name);
+using document::is_plain_user_name;
 
 // The files of a user, in the order in which they are written.
 inline constexpr std::array kCredentialFiles{kUserPendingPassword, kUserPair, kUserKey,
@@ -57,6 +56,10 @@ struct RequiredCredentials {
     std::vector<kafka::ScramMechanism> mechanisms;
 };
 
+// `authentication` leaves out all other types; empty: none is left out.
+RequiredCredentials required_credentials(const document::Document& document,
+                                         std::string_view authentication = {});
+
 // What users/NAME contains.
 struct UserFiles {
     bool folder = false;
@@ -78,6 +81,9 @@ class UserAccounts {
     Result<std::string> create(const std::string& name);
     Result<std::string> rotate(const std::string& name);
     Result<std::string> remove(const std::string& name);
+    // Issues what is required. Kafka gets `password`, or else the one that is stored; only a user
+    // that Kafka does not know gets a generated one.
+    Result<void> complete(const std::string& name, std::string password);
 
     UserFiles files(const std::string& name) const;
 
@@ -89,10 +95,10 @@ class UserAccounts {
 
     Result<std::vector<kafka::ScramMechanism>> check_and_look_up(const std::string& name);
     Result<void> issue(const std::string& name, std::vector<kafka::ScramMechanism> mechanisms,
-                       bool with_certificate);
+                       bool with_certificate, const std::string& given = {});
     Result<void> save_or_restore(const std::string& name, const CredentialFiles& before);
     Result<void> write_certificate(const std::string& name);
-    Result<std::string> pending_password(const std::string& name);
+    Result<std::string> pending_password(const std::string& name, const std::string& given);
 };
 
 }  // namespace ballast

@@ -7,6 +7,7 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/declared/declaration_pass.hpp"
 #include "coordinator/admin/users/client_settings.hpp"
 #include "coordinator/admin/users/secret_import.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
@@ -14,23 +15,6 @@
 
 namespace ballast {
 namespace {
-
-RequiredCredentials required_credentials(const document::Document& document) {
-    const auto asks_for = [&](std::string_view login) {
-        return std::ranges::any_of(document.kafka.listeners, [&](const document::Listener& one) {
-            return one.authentication == login;
-        });
-    };
-    RequiredCredentials required;
-    required.certificate = asks_for("mtls") && document.security.certificates.empty();
-    if (asks_for("scram-sha-256")) {
-        required.mechanisms.push_back(kafka::ScramMechanism::sha_256);
-    }
-    if (asks_for("scram-sha-512")) {
-        required.mechanisms.push_back(kafka::ScramMechanism::sha_512);
-    }
-    return required;
-}
 
 using UserChange = Result<std::string> (UserAccounts::*)(const std::string& name);
 
@@ -74,6 +58,7 @@ Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRe
 Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRequest& request) {
     TRY_VOID(JsonView(request.body).only({}));
     const auto name = coordinator::text_of(request.http, "name");
+    TRY_VOID(check_user_not_declared(cluster.folder, name));
     TRY(const auto lock, lock_state(cluster.folder));
     ClusterIssuer issuer(cluster);
     UserAccounts accounts(users_folder(cluster.folder), {}, issuer);
@@ -96,6 +81,7 @@ Result<AdminAnswer> serve_client_settings(const AdminCluster& cluster,
     const ClientConfigOptions options{
         .user = text("user"),
         .listener = text("listener"),
+        .mechanism = text("mechanism"),
         .format = text("format").empty() ? "java" : text("format"),
         .with_password = coordinator::flag(request.http, "with_password"),
         .with_files = coordinator::flag(request.http, "with_files"),
@@ -136,6 +122,8 @@ std::vector<AdminRoute> user_routes() {
         {"user", ParameterType::text, "The user, if the listener requires authentication."},
         {"listener", ParameterType::text,
          "The listener. The default is the first with authentication, then the first with TLS."},
+        {"mechanism", ParameterType::text,
+         "One of the listener's SASL mechanisms, such as `plain`. The default is its first."},
         {"format", ParameterType::text, "`java` (the default), `librdkafka`, `kcat` or `python`."},
         {"with_password", ParameterType::boolean,
          "Put the SCRAM password into the settings instead of a placeholder."},

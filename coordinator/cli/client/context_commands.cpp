@@ -2,14 +2,12 @@
 #include "coordinator/cli/client/context_commands.hpp"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <csignal>
 #include <cstdlib>
 
 #include "coordinator/cli/client/contexts.hpp"
+#include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -192,20 +190,7 @@ std::optional<int> run_in_context(const Invocation& invocation, std::span<const 
     if (context == list->end()) {
         return std::nullopt;
     }
-    const bool person = ::isatty(STDIN_FILENO) != 0 && terminal.is_tty();
-    auto command = kubectl_command(*context, words, person);
-    std::vector<char*> argv;
-    for (auto& word : command) {
-        argv.push_back(word.data());
-    }
-    argv.push_back(nullptr);
-    std::signal(SIGPIPE, SIG_DFL);
-    ::execvp(argv.front(), argv.data());
-    return report_error(
-        terminal, {ErrorKind::not_found,
-                   fmt::format("cluster {} runs in Kubernetes, but kubectl cannot be started: {}",
-                               name, std::generic_category().message(errno)),
-                   {}});
+    return run_in_pod(*context, invocation, words, terminal);
 }
 
 }  // namespace ballast::cli

@@ -8,6 +8,7 @@
 
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/cluster/ports.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/file_lock.hpp"
 
@@ -37,7 +38,24 @@ Result<std::vector<Context>> parse(std::string_view text) {
     return contexts;
 }
 
-// Without the option that names it: the pod knows its cluster by its own name.
+std::vector<std::string> kubectl_for(const Context& context, const char* verb) {
+    std::vector<std::string> command{"kubectl"};
+    if (!context.kubectl.empty()) {
+        command.push_back("--context=" + context.kubectl);
+    }
+    if (!context.name_space.empty()) {
+        command.push_back("--namespace=" + context.name_space);
+    }
+    command.emplace_back(verb);
+    return command;
+}
+
+std::string deployment_of(const Context& context) {
+    return "deployment/" + context.release + "-coordinator";
+}
+
+}  // namespace
+
 std::vector<std::string> without_name(std::span<const std::string> words, const std::string& name) {
     std::vector<std::string> left;
     for (std::size_t i = 0; i < words.size(); ++i) {
@@ -50,8 +68,6 @@ std::vector<std::string> without_name(std::span<const std::string> words, const 
     }
     return left;
 }
-
-}  // namespace
 
 Result<std::vector<Context>> Contexts::list() const {
     const auto text = read_file(file());
@@ -118,23 +134,28 @@ Result<void> Contexts::remove(const std::string& name) const {
     return store(std::move(contexts));
 }
 
-std::vector<std::string> kubectl_command(const Context& context, std::span<const std::string> words,
-                                         bool terminal) {
-    std::vector<std::string> command{"kubectl"};
-    if (!context.kubectl.empty()) {
-        command.push_back("--context=" + context.kubectl);
-    }
-    if (!context.name_space.empty()) {
-        command.push_back("--namespace=" + context.name_space);
-    }
-    command.emplace_back("exec");
-    if (terminal) {
+std::vector<std::string> kubectl_exec(const Context& context, PodInput input) {
+    auto command = kubectl_for(context, "exec");
+    if (input != PodInput::none) {
         command.emplace_back("--stdin");
+    }
+    if (input == PodInput::terminal) {
         command.emplace_back("--tty");
     }
-    command.push_back("deployment/" + context.release + "-coordinator");
-    command.emplace_back("--container=coordinator");
-    command.emplace_back("--");
+    command.insert(command.end(), {deployment_of(context), "--container=coordinator", "--"});
+    return command;
+}
+
+std::vector<std::string> kubectl_port_forward(const Context& context) {
+    auto command = kubectl_for(context, "port-forward");
+    command.insert(command.end(), {"--address=127.0.0.1", deployment_of(context),
+                                   fmt::format(":{}", ports::kCoordinator)});
+    return command;
+}
+
+std::vector<std::string> kubectl_command(const Context& context, std::span<const std::string> words,
+                                         PodInput input) {
+    auto command = kubectl_exec(context, input);
     command.emplace_back("ballast");
     std::ranges::move(without_name(words, context.name), std::back_inserter(command));
     return command;

@@ -2,6 +2,7 @@
 // in its coordinator's pod, where all commands are. So rights are those of Kubernetes.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <span>
 #include <string>
@@ -40,9 +41,18 @@ class Contexts {
     Result<void> store(std::vector<Context> contexts) const;
 };
 
-// What kubectl is started with for `words`, which name the context by --name. `terminal`: a person
-// sits there, and may be asked.
+// What the command in the pod gets of standard input.
+enum class PodInput : std::uint8_t { none, piped, terminal };
+
+// What kubectl is started with, up to the program that it runs in the coordinator's pod.
+std::vector<std::string> kubectl_exec(const Context& context, PodInput input);
+// The same with `ballast` and `words`, which name the context by --name.
 std::vector<std::string> kubectl_command(const Context& context, std::span<const std::string> words,
-                                         bool terminal);
+                                         PodInput input);
+// Forwards a free local port to the dashboard.
+std::vector<std::string> kubectl_port_forward(const Context& context);
+
+// Without the option that names it: the pod knows its cluster by its own name.
+std::vector<std::string> without_name(std::span<const std::string> words, const std::string& name);
 
 }  // namespace ballast::cli

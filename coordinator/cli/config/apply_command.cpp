@@ -11,6 +11,7 @@
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/config/document_edit.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/config/principal_notes.hpp"
@@ -52,6 +53,9 @@ Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const Clu
         TRY(auto reading, read_document(file, &present.document));
         tell_warnings(reading.warnings, terminal);
         wanted.document = std::move(reading.document);
+        if (!wanted.document.declared.is_given) {
+            wanted.document.declared = present.document.declared;
+        }
         if (wanted.document.name.empty()) {
             wanted.document.name = present.document.name;
         }
@@ -163,14 +167,17 @@ struct Question {
     Json::Value document;  // the members that name it: `document`, `against`
     Json::Value diff;
     std::optional<ScaleOptions> scale;
-    std::string stale;  // see check_base()
+    std::string stale;                                   // see check_base()
+    std::optional<document::Declarations> declarations;  // if they change
+    bool changes_nodes = false;
 };
 
 Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterChoice& choice,
                                   Terminal& terminal) {
     Question question;
     TRY(question.coordinator, coordinator_of(choice));
-    TRY(const auto present, present_document(question.coordinator));
+    TRY(auto present, present_document(question.coordinator));
+    TRY(present.document.declared, present_declarations(question.coordinator));
     TRY(const auto wanted, wanted_document(document, choice, present, terminal));
     question.document["document"] = document::to_yaml(wanted.document);
     // The coordinator still refuses if another revision is applied from here on.
@@ -191,6 +198,14 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     if (question.scale) {
         question.diff =
             judged_as_scale(question.diff, *question.scale, check_scale(*question.scale, choice));
+    }
+    question.changes_nodes = !question.diff["changes"].empty();
+    const auto declared = declaration_diff(present.document.declared, wanted.document.declared);
+    for (const auto& change : declared) {
+        question.diff["changes"].append(change);
+    }
+    if (!declared.empty()) {
+        question.declarations = wanted.document.declared;
     }
     return question;
 }
@@ -346,7 +361,10 @@ CommandSpec apply_spec() {
             "message, and the other nodes are left as they are. `ballast operations rollback` "
             "undoes a change. If some nodes run another configuration than the cluster, for "
             "example after a cancelled apply, `ballast apply` without a file brings them to the "
-            "current one.\nA file from `ballast revisions show` names its revision in its first "
+            "current one.\nThe topics, users, ACLs and quotas that the file declares are applied "
+            "at once. "
+            "A file that has none of these keys leaves the declarations as they are.\nA file from "
+            "`ballast revisions show` names its revision in its first "
             "line. If applying it would overwrite changes that were made since that revision, it "
             "is refused until you confirm the current revision with --against.",
         .arguments = {one_document()},
@@ -405,8 +423,22 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     if (options.dry_run) {
         return kExitDone;
     }
+    if (!question->changes_nodes) {
+        return send_declarations(question->coordinator, *question->declarations, terminal);
+    }
+    // A refused declaration does not hold up the rest, but the exit code reports it.
+    int declared = kExitDone;
+    const auto declare = [&] {
+        if (question->declarations) {
+            declared = send_declarations(question->coordinator, *question->declarations, terminal);
+        }
+    };
     if (question->scale) {
-        return scale_as_applied(*question->scale, options, choice, terminal);
+        const int scaled = scale_as_applied(*question->scale, options, choice, terminal);
+        if (scaled == kExitDone || scaled == kExitTimedOut) {
+            declare();
+        }
+        return scaled == kExitDone ? declared : scaled;
     }
     const auto any = [&](const char* consequence) {
         return std::ranges::any_of(question->diff["changes"], [&](const Json::Value& change) {
@@ -433,8 +465,14 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
         return advice.empty() ? report_not_begun(operation.error(), terminal)
                               : report_error(terminal, operation.error(), advice);
     }
-    return follow_operation(question->coordinator, *operation, options.wait, OutputFormat::text,
-                            options.deadline, terminal);
+    declare();
+    const int followed = follow_operation(question->coordinator, *operation, options.wait,
+                                          OutputFormat::text, options.deadline, terminal);
+    // What waited for the new configuration, such as the users of a new listener, is due now.
+    if (followed == kExitDone && options.wait) {
+        declare();
+    }
+    return followed == kExitDone ? declared : followed;
 }
 
 std::vector<CommandSpec> apply_rows() {

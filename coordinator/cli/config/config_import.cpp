@@ -1,7 +1,9 @@
 // `ballast config import`: a document from the properties files that Kafka's own scripts take.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
+#include <iterator>
 
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
@@ -10,6 +12,7 @@
 #include "common/base/utf8.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/cli/config/broker_import.hpp"
+#include "coordinator/cli/config/declaration_import.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -23,21 +26,43 @@ constexpr std::array<std::string_view, 4> kForOneBroker{
     "default.replication.factor", "offsets.topic.replication.factor",
     "transaction.state.log.replication.factor", "transaction.state.log.min.isr"};
 
-Result<ImportedProperties> read_properties_file(const std::filesystem::path& file) {
+struct ImportedFiles {
+    std::vector<ImportedProperties> properties;
+    ImportedDeclarations declarations;
+};
+
+Result<void> import_file(const std::filesystem::path& file, ImportedFiles& into) {
     TRY(const auto content, read_input(file));
     const auto text = without_mark(content);
     if (!is_valid_utf8(text)) {
         return fail(ErrorKind::invalid,
                     shown_name(file) + ": the file is not UTF-8; save it as UTF-8");
     }
+    if (has_importable_declarations(text)) {
+        return import_declarations(text, shown_name(file), into.declarations);
+    }
     auto properties = parse_properties(text);
     if (properties.empty() || properties.contains("apiVersion")) {
-        return fail(
-            ErrorKind::invalid,
-            shown_name(file) + (properties.empty() ? ": the file has no settings"
-                                                   : ": the file is YAML, not a properties file"));
+        return fail(ErrorKind::invalid,
+                    shown_name(file) + (properties.empty()
+                                            ? ": the file has no settings"
+                                            : ": the file is YAML, not a properties file, and has "
+                                              "no KafkaTopic, KafkaUser or provisioning.topics"));
     }
-    return properties;
+    into.properties.push_back(std::move(properties));
+    return {};
+}
+
+// Declarations that are imported alone are checked without a cluster.
+std::expected<document::Reading, std::vector<document::Problem>> check_imported(
+    const std::string& text, bool has_cluster) {
+    if (has_cluster) {
+        return document::read(text, "");
+    }
+    if (auto declared = document::read_declarations(text, ""); !declared) {
+        return std::unexpected(std::move(declared).error());
+    }
+    return {};
 }
 
 void print_list(Terminal& terminal, std::string_view title, const std::vector<std::string>& lines) {
@@ -50,21 +75,29 @@ void print_list(Terminal& terminal, std::string_view title, const std::vector<st
 }
 
 int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
-    std::vector<ImportedProperties> files;
+    ImportedFiles files;
     for (const auto& file : read.all_arguments()) {
-        auto properties = read_properties_file(file);
-        if (!properties) {
-            return report_error(terminal, properties.error());
+        if (const auto added = import_file(file, files); !added) {
+            return report_error(terminal, added.error());
         }
-        files.push_back(*std::move(properties));
     }
-    const auto imported = import_cluster(files);
-    const auto text = to_short_yaml(imported.document);
+    const bool has_cluster = !files.properties.empty();
+    auto imported = has_cluster ? import_cluster(files.properties) : ImportedCluster{};
+    auto& [declared, not_declared, warnings] = files.declarations;
+    if (!has_cluster && declared.empty()) {
+        return report_error(terminal,
+                            {ErrorKind::invalid, "the files have no topic or user to import", {}});
+    }
+    std::ranges::move(warnings, std::back_inserter(imported.warnings));
+    const auto text =
+        (has_cluster ? to_short_yaml(imported.document) : "") + document::to_yaml(declared);
     if (!terminal.collects_result()) {
         terminal.write(text);
     }
     print_list(terminal,
                "These settings were omitted because Ballast manages them:", imported.left_out);
+    print_list(terminal, "These objects were not imported:", not_declared);
+    std::ranges::move(not_declared, std::back_inserter(imported.left_out));
     std::vector<std::string> to_look_at;
     for (const auto key : kForOneBroker) {
         const auto& config = imported.document.kafka.config;
@@ -76,7 +109,7 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
                             key));
         }
     }
-    const auto reading = document::read(text, "");
+    const auto reading = check_imported(text, has_cluster);
     for (const auto& problem : reading ? reading->warnings : reading.error()) {
         to_look_at.push_back(fmt::format("{}: {}; {}", problem.key, problem.message, problem.hint));
     }
@@ -97,22 +130,28 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
 }
 
 CommandSpec config_import_spec() {
-    return {.path = "config import",
-            .run = run_config_import,
-            .summary = "Convert server.properties to cluster.yaml",
-            .text =
-                "Prints a cluster configuration with the same KRaft or ZooKeeper mode, listeners, "
-                "TLS, SASL, authorization and log directories. Standard error lists what was left "
-                "out and what differs. A controller's file or zookeeper.properties (zoo.cfg) can "
-                "be given as well.",
-            .arguments = {{.value = value(ValueKind::file, "FILE"),
-                           .help = "A server.properties file, or - for standard input",
-                           .many = true}},
-            .options = {result_output()},
-            .examples = {{"ballast config import server.properties > cluster.yaml", ""}},
-            .exit_codes = {{0, "the output was printed"},
-                           {1, "it was printed with invalid values, or a file cannot be read"}},
-            .ignores_context = true};
+    return {
+        .path = "config import",
+        .run = run_config_import,
+        .summary = "Convert Kafka, Strimzi or Bitnami files to YAML",
+        .text =
+            "Prints a cluster configuration with the same KRaft or ZooKeeper mode, listeners, "
+            "TLS, SASL, authorization and log directories. Standard error lists what was left "
+            "out and what differs. A controller's file or zookeeper.properties (zoo.cfg) can "
+            "be given as well.\nStrimzi's KafkaTopic and KafkaUser resources and the "
+            "provisioning.topics of Bitnami's "
+            "values become the keys topics and users, for cluster.yaml or for the chart's values.",
+        .arguments = {{.value = value(ValueKind::file, "FILE"),
+                       .help = "A server.properties file, a YAML file of Strimzi or Bitnami, or - "
+                               "for standard input",
+                       .many = true}},
+        .options = {result_output()},
+        .examples = {{"ballast config import server.properties > cluster.yaml", ""},
+                     {"ballast config import topics.yaml users.yaml >> values.yaml",
+                      "Declare Strimzi's topics and users"}},
+        .exit_codes = {{0, "the output was printed"},
+                       {1, "it was printed with invalid values, or a file cannot be read"}},
+        .ignores_context = true};
 }
 
 }  // namespace

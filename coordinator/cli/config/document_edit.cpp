@@ -87,7 +87,7 @@ void put(yaml::Node& at, std::span<const std::string> steps, const yaml::Node& v
 // All of them first: one may need another.
 Result<document::Reading> with_values(const document::Document& document,
                                       std::span<const std::string> assignments) {
-    auto root = yaml::parse(document::to_yaml(document));
+    auto root = yaml::parse(document::to_yaml(document) + document::to_yaml(document.declared));
     if (!root) {
         return fail(ErrorKind::internal, root.error().message);
     }

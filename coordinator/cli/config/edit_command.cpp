@@ -13,7 +13,9 @@
 
 #include "common/base/files.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/config/apply_command.hpp"
+#include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/config/revision_text.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
@@ -81,13 +83,21 @@ struct Draft {
 };
 
 Result<Draft> make_draft(const ClusterChoice& choice) {
+    if (release_of(choice)) {
+        return fail(ErrorKind::refused,
+                    "in Kubernetes, the cluster configuration comes from the chart's values: edit "
+                    "them and run `helm upgrade` with -f",
+                    "KEPT_BY_CHART");
+    }
     TRY(const auto answer, ask(choice, {.target = "/v1/document"}));
+    TRY(const auto coordinator, coordinator_of(choice));
+    TRY(const auto declared, present_declarations(coordinator));
     Draft draft{
         .file = {},
         .text = revision_text(
             answer["number"].asInt(),
             ": your changes are applied when you save and exit; leave the file unchanged to cancel",
-            answer["text"].asString())};
+            answer["text"].asString() + document::to_yaml(declared))};
     TRY(draft.file, new_file(draft.text));
     return draft;
 }

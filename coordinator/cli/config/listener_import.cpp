@@ -201,11 +201,12 @@ class ListenerImport {
                 source.name));
             listener.tls = true;
             listener.authentication = "scram-sha-512";
-        } else {
-            listener.tls = protocol.ends_with("SSL");
-            listener.authentication = protocol.starts_with("SASL") ? sasl_of(source.name)
-                                      : listener.tls               ? client_auth_of(source.name)
-                                                                   : "";
+        } else if (listener.tls = protocol.ends_with("SSL"); protocol.starts_with("SASL")) {
+            const auto words = sasl_of(source.name);
+            listener.authentication = words.front();
+            listener.more_mechanisms.assign(words.begin() + 1, words.end());
+        } else if (listener.tls) {
+            listener.authentication = client_auth_of(source.name);
         }
         if (listener.authentication.empty() &&
             (source.host == "localhost" || source.host.starts_with("127.") ||
@@ -240,24 +241,32 @@ class ListenerImport {
         return "mtls";
     }
 
-    std::string sasl_of(const std::string& listener) {
+    std::vector<std::string> sasl_of(const std::string& listener) {
         auto mechanisms =
             imported_list(broker_, effective_key(listener, "sasl.enabled.mechanisms"));
         if (mechanisms.empty()) {
             mechanisms = {"GSSAPI"};  // Kafka's default
         }
-        const document::Login* chosen = nullptr;
+        std::vector<std::string> words;
         for (const auto& mechanism : mechanisms) {
             const auto* const login = std::ranges::find(document::kLogins, to_upper(mechanism),
                                                         &document::Login::mechanism);
-            chosen = chosen == nullptr && login != document::kLogins.end() ? login : chosen;
+            if (login == document::kLogins.end() || login->mechanism.empty()) {
+                warn(fmt::format("listener {} loses the SASL mechanism {}, which is not supported",
+                                 listener, mechanism));
+            } else if (std::ranges::count(words, login->word) == 0) {
+                words.emplace_back(login->word);
+            }
         }
-        const std::string word(chosen == nullptr ? "scram-sha-512" : chosen->word);
-        if (chosen == nullptr || mechanisms.size() > 1) {
+        if (words.empty()) {
+            warn(fmt::format("listener {} now has scram-sha-512", listener));
+            words.emplace_back("scram-sha-512");
+        }
+        if (std::ranges::count(words, "plain") != 0) {
             warn(fmt::format(
-                "listener {} had the SASL mechanisms {} and now has only {}: a listener "
-                "has one of SCRAM, Kerberos and OAuth, and PLAIN is not supported",
-                listener, join(mechanisms, ", "), word));
+                "the PLAIN passwords of listener {} are not imported; declare each user "
+                "under `users`, with its password in a passwordFile",
+                listener));
         }
         if (to_lower(imported_value(broker_, key_of(listener, "ssl.client.auth"))) == "required") {
             warn(
@@ -265,8 +274,10 @@ class ListenerImport {
                             "requires only SASL",
                             listener));
         }
-        import_provider(listener, word);
-        return word;
+        for (const auto& word : words) {
+            import_provider(listener, word);
+        }
+        return words;
     }
 
     void import_provider(const std::string& listener, const std::string& authentication) {
@@ -312,7 +323,8 @@ class ListenerImport {
         if (std::ranges::any_of(listeners_, &Listener::tls)) {
             warn(
                 "keystores and truststores are not imported: TLS listeners use certificates signed "
-                "by the cluster's own CA. To keep your CA, put PEM files into the directory that "
+                "by the cluster's own CA. To keep your CA, put PEM files, or the keystore and "
+                "truststore, into the directory that "
                 "tls.certificates names");
             return;
         }

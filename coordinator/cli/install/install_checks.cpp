@@ -1,4 +1,5 @@
 #include "coordinator/cli/install/install_checks.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 #include <fmt/format.h>
 #include <json/value.h>
@@ -174,6 +175,9 @@ Result<MachineFiles> files_to_install(MachineFiles bundle, const std::filesystem
                              installed.generation >= offered.coordinator_since &&
                              std::filesystem::exists(folder.coordinator_identity(), error) &&
                              std::filesystem::exists(folder.document(), error);
+    if (is_in_force) {
+        bundle.erase(kDeclarationsFile);  // from now on, `ballast apply` changes them
+    }
     if (is_in_force && offered.id == installed.id && read_file(home / kInstalledDocument) == text) {
         bundle.erase("cluster.yaml");
     } else if (is_in_force) {

@@ -134,6 +134,7 @@ Result<std::string> fetch_client_config(const ClientConfigOptions& options,
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
     std::map<std::string, std::string> query{{"user", options.user},
                                              {"listener", options.listener},
+                                             {"mechanism", options.mechanism},
                                              {"format", options.format},
                                              {"with_password", options.with_password ? "true" : ""},
                                              {"with_files", is_on_machines(folder) ? "true" : ""},
@@ -207,6 +208,7 @@ int run_client_config(const Reader& read, const ClusterChoice& choice, Terminal&
     const auto& words = read.all_arguments();
     const ClientConfigOptions options{.user = words.empty() ? "" : words.front(),
                                       .listener = read.text("listener").value_or(""),
+                                      .mechanism = read.text("mechanism").value_or(""),
                                       .format = read.text("format").value_or("java"),
                                       .with_password = read.flag("with-password")};
     return report(terminal, fetch_client_config(options, choice, terminal));
@@ -299,18 +301,22 @@ CommandSpec client_config_spec() {
                        .help = "User from `ballast user create`, or the name in your Kerberos "
                                "realm, OAuth provider or CA",
                        .required = false}},
-        .options = {{.name = "listener",
-                     .value = value(ValueKind::text, "NAME"),
-                     .help = "Listener name (default: the first with authentication, then the "
-                             "first with TLS, then the plaintext listener on port 9092)"},
-                    {.name = "format",
-                     .value = choice("FORMAT", {"java", "librdkafka", "kcat", "python"}),
-                     .help = "Client type: java (the default), kcat, python for "
-                             "confluent_kafka, or librdkafka for any client built on it"},
-                    {.name = "with-password",
-                     .value = flag(),
-                     .help = "Include the SCRAM password instead of a placeholder"},
-                    result_output()},
+        .options =
+            {{.name = "listener",
+              .value = value(ValueKind::text, "NAME"),
+              .help = "Listener name (default: the first with authentication, then the "
+                      "first with TLS, then the plaintext listener on port 9092)"},
+             {.name = "mechanism",
+              .value = value(ValueKind::text, "NAME"),
+              .help = "One of the listener's SASL mechanisms, such as plain (default: its first)"},
+             {.name = "format",
+              .value = choice("FORMAT", {"java", "librdkafka", "kcat", "python"}),
+              .help = "Client type: java (the default), kcat, python for "
+                      "confluent_kafka, or librdkafka for any client built on it"},
+             {.name = "with-password",
+              .value = flag(),
+              .help = "Include the SCRAM password instead of a placeholder"},
+             result_output()},
         .examples = {{"ballast client-config billing --with-password >client.properties",
                       "Write a properties file for a Java client"}},
         .exit_codes = {

@@ -3,6 +3,7 @@
 
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -106,6 +107,13 @@ int run_dashboard(const Reader& read, const ClusterChoice& choice, Terminal& ter
     }
     Json::Value answer = *link;
     answer["url"] = url_of(*coordinator) + answer["path"].asString();
+    const auto release = release_of(choice);
+    if (release && read.output() == OutputFormat::text) {
+        terminal.write_error(
+            fmt::format("note: to open this link, run `kubectl port-forward -n {} "
+                        "deploy/{}-coordinator 8080`\n",
+                        release->name_space, release->name));
+    }
     print(
         answer, read.output(),
         [](const Json::Value& told, const Terminal&) { return told["url"].asString() + "\n"; },
@@ -180,7 +188,9 @@ CommandSpec dashboard_spec() {
             .text =
                 "The dashboard shows a live map of the cluster, its health and the partitions that "
                 "have problems. The link logs in one browser. The coordinator of a local cluster "
-                "serves the dashboard only on this host.",
+                "serves the dashboard only on this host. For a Kubernetes context, the command "
+                "forwards "
+                "a local port to the dashboard until you press Ctrl-C.",
             .options = {output({"text", "json", "yaml"})},
             .examples = {{"xdg-open \"$(ballast dashboard)\"", "Open the dashboard in a browser"}},
             .exit_codes = {{0, "the link was printed"}, {3, kNoCoordinator}}};

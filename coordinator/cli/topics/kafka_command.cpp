@@ -128,7 +128,10 @@ std::string listener_for_settings(const ChosenNodes& cluster,
     const auto mechanism = protocol.starts_with("SASL") ? trim(settings["sasl.mechanism"]) : "";
     const auto& listeners = document.kafka.listeners;
     const auto found = std::ranges::find_if(listeners, [&](const document::Listener& listener) {
-        return security_protocol(listener) == protocol && sasl_mechanism(listener) == mechanism;
+        return security_protocol(listener) == protocol &&
+               std::ranges::any_of(by_authentication(listener), [&](const document::Listener& way) {
+                   return sasl_mechanism(way) == mechanism;
+               });
     });
     std::vector<std::string> brokers;
     for (const auto& node : cluster.nodes) {

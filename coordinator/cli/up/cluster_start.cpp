@@ -19,6 +19,7 @@
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/birth.hpp"
 #include "coordinator/state/cluster_id.hpp"
+#include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
 #include "coordinator/state/replication_choice.hpp"
 #include "coordinator/state/revisions.hpp"
@@ -243,6 +244,9 @@ Result<int> ClusterStart::write_files() {
     }
     TRY_VOID(write_cluster_document(place_.folder, wanted_));
     TRY_VOID(write_record(place_.folder, record_));
+    if (wanted_.declared.is_given) {
+        TRY_VOID(write_declarations(place_.folder, wanted_.declared));
+    }
     TRY_VOID(keep_revision(
         place_.folder, {.at = to_rfc3339(clock_.wall()),
                         .by = "up",

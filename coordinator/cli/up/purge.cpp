@@ -18,9 +18,17 @@ namespace {
 
 using Paths = std::vector<std::filesystem::path>;
 
-constexpr std::array<std::string_view, 10> kClusterEntries = {
-    "pki",     "coordinator", "cluster.yaml", "cluster-id", "users",
-    "removed", "replaced",    "state.lock",   "cli-token",  "before-migration.json"};
+constexpr std::array<std::string_view, 11> kClusterEntries = {"pki",
+                                                              "coordinator",
+                                                              "cluster.yaml",
+                                                              "cluster-id",
+                                                              "users",
+                                                              "removed",
+                                                              "replaced",
+                                                              "state.lock",
+                                                              "cli-token",
+                                                              "before-migration.json",
+                                                              "declarations.yaml"};
 // These go last, by name: they make a broken-off purge findable.
 constexpr std::array<std::string_view, 3> kLastEntries = {"nodes", "cluster.json", "up.lock"};
 constexpr std::array<std::string_view, 8> kNodeEntries = {

@@ -15,6 +15,7 @@
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/state/archive_writer.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast {
 namespace {
@@ -79,6 +80,9 @@ Result<MachineFiles> files_of_machine(const ClusterFolder& folder, const Machine
         TRY_VOID(add_all(files, prefix, folder.pki(), {kReplicationPassword}));
     }
     if (record.coordinator) {
+        if (!layout.document.declared.empty()) {
+            files[kDeclarationsFile] = document::to_yaml(layout.document.declared);
+        }
         const auto coordinator = folder.coordinator();
         const auto journal = coordinator.root / coordinator::kMovedJournal;
         std::error_code error;

@@ -5,8 +5,10 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/cluster/mark_keys.hpp"
 #include "common/cluster/roles.hpp"
 #include "coordinator/plan/ensemble.hpp"
+#include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -16,6 +18,7 @@ constexpr const char* kDocument = "cluster.yaml";
 constexpr const char* kNodes = "nodes.json";
 constexpr const char* kJoined = "joined";  // the wish, and after it the brokers' names
 constexpr const char* kStopped = "stopped";
+constexpr const char* kPrevious = "previous-";
 
 std::string override_key(Role role) {
     return fmt::format("overridden-{}-replicas", to_string(role));
@@ -58,6 +61,7 @@ Result<BirthMark> read_birth_mark(const Json::Value& config_map) {
         return std::unexpected(in_context(std::move(nodes).error(), name + kNodes));
     }
     mark.files.nodes = *std::move(nodes);
+    mark.oldest_kafka = data.get(kOldestKafka, "").asString();
     mark.joined = read_joined(data.get(kJoined, "").asString());
     const auto stopped = data.get(kStopped, "").asString();
     for (const auto node : split(stopped, ' ')) {
@@ -139,14 +143,36 @@ Json::Value to_data(const BirthMark& mark) {
     return data;
 }
 
-BirthStep next_birth_step(const std::optional<BirthMark>& mark, const VolumeClaims& present,
-                          const VolumeClaims& own, bool serves) {
-    const auto is_there = [&](const std::string& claim) { return present.contains(claim); };
-    if (mark && std::ranges::none_of(mark->claims, is_there)) {
+Json::Value retired_data(const Json::Value& data) {
+    Json::Value change;
+    for (const auto& key : data.getMemberNames()) {
+        if (!key.starts_with(kPrevious)) {
+            change[key] = Json::Value();
+        }
+    }
+    for (const std::string key : {kDocument, kNodes}) {
+        change[kPrevious + key] = data[key];
+    }
+    return change;
+}
+
+bool is_retired(const Json::Value& data) {
+    return !data.isMember(kNodes) && data.isMember(kPrevious + std::string(kNodes));
+}
+
+BirthStep next_birth_step(const std::optional<BirthMark>& mark, const VolumeClaims& own,
+                          const ClusterView& view) {
+    const auto is_there = [&](const std::string& claim) { return own.contains(claim); };
+    const auto is_empty = [&](const ClusterNode& member) {
+        const auto* const node = find_node(view, member.name);
+        return node != nullptr && is_fresh(view, node->heard) && node->never_served;
+    };
+    if (mark && std::ranges::none_of(mark->claims, is_there) &&
+        std::ranges::all_of(mark->files.nodes.nodes, is_empty)) {
         return BirthStep::take_back;
     }
     const bool says_all = mark && std::ranges::includes(mark->claims, own);
-    return serves && !own.empty() && !says_all ? BirthStep::write : BirthStep::none;
+    return has_quorum(view) && !own.empty() && !says_all ? BirthStep::write : BirthStep::none;
 }
 
 bool has_quorum(const ClusterView& view) {

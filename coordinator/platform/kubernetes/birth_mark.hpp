@@ -35,6 +35,7 @@ struct BirthMark {
     std::set<std::string> stopped = {};  // members that must have no pod
     // The chart's number of replicas when an operator scaled that role to another number.
     std::map<Role, int> overridden = {};
+    std::string oldest_kafka = {};  // see kOldestKafka; empty: not known
 };
 
 // A StatefulSet can leave out only its last pods.
@@ -52,11 +53,17 @@ Json::Value stopped_data(const std::set<std::string>& stopped);
 Json::Value override_data(Role role, int in_chart);
 Json::Value merged_data(const std::vector<Json::Value>& parts);
 
+// Ends the mark. The cluster configuration and the cluster ID stay, under keys that begin with
+// "previous-", for somebody who finds the volumes again.
+Json::Value retired_data(const Json::Value& data);
+bool is_retired(const Json::Value& data);
+
 enum class BirthStep : std::uint8_t { none, write, take_back };
 
-// `own` of the claims in `present` are the cluster's; `serves`: a majority of its ZooKeepers does.
-BirthStep next_birth_step(const std::optional<BirthMark>& mark, const VolumeClaims& present,
-                          const VolumeClaims& own, bool serves);
+// `own` are the cluster's claims. Other UIDs than in the mark prove nothing, because a restore
+// gives new ones to the same data: every node must also report that its volume is empty.
+BirthStep next_birth_step(const std::optional<BirthMark>& mark, const VolumeClaims& own,
+                          const ClusterView& view);
 
 bool has_quorum(const ClusterView& view);
 

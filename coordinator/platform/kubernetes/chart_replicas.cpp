@@ -13,7 +13,8 @@ namespace net = boost::asio;
 namespace {
 
 std::string replicas_value(Role role) {
-    return role == Role::kafka ? "kafka.replicas" : "controllers.replicas";
+    return role == Role::controller ? "controllers.replicas"
+                                    : fmt::format("{}.replicas", to_string(role));
 }
 
 Notice overridden_notice(Role role, int present, int chart) {
@@ -40,6 +41,10 @@ bool is_withdrawn(const Operation& operation, const document::Document& chart) {
 
 std::vector<Role> scalable_roles(const document::Document& present,
                                  const document::Document& chart) {
+    if (!is_migrating(present) && !is_migrating(chart) && has_zookeeper(present) &&
+        has_zookeeper(chart)) {
+        return {Role::zookeeper, Role::kafka};
+    }
     if (is_migrating(present) || present.controllers.replicas == 0 ||
         chart.controllers.replicas == 0) {
         return {Role::kafka};
@@ -68,6 +73,7 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
             (void)co_await keeper.change_mark(override_data(role, 0));  // the next look retries
         }
     }
+    is_pending_ = differs.has_value();
     if (const auto* const active = coordinator.active()) {
         if (is_withdrawn(*active, chart)) {
             co_await coordinator.cancel(active->id);

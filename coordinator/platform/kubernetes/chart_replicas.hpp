@@ -1,4 +1,4 @@
-// Starts a scale operation when the chart's number of brokers or dedicated controllers changes. A
+// Starts a scale operation when the chart's number of nodes of a role changes. A
 // number that an operator has set since then stays until the chart's number changes again.
 #pragma once
 
@@ -15,7 +15,7 @@
 
 namespace ballast::coordinator {
 
-// The roles that both configurations have and that can be scaled, controllers first.
+// The roles that both configurations have and that can be scaled, brokers last.
 std::vector<Role> scalable_roles(const document::Document& present,
                                  const document::Document& chart);
 
@@ -30,7 +30,11 @@ class ChartReplicas {
                                                      document::Document chart, std::string version,
                                                      const Platform::Coordinator& coordinator);
 
+    // Whether the last look found a number that the cluster does not have yet.
+    bool is_pending() const { return is_pending_; }
+
   private:
+    bool is_pending_ = false;
     std::optional<TimeWindow> window_;
     RequestThrottle throttle_;
     std::optional<Notice> notice_;  // the outcome of the last request

@@ -2,8 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
+#include "coordinator/plan/stray_rules.hpp"
 
 namespace ballast::coordinator {
 
@@ -13,12 +16,20 @@ namespace {
 
 constexpr std::chrono::seconds kAgain{10};
 
-Notice not_applied(const std::string& differences, const std::string& why, std::string next_step) {
+Notice not_applied(const std::string& differences, const std::string& why, std::string next_step,
+                   Notice::Outlook outlook = Notice::Outlook::refused) {
     return {.code = "DOCUMENT_NOT_APPLIED",
             .message = fmt::format(
                 "the chart's cluster configuration has changed but is not applied {}: {}", why,
                 differences),
-            .next_step = std::move(next_step)};
+            .next_step = std::move(next_step),
+            .outlook = outlook};
+}
+
+bool has_node_on(const ClusterView& view, const std::string& revision) {
+    return std::ranges::any_of(running_strays(view),
+                               [&](const StrayNode& node) { return node.revision == revision; }) ||
+           !view.strays.settings.empty();
 }
 
 OperationRequest apply_request(const document::Document& document, const std::string& key) {
@@ -33,7 +44,8 @@ OperationRequest apply_request(const document::Document& document, const std::st
 
 std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,
                                  WallTime now) {
-    constexpr const char* kTakeBack = "correct or revert the change with `helm upgrade`";
+    constexpr const char* kTakeBack =
+        "correct or revert the change in your values, and run `helm upgrade` with -f";
     if (!begun) {
         const auto& error = begun.error();
         if (error.code == "OPERATION_ACTIVE") {
@@ -52,9 +64,15 @@ std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::stri
         if (error.code == "NOT_WHILE_IT_RUNS") {  // its words are for who has `ballast down`
             return not_applied(differences,
                                "because some of it cannot change while the cluster is running",
-                               kTakeBack);
+                               "run `ballast diff /cluster/cluster.yaml` in the coordinator's pod "
+                               "to see why; then " +
+                                   std::string(kTakeBack));
         }
-        return not_applied(differences, "yet, because " + error.message, kTakeBack);
+        return not_applied(
+            differences, "yet, because " + error.message, kTakeBack,
+            error.kind == ErrorKind::invalid || error.code == "VERSION_REFUSES_CONFIG"
+                ? Notice::Outlook::refused
+                : Notice::Outlook::retried);
     }
     // The cluster's document follows a moment after the last step.
     if (!is_over(begun->state) || (begun->ended && now - *begun->ended < kAgain)) {
@@ -73,7 +91,22 @@ std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,
     }
     return not_applied(
         differences, fmt::format("until the maintenance window {} UTC", window->text()),
-        "to apply it now, run `ballast apply /cluster/cluster.yaml` in the coordinator's pod");
+        "to apply it now, run `ballast apply /cluster/cluster.yaml` in the coordinator's pod",
+        Notice::Outlook::scheduled);
+}
+
+const Operation* withdrawn_change(const OperationBook& book, const std::string& revision) {
+    const auto& all = book.all();
+    const auto last = std::find_if(all.rbegin(), all.rend(), [](const Operation& operation) {
+        return operation.parent.empty() && (operation.work.kind == OperationKind::apply ||
+                                            operation.work.kind == OperationKind::settings);
+    });
+    if (last == all.rend() || last->by != kByChart || last->state == OperationState::done) {
+        return nullptr;
+    }
+    const auto& document = last->work.document;
+    const auto& goal = document.later.empty() ? document.revision : document.later.back().revision;
+    return goal == revision ? nullptr : &*last;
 }
 
 bool RequestThrottle::allows(const std::string& subject, SteadyTime now) {
@@ -90,13 +123,27 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
                                                       std::string version,
                                                       const Platform::Coordinator& coordinator) {
     wanted = document::with_protocol_kept(present, std::move(wanted));
-    const auto differences = join(document::differences(present, wanted), "; ");
-    if (differences.empty()) {
-        throttle_ = {};
-        co_return std::nullopt;
-    }
+    auto differences = join(document::differences(present, wanted), "; ");
     const SystemClock clock;
-    if (auto waits = wait_for(window_, differences, clock.wall())) {
+    is_pending_ = true;
+    if (differences.empty()) {
+        // The chart went back while its change was under way, as after a timeout with --atomic.
+        const auto* const withdrawn =
+            withdrawn_change(coordinator.book(), document::revision(wanted));
+        if (withdrawn != nullptr && !is_over(withdrawn->state)) {
+            if (withdrawn->state != OperationState::cancelling) {
+                co_await coordinator.cancel(withdrawn->id);
+            }
+            co_return std::nullopt;
+        }
+        if (withdrawn == nullptr ||
+            !has_node_on(coordinator.view(), withdrawn->work.document.revision)) {
+            is_pending_ = false;
+            throttle_ = {};
+            co_return std::nullopt;
+        }
+        differences = "some nodes still run the configuration of " + withdrawn->id;
+    } else if (auto waits = wait_for(window_, differences, clock.wall())) {
         co_return waits;
     }
     if (!throttle_.allows(document::revision(present) + document::revision(wanted),
@@ -107,6 +154,9 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
     const auto key = fmt::format("chart-{}-{}", version, document::revision(wanted));
     const auto begun = co_await coordinator.begin(apply_request(wanted, key));
     notice_ = judge_wish(begun, differences, clock.wall());
+    if (!begun && begun.error().code == "NOT_KNOWN") {
+        throttle_ = {};  // a new coordinator knows the cluster in a moment
+    }
     co_return notice_;
 }
 

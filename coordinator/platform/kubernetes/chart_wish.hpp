@@ -35,8 +35,12 @@ class ChartWish {
                                                        std::string version,
                                                        const Platform::Coordinator& coordinator);
 
+    // Whether the last look found the cluster otherwise than the chart has it.
+    bool is_pending() const { return is_pending_; }
+
   private:
     std::optional<TimeWindow> window_;
+    bool is_pending_ = false;
     RequestThrottle throttle_;
     std::optional<Notice> notice_;  // what came of it
 };
@@ -44,6 +48,10 @@ class ChartWish {
 // What is to be said while changes may not begin. Pure.
 std::optional<Notice> wait_for(const std::optional<TimeWindow>& window,
                                const std::string& differences, WallTime now);
+
+// The newest change of the configuration, if the chart started it, it did not finish, and it leads
+// to another revision than this one. Pure.
+const Operation* withdrawn_change(const OperationBook& book, const std::string& revision);
 
 // What is to be said of an operation for the wish, or of its refusal. Pure.
 std::optional<Notice> judge_wish(const Result<Operation>& begun, const std::string& differences,

@@ -207,6 +207,7 @@ Result<bool> write_secret(const KubernetesApi& api, const std::string& cluster,
         object["type"] = "Opaque";
         object["metadata"]["name"] = name;
         object["metadata"]["labels"] = labels_of(cluster);
+        object["metadata"]["annotations"] = state_annotations();
     }
     const auto had = present ? present->texts : Texts();
     auto next = had;
@@ -312,14 +313,15 @@ std::vector<std::string> keys_of_former_members(const Texts& stored, const Texts
 
 }  // namespace
 
-Result<void> SecretStore::synchronize(const KubernetesApi& api, const ClusterNodes& cluster) {
+Result<void> SecretStore::synchronize(const KubernetesApi& api, const ClusterNodes& cluster,
+                                      const std::vector<document::Listener>& planned) {
     // As lock_state(), whose holders call save(): the file lock must come before the mutex.
     TRY_VOID(make_folders(folder_.root, kPrivateFolder));
     TRY(const auto state, FileLock::wait(folder_.state_lock()));
     const std::scoped_lock lock(mutex_);
     TRY_VOID(save_changes(api));
     cluster_ = cluster;
-    TRY_VOID(until_written(cluster.cluster, [&] { return load_once(api); }));
+    TRY_VOID(until_written(cluster.cluster, [&] { return load_once(api, planned); }));
     return load_users(api);
 }
 
@@ -329,7 +331,8 @@ Result<void> SecretStore::save(const KubernetesApi& api) {
 }
 
 // True: the Secrets have what the folder has.
-Result<bool> SecretStore::load_once(const KubernetesApi& api) {
+Result<bool> SecretStore::load_once(const KubernetesApi& api,
+                                    const std::vector<document::Listener>& planned) {
     const auto authority_name = cluster_.cluster + kCaSecret;
     const auto nodes_name = cluster_.cluster + kNodesSecret;
     TRY(const auto authority, read_secret(api, authority_name));
@@ -351,7 +354,7 @@ Result<bool> SecretStore::load_once(const KubernetesApi& api) {
                       [](const auto& text) { return text.first != kReplicationPassword; });
     }
     TRY_VOID(place(node_texts, files_of_nodes(folder_, cluster_)));
-    TRY_VOID(make_credentials(folder_, cluster_));
+    TRY_VOID(make_credentials(folder_, cluster_, planned));
     // The authority first: nodes never have certificates of one that is lost.
     TRY(auto operator_texts, collect(operators));
     TRY(const bool is_kept,

@@ -7,6 +7,7 @@
 #include <mutex>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "common/base/result.hpp"
 #include "common/cluster/cluster_nodes.hpp"
@@ -25,7 +26,9 @@ class SecretStore {
     // soon, and writes that back. Coordinators that do so at once, or are killed in between, end
     // with one authority. A later call saves the changed files first. It waits for the state lock.
     // Errors: also refused if the authority is missing while its nodes have certificates.
-    Result<void> synchronize(const KubernetesApi& api, const ClusterNodes& cluster);
+    // `planned` is as for make_credentials().
+    Result<void> synchronize(const KubernetesApi& api, const ClusterNodes& cluster,
+                             const std::vector<document::Listener>& planned = {});
 
     // Writes the files that were changed or removed since the last call to the Secrets, and leaves
     // their other keys alone. Call synchronize() once before.
@@ -39,7 +42,8 @@ class SecretStore {
     ClusterNodes cluster_;
     std::map<std::string, Texts> saved_;  // by Secret: the files as they were last loaded or saved
 
-    Result<bool> load_once(const KubernetesApi& api);
+    Result<bool> load_once(const KubernetesApi& api,
+                           const std::vector<document::Listener>& planned);
     Result<void> load_users(const KubernetesApi& api);
     Result<void> save_changes(const KubernetesApi& api);
 };

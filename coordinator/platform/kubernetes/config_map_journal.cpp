@@ -8,9 +8,11 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
+#include "common/base/sealed_text.hpp"
 #include "common/base/text.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/operations/operation_json.hpp"
+#include "coordinator/platform/kubernetes/sealed_state.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -48,6 +50,7 @@ class ConfigMapJournal final : public OperationJournal {
             static_cast<std::uint64_t>(parse_integer(data.get(kEpoch, "0").asString()).value_or(0));
         sizes_.clear();
         std::map<std::uint64_t, Operation> operations;
+        std::vector<Operation> exposed;  // an earlier release wrote them with their secrets
         for (const auto& key : data.getMemberNames()) {
             const auto number = key.starts_with(kOperation)
                                     ? parse_integer(std::string_view(key).substr(kOperation.size()))
@@ -55,15 +58,26 @@ class ConfigMapJournal final : public OperationJournal {
             if (!number || *number < 0) {
                 continue;
             }
-            const auto text = data[key].asString();
+            auto text = data[key].asString();
             sizes_[static_cast<std::uint64_t>(*number)] = text.size();
+            const bool is_sealed = is_sealed_text(text);
+            if (is_sealed) {
+                TRY(const auto secret, sealing_key());
+                text = unseal_text(text, secret).value_or("");
+            }
             auto operation = read_operation(text);
+            if (operation && !is_sealed && has_literal_secret(to_json_value(*operation))) {
+                exposed.push_back(*operation);
+            }
             if (operation) {
                 operations.emplace(operation->number, *std::move(operation));
             } else {  // what is under way is seen at the agents
                 fmt::print(stderr, "ConfigMap {}: skipping {}: {}\n", name_, key,
                            operation.error().message);
             }
+        }
+        for (const auto& operation : exposed) {
+            TRY_VOID(save(operation));
         }
         for (auto& [number, operation] : operations) {
             kept.operations.push_back(std::move(operation));
@@ -72,7 +86,12 @@ class ConfigMapJournal final : public OperationJournal {
     }
 
     Result<void> save(const Operation& operation) override {
-        const auto text = to_json(to_json_value(operation));
+        const auto value = to_json_value(operation);
+        auto text = to_json(value);
+        if (has_literal_secret(value)) {
+            TRY(const auto secret, sealing_key());
+            text = seal_text(text, secret);
+        }
         auto sizes = sizes_;
         sizes[operation.number] = text.size();
         Json::Value data;
@@ -100,6 +119,7 @@ class ConfigMapJournal final : public OperationJournal {
     std::string name_;
     std::atomic<bool>& is_replaced_;
     std::string writer_ = random_hex(8);
+    std::string sealing_key_;
     std::string version_;  // of the object, as this one knows it
     Sizes sizes_;          // of the operations in it, by number
 
@@ -121,6 +141,15 @@ class ConfigMapJournal final : public OperationJournal {
             }
         }
         return numbers;
+    }
+
+    Result<std::string> sealing_key() {
+        if (sealing_key_.empty()) {
+            TRY(sealing_key_, run_here(fetch_sealing_key(api_, cluster_)));
+        }
+        return sealing_key_.empty()
+                   ? fail(ErrorKind::not_found, "the Secret " + cluster_ + "-nodes is missing")
+                   : Result<std::string>(sealing_key_);
     }
 
     void take_version(const Json::Value& object) {

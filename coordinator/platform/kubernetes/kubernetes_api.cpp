@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
 #include <utility>
@@ -71,12 +72,27 @@ Json::Value labels_of(const std::string& cluster) {
     return labels;
 }
 
+Json::Value state_annotations() {
+    Json::Value annotations;
+    annotations["argocd.argoproj.io/compare-options"] = "IgnoreExtraneous";
+    annotations["argocd.argoproj.io/sync-options"] = "Prune=false,Delete=false";
+    return annotations;
+}
+
+bool is_made_by_coordinator(const Json::Value& object, const std::string& cluster) {
+    const auto own = labels_of(cluster);
+    return std::ranges::all_of(own.getMemberNames(), [&](const std::string& label) {
+        return object["metadata"]["labels"][label] == own[label];
+    });
+}
+
 Json::Value new_config_map(const std::string& cluster, const std::string& name) {
     Json::Value object;
     object["apiVersion"] = "v1";
     object["kind"] = "ConfigMap";
     object["metadata"]["name"] = name;
     object["metadata"]["labels"] = labels_of(cluster);
+    object["metadata"]["annotations"] = state_annotations();
     return object;
 }
 
@@ -124,6 +140,45 @@ net::awaitable<Result<Json::Value>> KubernetesApi::ask(KubernetesCall call) cons
         co_return std::unexpected(explain(call, *response));
     }
     co_return parse_json(response->body, kAnswerLimits);
+}
+
+net::awaitable<Result<Json::Value>> KubernetesApi::find(KubernetesResource resource,
+                                                        std::string name) const {
+    auto object = co_await ask({.resource = resource, .name = std::move(name)});
+    co_return !object && object.error().kind == ErrorKind::not_found ? Json::Value()
+                                                                     : std::move(object);
+}
+
+net::awaitable<Result<Json::Value>> KubernetesApi::list_of(KubernetesResource resource,
+                                                           std::string cluster) const {
+    // A parent chart's other subcharts have the same instance label.
+    const auto selector =
+        fmt::format("app.kubernetes.io/name=ballast,{}={}", kInstanceLabel, cluster);
+    CO_TRY(auto list, co_await ask({.verb = KubernetesVerb::list,
+                                    .resource = resource,
+                                    .query = {{"labelSelector", selector}}}));
+    co_return std::move(list["items"]);
+}
+
+net::awaitable<Result<void>> KubernetesApi::patch(KubernetesResource resource, std::string name,
+                                                  Json::Value change) const {
+    CO_TRY_VOID(co_await ask({.verb = KubernetesVerb::patch,
+                              .resource = resource,
+                              .name = std::move(name),
+                              .body = std::move(change)}));
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<void>> KubernetesApi::remove(KubernetesResource resource, Json::Value object,
+                                                   Json::Value options) const {
+    options["preconditions"]["uid"] = object["metadata"]["uid"];
+    const auto removed = co_await ask({.verb = KubernetesVerb::remove,
+                                       .resource = resource,
+                                       .name = name_of(object),
+                                       .body = std::move(options)});
+    const bool is_gone = removed || removed.error().code == kConflict ||
+                         removed.error().kind == ErrorKind::not_found;
+    co_return is_gone ? Result<void>() : std::unexpected(removed.error());
 }
 
 Error KubernetesApi::explain(const KubernetesCall& call, const http::Response& response) const {

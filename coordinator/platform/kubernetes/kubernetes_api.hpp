@@ -24,6 +24,9 @@ struct KubernetesResource {
 inline constexpr KubernetesResource kSecrets{"/api/v1", "secrets", ""};
 inline constexpr KubernetesResource kConfigMaps{"/api/v1", "configmaps", ""};
 inline constexpr KubernetesResource kPods{"/api/v1", "pods", ""};
+inline constexpr KubernetesResource kServices{"/api/v1", "services", ""};
+inline constexpr KubernetesResource kDisruptionBudgets{"/apis/policy/v1", "poddisruptionbudgets",
+                                                       ""};
 inline constexpr KubernetesResource kVolumeClaims{"/api/v1", "persistentvolumeclaims", ""};
 inline constexpr KubernetesResource kMachines{"/api/v1", "nodes", "", false};
 inline constexpr KubernetesResource kStatefulSets{"/apis/apps/v1", "statefulsets", ""};
@@ -44,7 +47,14 @@ inline constexpr const char* kInstanceLabel = "app.kubernetes.io/instance";
 inline constexpr const char* kComponentLabel = "app.kubernetes.io/component";  // the role
 // Of what the coordinator makes.
 Json::Value labels_of(const std::string& cluster);
+// Argo CD would take these objects for leftovers of the application, by their labels.
+Json::Value state_annotations();
 Json::Value new_config_map(const std::string& cluster, const std::string& name);
+bool is_made_by_coordinator(const Json::Value& object, const std::string& cluster);
+
+inline std::string name_of(const Json::Value& object) {
+    return object["metadata"]["name"].asString();
+}
 
 // An update or a creation came too late: read the object again.
 inline constexpr const char* kConflict = "CONFLICT";
@@ -66,6 +76,18 @@ class KubernetesApi {
     // kConflict, or the right that is missing); invalid, with the server's words; unreachable and
     // timed_out, where it may answer later.
     boost::asio::awaitable<Result<Json::Value>> ask(KubernetesCall call) const;
+
+    // Null if there is no such object.
+    boost::asio::awaitable<Result<Json::Value>> find(KubernetesResource resource,
+                                                     std::string name) const;
+    // The objects that the chart has labelled as this cluster's.
+    boost::asio::awaitable<Result<Json::Value>> list_of(KubernetesResource resource,
+                                                        std::string cluster) const;
+    boost::asio::awaitable<Result<void>> patch(KubernetesResource resource, std::string name,
+                                               Json::Value change) const;
+    // Deletes the object that was read, and not a later one of its name. It may be gone already.
+    boost::asio::awaitable<Result<void>> remove(KubernetesResource resource, Json::Value object,
+                                                Json::Value options = {}) const;
 
     const std::string& name_space() const { return name_space_; }
 

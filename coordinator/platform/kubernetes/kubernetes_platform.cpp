@@ -19,20 +19,25 @@
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
+#include "common/document/secrets.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
 #include "coordinator/plan/document_steps.hpp"
 #include "coordinator/platform/kubernetes/broker_racks.hpp"
+#include "coordinator/platform/kubernetes/chart_reader.hpp"
 #include "coordinator/platform/kubernetes/chart_replicas.hpp"
 #include "coordinator/platform/kubernetes/chart_wish.hpp"
 #include "coordinator/platform/kubernetes/cluster_secrets.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/config_map_journal.hpp"
+#include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/pod_folder.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
 #include "coordinator/platform/kubernetes/pod_nodes.hpp"
-#include "coordinator/platform/kubernetes/pod_templates.hpp"
+#include "coordinator/platform/kubernetes/pod_watch.hpp"
 #include "coordinator/platform/kubernetes/quorum_number.hpp"
+#include "coordinator/platform/kubernetes/release_keeper.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -45,7 +50,6 @@ constexpr std::chrono::milliseconds kPause{500};
 constexpr std::chrono::milliseconds kAfterError{5000};
 constexpr int kLongSilent = 6;
 constexpr std::chrono::hours kRenewal{12};
-constexpr std::chrono::seconds kPodsPeriod{10};
 
 bool may_pass(const Error& error) {
     return error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timed_out;
@@ -57,6 +61,15 @@ std::unexpected<Error> kept_by_chart(std::string_view what) {
         fmt::format("in Kubernetes, the cluster configuration comes from the chart's values: {}",
                     what),
         "KEPT_BY_CHART");
+}
+
+Notice literal_secret_notice(const std::vector<std::string>& keys, const std::string& cluster) {
+    return {.code = "LITERAL_SECRET",
+            .message = fmt::format("anyone who may read the ConfigMap {} can read the secret in {}",
+                                   cluster, join(keys, ", ")),
+            .next_step =
+                "put the value into a Secret, list that in kafka.secrets, and refer to it as "
+                "${dir:/secrets/SECRET:KEY}"};
 }
 
 class KubernetesPlatform final : public Platform {
@@ -92,6 +105,7 @@ class KubernetesPlatform final : public Platform {
         int silent = 0;
         while (!is_replaced_) {
             files_.document = present_document();
+            std::vector<Notice> notices;
             auto next = co_await keeper_->look(files_, coordinator);
             if (next && keeper_->has_other_nodes(files_)) {
                 const auto loaded = co_await load_nodes(coordinator);
@@ -103,26 +117,30 @@ class KubernetesPlatform final : public Platform {
                     co_await run_blocking(coordinator.disk, [this] { return keep_files(files_); });
                 next = kept ? next : std::unexpected(kept.error());
             }
+            if (const auto followed = co_await follow_chart(coordinator, notices);
+                !followed && next) {
+                next = std::unexpected(followed.error());
+            }
             silent = !next && may_pass(next.error()) ? silent + 1 : 0;
-            std::vector<Notice> notices;
             if (!next && (silent == 0 || silent >= kLongSilent)) {
-                notices.push_back({.code = "KUBERNETES_REFUSES", .message = next.error().message});
+                notices.push_back({.code = "KUBERNETES_REFUSES",
+                                   .message = next.error().message,
+                                   .outlook = Notice::Outlook::retried});
             }
             if (next) {
-                co_await look_at_pods(coordinator);
                 co_await racks_->look(files_.nodes.nodes);
             }
             std::ranges::move(racks_->notices(coordinator.view()), std::back_inserter(notices));
-            if (!outdated_.empty()) {
-                notices.push_back(
-                    {.code = "PODS_OUTDATED",
-                     .message =
-                         "these pods still use the pod template from before the chart upgrade: " +
-                         join(outdated_, ", "),
-                     .next_step = "run `ballast roll` to replace them"});
-            }
-            std::ranges::move(co_await look_at_wish(coordinator), std::back_inserter(notices));
+            std::ranges::copy(keeper_->notices(), std::back_inserter(notices));
+            std::ranges::copy(pods_->notices(), std::back_inserter(notices));
             tell_new(notices, coordinator);
+            if (next && release_) {
+                co_await release_->report({.view = coordinator.view(),
+                                           .active = coordinator.active(),
+                                           .is_born = keeper_->born() != nullptr,
+                                           .differs = differs_},
+                                          chart_->version());
+            }
             pause.expires_after(next.value_or(kAfterError));
             (void)co_await pause.async_wait(net::as_tuple(net::use_awaitable));
         }
@@ -134,7 +152,11 @@ class KubernetesPlatform final : public Platform {
         const auto* const node = files_.nodes.named(name);
         co_return node == nullptr
             ? Result<bool>(false)
-            : co_await replace_outdated(*api_, in_.cluster, *node, std::move(first), not_before);
+            : co_await pods_->replace(in_.cluster, *node, std::move(first), not_before);
+    }
+
+    bool is_in_maintenance_window() const override {
+        return !in_.window || in_.window->is_open(SystemClock().wall());
     }
 
     NodePlatform& nodes() override { return *nodes_; }
@@ -157,8 +179,8 @@ class KubernetesPlatform final : public Platform {
         if (!chart ||
             !document::differences(as_wished(chart->document), as_wished(wanted)).empty()) {
             return kept_by_chart(
-                "change them with `helm upgrade`, and the coordinator applies the change "
-                "automatically");
+                "change them and run `helm upgrade` with -f; the coordinator then applies the "
+                "change");
         }
         return {};
     }
@@ -197,45 +219,34 @@ class KubernetesPlatform final : public Platform {
     std::optional<KubernetesApi> api_;
     std::optional<PodKeeper> keeper_;
     std::optional<BrokerRacks> racks_;
+    std::optional<ChartReader> chart_;
+    std::optional<PodWatch> pods_;
+    std::optional<ReleaseKeeper> release_;  // empty without a checksum
     ChartWish wish_;
     ChartReplicas replicas_;
     // Of the document by which the cluster runs: an operation ends on the disk's thread.
     mutable std::mutex changes_;
     document::Document document_;
-    ClusterFiles files_;                 // what the cluster is
-    std::vector<std::string> outdated_;  // nodes, by their pods
-    SteadyTime pods_seen_;
+    ClusterFiles files_;  // what the cluster is
+    // Of the chart as it was when this pod started. Other values replace the pod.
+    std::vector<document::Listener> planned_listeners_;
+    bool differs_ = false;  // from the chart, at the last look
     std::vector<Notice> notices_;
     std::atomic<bool> is_replaced_ = false;  // by another coordinator
 
-    // What cannot be seen now is as it was. A pod that never ran has nothing to lose, and its
-    // StatefulSet would wait for it for ever.
-    net::awaitable<void> look_at_pods(const Coordinator& coordinator) {
-        const auto now = SystemClock().steady();
-        if (now - pods_seen_ < kPodsPeriod) {
-            co_return;
-        }
-        pods_seen_ = now;
-        const auto nodes = co_await outdated_nodes(*api_, files_.nodes);
-        if (!nodes) {
-            co_return;
-        }
-        outdated_.clear();
-        for (const auto& node : *nodes) {
-            if (node.never_ran && (co_await replace(node.name, {}, {})).value_or(false)) {
-                coordinator.tell(
-                    node.name +
-                    ": its pod never started and is being recreated from the current chart");
-            } else {
-                outdated_.push_back(node.name);
-            }
-        }
-    }
+    ClusterFolder folder() const { return {in_.folder.parent_path()}; }
 
     Result<void> prepare_once() {
         TRY(api_, KubernetesApi::open(in_.api));
         keeper_.emplace(*api_, in_.cluster);
         racks_.emplace(*api_, in_.rack_label);
+        chart_.emplace(*api_, in_.cluster, folder());
+        pods_.emplace(*api_, folder());
+        if (!in_.checksum.empty()) {
+            TRY_VOID(make_folders(folder().root, kPrivateFolder));
+            release_.emplace(*api_, ReleaseIdentity{in_.cluster, in_.checksum}, folder());
+            TRY_VOID(run_here(protect_state(*api_, in_.cluster)));
+        }
         nodes_ = make_pod_nodes(*api_, in_.cluster, [this](const document::Document& stored) {
             return use_document(stored);
         });
@@ -244,6 +255,9 @@ class KubernetesPlatform final : public Platform {
         const bool has_document = born != nullptr && !born->document.name.empty();
         auto wanted = read_cluster_files(in_.files, in_.cluster, has_document ? born : nullptr);
         if (!wanted && !has_document) {
+            if (release_) {
+                release_->report_unusable_chart(wanted.error());
+            }
             return std::unexpected(std::move(wanted).error());
         }
         files_ = has_document ? *born : *wanted;
@@ -251,14 +265,19 @@ class KubernetesPlatform final : public Platform {
             files_.nodes = wanted ? settle(born->nodes, wanted->nodes) : born->nodes;
         }
         document_ = files_.document;
-        return keep_files(files_);
+        planned_listeners_ = wanted ? wanted->document.kafka.listeners : planned_listeners_;
+        TRY_VOID(keep_files(files_));
+        // An earlier release wrote them into the mark as they are.
+        if (has_document && !document::literal_secrets(document_).empty()) {
+            TRY_VOID(run_here(keeper_->change_mark(to_data(document_))));
+        }
+        return wanted ? write_declarations(folder(), wanted->document.declared) : Result<void>();
     }
 
     // Also renews certificates that end soon: pods take them at their next start.
     Result<void> keep_files(const ClusterFiles& files) {
-        const ClusterFolder folder{in_.folder.parent_path()};
-        TRY_VOID(write_pod_folder(folder, files, api_->name_space()));
-        return secrets_.synchronize(*api_, files.nodes);
+        TRY_VOID(write_pod_folder(folder(), files, api_->name_space()));
+        return secrets_.synchronize(*api_, files.nodes, planned_listeners_);
     }
 
     // Takes the nodes from the mark. The next look starts the pods of the new ones.
@@ -267,7 +286,7 @@ class KubernetesPlatform final : public Platform {
         CO_TRY(const auto identity,
                co_await run_blocking(coordinator.disk, [&]() -> Result<std::string> {
                    TRY_VOID(keep_files(files));
-                   return read_file(ClusterFolder{in_.folder.parent_path()}.coordinator_identity());
+                   return read_file(folder().coordinator_identity());
                }));
         files_ = files;
         coordinator.reload(identity);
@@ -277,7 +296,7 @@ class KubernetesPlatform final : public Platform {
     }
 
     Result<void> use_document(const document::Document& document) {
-        TRY_VOID(write_cluster_document({in_.folder.parent_path()}, document));
+        TRY_VOID(write_cluster_document(folder(), document));
         const std::scoped_lock lock(changes_);
         document_ = document;
         return {};
@@ -301,34 +320,58 @@ class KubernetesPlatform final : public Platform {
         return at_rest(present, std::move(wanted));
     }
 
-    // What the chart wants, and the cluster has not. The files in this pod follow the ConfigMap a
-    // minute later.
-    net::awaitable<std::vector<Notice>> look_at_wish(const Coordinator& coordinator) {
-        using Notices = std::vector<Notice>;
-        const auto chart = co_await api_->ask({.resource = kConfigMaps, .name = in_.cluster});
-        if (!chart || keeper_->has_other_nodes(files_)) {
-            co_return Notices{};  // asked again soon; a right that is missing is told elsewhere
+    net::awaitable<Result<void>> follow_chart(const Coordinator& coordinator,
+                                              std::vector<Notice>& notices) {
+        CO_TRY(const bool has_chart, co_await chart_->read(files_, coordinator.disk));
+        const auto& wanted = chart_->files();
+        const auto is_refusal = [](const Notice& notice) {
+            return notice.outlook == Notice::Outlook::refused;
+        };
+        const auto looked = co_await pods_->look(
+            {.present = files_,
+             .chart_version = chart_->kafka_version(),
+             .is_chart_refused = !wanted || std::ranges::any_of(notices_, is_refusal),
+             .has_budgets = release_.has_value()},
+            *keeper_, coordinator);
+        differs_ = true;
+        if (!has_chart || keeper_->has_other_nodes(files_)) {
+            co_return looked;  // the release is being removed, or the next look comes soon
         }
-        const auto& data = (*chart)["data"];
-        const auto wanted =
-            parse_cluster_files(data["cluster.yaml"].asString(), data["nodes.json"].asString(),
-                                "ConfigMap " + in_.cluster, in_.cluster, &files_);
         if (!wanted) {
-            co_return Notices{
+            notices.push_back(
                 {.code = "DOCUMENT_INVALID",
                  .message = "the chart's cluster configuration is invalid and is not applied: " +
                             wanted.error().message,
-                 .next_step = "correct it with `helm upgrade`"}};
+                 .next_step = "correct your values and run `helm upgrade` with -f",
+                 .outlook = Notice::Outlook::refused});
+        } else {
+            notices = co_await look_at_wish(*wanted, coordinator);
+            if (const auto& keys = chart_->literal_secrets(); !keys.empty()) {
+                notices.push_back(literal_secret_notice(keys, in_.cluster));
+            }
         }
+        if (release_ && keeper_->born() != nullptr) {
+            files_.document = present_document();
+            CO_TRY_VOID(co_await release_->keep_objects(files_, *chart_, coordinator));
+            std::ranges::copy(release_->notices(), std::back_inserter(notices));
+        }
+        co_return looked;
+    }
+
+    // What the chart wants, and the cluster has not.
+    net::awaitable<std::vector<Notice>> look_at_wish(const ClusterFiles& wanted,
+                                                     const Coordinator& coordinator) {
+        using Notices = std::vector<Notice>;
         if (keeper_->born() == nullptr) {
-            if (!document::differences(files_.document, as_wished(wanted->document)).empty() ||
-                files_.nodes.nodes.size() != wanted->nodes.nodes.size()) {
+            if (!document::differences(files_.document, as_wished(wanted.document)).empty() ||
+                files_.nodes.nodes.size() != wanted.nodes.nodes.size()) {
                 coordinator.start_anew("the chart has changed");
             }
+            differs_ = false;
             co_return Notices{};
         }
         const ClusterFiles present{.document = present_document(), .nodes = files_.nodes};
-        if (auto step = next_quorum_step(present, *wanted, coordinator.view());
+        if (auto step = next_quorum_step(present, wanted, coordinator.view());
             step.files || !step.waits.empty()) {
             auto notice =
                 wait_for(in_.window, "the controllers or ZooKeeper servers", SystemClock().wall());
@@ -337,16 +380,16 @@ class KubernetesPlatform final : public Platform {
             }
             co_return notice ? Notices{*std::move(notice)} : Notices{};
         }
-        const auto version = (*chart)["metadata"]["resourceVersion"].asString();
-        auto notices = co_await replicas_.look(*keeper_, present.document, wanted->document,
-                                               version, coordinator);
+        auto notices = co_await replicas_.look(*keeper_, present.document, wanted.document,
+                                               chart_->version(), coordinator);
         // A configuration is applied only after the scaling that came with it.
         if (std::ranges::count(notices, "DOCUMENT_NOT_APPLIED", &Notice::code) == 0) {
-            if (auto notice = co_await wish_.look(present_document(), as_wished(wanted->document),
-                                                  version, coordinator)) {
+            if (auto notice = co_await wish_.look(present_document(), as_wished(wanted.document),
+                                                  chart_->version(), coordinator)) {
                 notices.push_back(*std::move(notice));
             }
         }
+        differs_ = replicas_.is_pending() || wish_.is_pending();
         co_return notices;
     }
 

@@ -22,6 +22,9 @@ struct PodInputs {
     std::string rack_label = {};
     // In which the chart's changes begin; none: at once.
     std::optional<TimeWindow> window = {};
+    // Of the chart's values. It is empty with the chart of an earlier release, whose Role lacks the
+    // rights for budgets, Services, user Secrets and the status.
+    std::string checksum = {};
 };
 
 std::unique_ptr<Platform> make_kubernetes_platform(PodInputs inputs);

@@ -26,7 +26,8 @@ Result<NodeSet> read_node_set(Role role, const Json::Value& stateful_set) {
     }
     return NodeSet{.role = role,
                    .wanted = static_cast<int>(*number),
-                   .pods = stateful_set["spec"].get("replicas", 1).asInt()};
+                   .pods = stateful_set["spec"].get("replicas", 1).asInt(),
+                   .is_new = stateful_set["metadata"]["generation"].asInt64() <= 1};
 }
 
 SetChange plan_node_set(const NodeSet& set, int members) {
@@ -36,7 +37,7 @@ SetChange plan_node_set(const NodeSet& set, int members) {
         change.pods = right;
     }
     // A new StatefulSet has one pod, and nobody set that.
-    if (members != 0 && change.pods && set.pods != 1) {
+    if (members != 0 && change.pods && (set.pods != 1 || !set.is_new)) {
         change.undone = fmt::format(
             "the StatefulSet of {} was scaled to {} pods outside Ballast and has been reset to {}",
             to_string(set.role), set.pods, right);

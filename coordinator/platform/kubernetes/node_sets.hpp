@@ -17,8 +17,9 @@ std::string set_name(const std::string& cluster, Role role);
 
 struct NodeSet {
     Role role = Role::kafka;
-    int wanted = 0;  // annotation ballast.dev/replicas
-    int pods = 1;    // spec.replicas; 1 where it is absent
+    int wanted = 0;      // annotation ballast.dev/replicas
+    int pods = 1;        // spec.replicas; 1 where it is absent
+    bool is_new = true;  // its spec has never been changed, as `helm upgrade --force` does
 };
 
 // Errors: invalid: the annotation is missing, or no number.

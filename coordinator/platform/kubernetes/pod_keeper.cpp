@@ -4,7 +4,11 @@
 
 #include <algorithm>
 
+#include "common/cluster/mark_keys.hpp"
 #include "common/cluster/roles.hpp"
+#include "coordinator/platform/kubernetes/kept_objects.hpp"
+#include "coordinator/platform/kubernetes/pod_findings.hpp"
+#include "coordinator/platform/kubernetes/sealed_state.hpp"
 #include "coordinator/platform/kubernetes/volume_sizes.hpp"
 
 namespace ballast::coordinator {
@@ -40,25 +44,19 @@ bool is_ready(const Json::Value& pod) {
 
 net::awaitable<Result<std::optional<BirthMark>>> fetch_mark(KubernetesApi api,
                                                             std::string cluster) {
-    const auto object = co_await api.ask({.resource = kConfigMaps, .name = mark_of(cluster)});
-    if (!object && object.error().kind == ErrorKind::not_found) {
+    CO_TRY(auto object, co_await api.find(kConfigMaps, mark_of(cluster)));
+    if (object.isNull() || is_retired(object["data"])) {
         co_return std::nullopt;
     }
-    if (!object) {
-        co_return std::unexpected(object.error());
-    }
-    CO_TRY(auto mark, read_birth_mark(*object));
+    CO_TRY(object["data"], co_await unseal_mark(api, cluster, object["data"]));
+    CO_TRY(auto mark, read_birth_mark(object));
     co_return std::optional(std::move(mark));
 }
 
 net::awaitable<Result<void>> patch_mark(KubernetesApi api, std::string cluster, Json::Value data) {
     Json::Value change;
-    change["data"] = std::move(data);
-    CO_TRY([[maybe_unused]] const auto changed, co_await api.ask({.verb = KubernetesVerb::patch,
-                                                                  .resource = kConfigMaps,
-                                                                  .name = mark_of(cluster),
-                                                                  .body = std::move(change)}));
-    co_return Result<void>{};
+    CO_TRY(change["data"], co_await seal_mark(api, cluster, std::move(data)));
+    co_return co_await api.patch(kConfigMaps, mark_of(cluster), std::move(change));
 }
 
 bool PodKeeper::has_other_nodes(const ClusterFiles& files) const {
@@ -71,8 +69,8 @@ net::awaitable<Result<void>> PodKeeper::begin() {
         for (const auto role : kAllRoles) {
             kept_pods_[role] = pods_of(*mark_, role);
         }
-        CO_TRY(const auto found, co_await claims());
-        if (next_birth_step(mark_, found.present, found.own, false) == BirthStep::take_back) {
+        if (mark_->claims.empty()) {
+            CO_TRY(const auto found, co_await claims());
             CO_TRY_VOID(co_await take_mark_back(found.own, mark_->files));
         }
     }
@@ -149,13 +147,27 @@ net::awaitable<Result<void>> PodKeeper::look_at_birth(const ClusterFiles& files,
                                                       const Platform::Coordinator& coordinator) {
     const auto now = SystemClock().steady();
     const bool serves = has_quorum(coordinator.view());
-    if (mark_ ? now - claims_seen_ < kClaimsPeriod : !serves) {
+    if (mark_ ? !has_unknown_volumes_ && now - claims_seen_ < kClaimsPeriod : !serves) {
         co_return Result<void>{};
     }
     CO_TRY(const auto found, co_await claims());
     claims_seen_ = now;
     CO_TRY_VOID(co_await grow(found.own_objects, coordinator));
-    switch (next_birth_step(mark_, found.present, found.own, serves)) {
+    notices_ = claim_notices(found.own_objects, not_growing_, SystemClock().wall());
+    has_unknown_volumes_ =
+        mark_ && std::ranges::none_of(mark_->claims, [&](const std::string& uid) {
+            return found.own.contains(uid);
+        });
+    if (has_unknown_volumes_ && !serves) {
+        notices_.push_back(
+            {.code = "VOLUMES_REPLACED",
+             .message = "all volume claims have been replaced; the cluster continues if they hold "
+                        "its data, and is created again only if every node finds its volume empty",
+             .next_step = fmt::format("wait for the pods; to discard the old cluster, delete the "
+                                      "ConfigMap {} and restart the coordinator and all pods",
+                                      mark_of(cluster_))});
+    }
+    switch (next_birth_step(mark_, found.own, coordinator.view())) {
         case BirthStep::none:
             if (mark_) {  // somebody may have deleted it
                 co_return co_await keep_mark(mark_->claims, files);
@@ -176,42 +188,40 @@ net::awaitable<Result<void>> PodKeeper::look_at_birth(const ClusterFiles& files,
 
 net::awaitable<Result<void>> PodKeeper::grow(std::vector<Json::Value> claims,
                                              const Platform::Coordinator& coordinator) {
+    const auto refused_before = std::exchange(not_growing_, {});
     for (const auto& claim : claims) {
-        const auto name = claim["metadata"]["name"].asString();
+        const auto name = name_of(claim);
+        CO_TRY_VOID(co_await protect_object(api_, kVolumeClaims, claim));
         const auto role = parse_role(claim["metadata"]["labels"][kComponentLabel].asString());
-        const auto size = role ? size_to_grow_to(sets_[*role], claim) : std::nullopt;
-        if (!size || not_growing_.contains(name)) {
+        const auto size =
+            role && sets_.contains(*role) ? size_to_grow_to(sets_.at(*role), claim) : std::nullopt;
+        if (!size) {
             continue;
         }
         Json::Value change;
         change["spec"]["resources"]["requests"]["storage"] = *size;
-        const auto grown = co_await api_.ask({.verb = KubernetesVerb::patch,
-                                              .resource = kVolumeClaims,
-                                              .name = name,
-                                              .body = std::move(change)});
-        if (!grown && grown.error().kind != ErrorKind::refused) {
-            co_return std::unexpected(grown.error());
+        const auto grown = co_await api_.patch(kVolumeClaims, name, std::move(change));
+        if (grown) {
+            coordinator.tell(fmt::format("expanding {} to {}", name, *size));
+        } else if (grown.error().kind != ErrorKind::refused) {
+            co_return grown;
+        } else {
+            not_growing_[name] = grown.error().message;
+            if (!refused_before.contains(name)) {
+                coordinator.tell(
+                    fmt::format("cannot expand {} to {}: {}", name, *size, grown.error().message));
+            }
         }
-        if (!grown) {
-            not_growing_.insert(name);
-        }
-        coordinator.tell(
-            grown ? fmt::format("expanding {} to {}", name, *size)
-                  : fmt::format("cannot expand {} to {}: {}", name, *size, grown.error().message));
     }
     co_return Result<void>{};
 }
 
 net::awaitable<Result<PodKeeper::Claims>> PodKeeper::claims() const {
-    CO_TRY(const auto list,
-           co_await api_.ask({.verb = KubernetesVerb::list, .resource = kVolumeClaims}));
+    CO_TRY(const auto list, co_await api_.list_of(kVolumeClaims, cluster_));
     Claims claims;
-    for (const auto& claim : list["items"]) {
-        claims.present.insert(uid_of(claim));
-        if (claim["metadata"]["labels"][kInstanceLabel].asString() == cluster_) {
-            claims.own.insert(uid_of(claim));
-            claims.own_objects.push_back(claim);
-        }
+    for (const auto& claim : list) {
+        claims.own.insert(uid_of(claim));
+        claims.own_objects.push_back(claim);
     }
     co_return claims;
 }
@@ -239,11 +249,16 @@ net::awaitable<Result<void>> PodKeeper::keep_mark(VolumeClaims claims, ClusterFi
             }
         }
     }
+    CO_TRY(change["data"], co_await seal_mark(api_, cluster_, change["data"]));
     auto kept = co_await api_.ask({.verb = KubernetesVerb::patch,
                                    .resource = kConfigMaps,
                                    .name = mark_of(cluster_),
                                    .body = std::move(change)});
     if (!kept && kept.error().kind == ErrorKind::not_found) {
+        CO_TRY(object["data"], co_await seal_mark(api_, cluster_, object["data"]));
+        if (object["data"][kSealedDocument].isNull()) {
+            object["data"].removeMember(kSealedDocument);
+        }
         kept = co_await api_.ask(
             {.verb = KubernetesVerb::create, .resource = kConfigMaps, .body = std::move(object)});
     }
@@ -261,32 +276,25 @@ net::awaitable<Result<void>> PodKeeper::keep_mark(VolumeClaims claims, ClusterFi
 // off at any step, the next coordinator finds a mark without claims and does all of it again. Where
 // a server serves, its volumes were replaced one by one, and the mark is for the new ones.
 net::awaitable<Result<void>> PodKeeper::take_mark_back(VolumeClaims own, ClusterFiles files) {
-    const auto* const keepers =
-        files.nodes.cluster_id.empty() ? "=zookeeper" : " in (kafka,controller)";
-    CO_TRY(const auto pods,
-           co_await api_.ask(
-               {.verb = KubernetesVerb::list,
-                .resource = kPods,
-                .query = {{"labelSelector", fmt::format("{}={},{}{}", kInstanceLabel, cluster_,
-                                                        kComponentLabel, keepers)}}}));
-    if (std::ranges::any_of(pods["items"], is_ready)) {
+    CO_TRY(const auto all, co_await api_.list_of(kPods, cluster_));
+    std::vector<Json::Value> pods;
+    std::ranges::copy_if(all, std::back_inserter(pods), [](const Json::Value& pod) {
+        return parse_role(pod["metadata"]["labels"][kComponentLabel].asString()).has_value();
+    });
+    if (std::ranges::any_of(pods, is_ready)) {
         co_return co_await keep_mark(std::move(own), std::move(files));
     }
     Json::Value nothing;
     nothing["claims"] = "";
     CO_TRY_VOID(co_await change_mark(std::move(nothing)));
-    for (const auto& pod : pods["items"]) {
-        const auto removed = co_await api_.ask({.verb = KubernetesVerb::remove,
-                                                .resource = kPods,
-                                                .name = pod["metadata"]["name"].asString()});
-        if (!removed && removed.error().kind != ErrorKind::not_found) {
-            co_return std::unexpected(removed.error());
-        }
+    Json::Value at_once;
+    at_once["gracePeriodSeconds"] = 1;
+    for (const auto& pod : pods) {
+        CO_TRY_VOID(co_await api_.remove(kPods, pod, at_once));
     }
-    const auto removed = co_await api_.ask(
-        {.verb = KubernetesVerb::remove, .resource = kConfigMaps, .name = mark_of(cluster_)});
-    if (!removed && removed.error().kind != ErrorKind::not_found) {
-        co_return std::unexpected(removed.error());
+    CO_TRY(const auto object, co_await api_.find(kConfigMaps, mark_of(cluster_)));
+    if (!object.isNull()) {
+        CO_TRY_VOID(co_await change_mark(retired_data(object["data"])));
     }
     mark_.reset();
     co_return Result<void>{};

@@ -39,7 +39,7 @@ class PodKeeper {
     PodKeeper(KubernetesApi api, std::string cluster)
         : api_(std::move(api)), cluster_(std::move(cluster)) {}
 
-    // Reads the mark, and takes it back where all volumes are gone.
+    // Reads the mark, and finishes taking it back if that was interrupted.
     boost::asio::awaitable<Result<void>> begin();
 
     // What the cluster is; null: it was not born.
@@ -54,6 +54,10 @@ class PodKeeper {
     boost::asio::awaitable<Result<std::chrono::milliseconds>> look(
         const ClusterFiles& files, const Platform::Coordinator& coordinator);
 
+    // As of the last look.
+    const std::map<Role, Json::Value>& sets() const { return sets_; }
+    const std::vector<Notice>& notices() const { return notices_; }
+
     // As patch_mark(). The next look reads the change.
     boost::asio::awaitable<Result<void>> change_mark(Json::Value data) const {
         return patch_mark(api_, cluster_, std::move(data));
@@ -63,7 +67,6 @@ class PodKeeper {
 
   private:
     struct Claims {
-        VolumeClaims present;
         VolumeClaims own;
         std::vector<Json::Value> own_objects;
     };
@@ -71,9 +74,12 @@ class PodKeeper {
     std::string cluster_;
     std::optional<BirthMark> mark_;
     SteadyTime claims_seen_;
-    std::map<Role, Json::Value> sets_;   // as they were seen last
-    std::map<Role, int> kept_pods_;      // the numbers that the mark had at the look before
-    std::set<std::string> not_growing_;  // claims whose StorageClass cannot do that
+    std::map<Role, Json::Value> sets_;  // as they were seen last
+    std::map<Role, int> kept_pods_;     // the numbers that the mark had at the look before
+    std::vector<Notice> notices_;
+    bool has_unknown_volumes_ = false;  // none of the claims in the mark exists
+    // Why claims cannot be expanded, by their names. Each is tried again with the next claims.
+    std::map<std::string, std::string> not_growing_;
 
     boost::asio::awaitable<Result<Claims>> claims() const;
     boost::asio::awaitable<Result<void>> read_mark();

@@ -43,10 +43,12 @@ Result<void> check_broker_pods(const document::Document& wanted, int in_chart) {
     }
     for (const auto& listener : wanted.kafka.listeners) {
         if (wanted.kafka.replicas > in_chart &&
-            (listener.type == "nodeport" || listener.type == "loadbalancer")) {
+            (listener.type == "nodeport" || listener.type == "loadbalancer" ||
+             listener.type == "tlsroute")) {
             return refuse_in_pods(
                 fmt::format("the listener {} needs a Service for each broker, and the Helm chart "
-                            "has created {}; set kafka.replicas={} with `helm upgrade`",
+                            "has created {}; set kafka.replicas={} in your values and run `helm "
+                            "upgrade` with -f",
                             listener.name, in_chart, wanted.kafka.replicas),
                 "KEPT_BY_CHART");
         }
@@ -106,13 +108,10 @@ class PodNodes final : public NodePlatform {
         if (!role) {
             return {};
         }
-        if (*role == Role::zookeeper) {
-            return refuse_in_pods("the number of ZooKeeper servers cannot be changed yet");
-        }
         if (mark.files.nodes.of_role(*role).empty()) {
             return refuse_in_pods(
                 "the Helm chart creates the controllers' StatefulSet; set controllers.replicas "
-                "with `helm upgrade`",
+                "in your values and run `helm upgrade` with -f",
                 "KEPT_BY_CHART");
         }
         TRY(const auto set, read_set(*role));

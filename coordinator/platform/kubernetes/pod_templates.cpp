@@ -1,11 +1,7 @@
 #include "coordinator/platform/kubernetes/pod_templates.hpp"
 
-#include <fmt/format.h>
 #include <json/value.h>
 
-#include <map>
-
-#include "common/cluster/roles.hpp"
 #include "coordinator/platform/kubernetes/node_sets.hpp"
 
 namespace ballast::coordinator {
@@ -21,31 +17,14 @@ bool is_outdated(const Json::Value& stateful_set, const Json::Value& pod) {
            pod["metadata"]["labels"]["controller-revision-hash"].asString() != revision;
 }
 
-net::awaitable<Result<std::vector<OutdatedNode>>> outdated_nodes(const KubernetesApi& api,
-                                                                 const ClusterNodes& cluster) {
-    std::map<std::string, Json::Value> pods;
-    const auto selector = fmt::format("{}={}", kInstanceLabel, cluster.cluster);
-    CO_TRY(const auto list, co_await api.ask({.verb = KubernetesVerb::list,
-                                              .resource = kPods,
-                                              .query = {{"labelSelector", selector}}}));
-    for (const auto& pod : list["items"]) {
-        pods.emplace(pod["metadata"]["name"].asString(), pod);
-    }
-    std::vector<OutdatedNode> nodes;
-    for (const auto role : kAllRoles) {
-        if (cluster.of_role(role).empty()) {
-            continue;
-        }
-        CO_TRY(const auto set, co_await api.ask({.resource = kStatefulSets,
-                                                 .name = set_name(cluster.cluster, role)}));
-        for (const auto& node : cluster.nodes) {
-            const auto pod = pods.find(host_of(node.address));
-            if (node.role == role && pod != pods.end() && is_outdated(set, pod->second)) {
-                nodes.push_back({node.name, pod->second["status"]["phase"] == "Pending"});
-            }
+bool joined_before(const Json::Value& pod, WallTime time) {
+    auto joined = pod["metadata"]["creationTimestamp"].asString();
+    for (const auto& container : pod["status"]["initContainerStatuses"]) {
+        if (container["name"] == "join") {
+            joined = container["state"]["terminated"]["startedAt"].asString();
         }
     }
-    co_return nodes;
+    return parse_rfc3339(joined).value_or(time) < time;
 }
 
 net::awaitable<Result<bool>> replace_outdated(const KubernetesApi& api, const std::string& cluster,
@@ -62,24 +41,13 @@ net::awaitable<Result<bool>> replace_outdated(const KubernetesApi& api, const st
     if (!pod) {
         co_return std::unexpected(pod.error());
     }
-    const auto created = parse_rfc3339((*pod)["metadata"]["creationTimestamp"].asString());
-    if (!is_outdated(set, *pod) && created.value_or(not_before) >= not_before) {
+    if (!is_outdated(set, *pod) && !joined_before(*pod, not_before)) {
         co_return false;
     }
     if (first) {
         co_await first();
     }
-    // This pod and not the next one, which has its name.
-    Json::Value options;
-    options["preconditions"]["uid"] = (*pod)["metadata"]["uid"];
-    const auto deleted = co_await api.ask({.verb = KubernetesVerb::remove,
-                                           .resource = kPods,
-                                           .name = name,
-                                           .body = std::move(options)});
-    if (!deleted && deleted.error().code != kConflict &&
-        deleted.error().kind != ErrorKind::not_found) {
-        co_return std::unexpected(deleted.error());
-    }
+    CO_TRY_VOID(co_await api.remove(kPods, *pod));
     co_return true;
 }
 

@@ -8,7 +8,6 @@
 #include <boost/asio/awaitable.hpp>
 #include <functional>
 #include <string>
-#include <vector>
 
 #include "common/base/clock.hpp"
 #include "common/base/result.hpp"
@@ -20,20 +19,12 @@ namespace ballast::coordinator {
 // False, too, while the StatefulSet's controller has not looked at its last change. Pure.
 bool is_outdated(const Json::Value& stateful_set, const Json::Value& pod);
 
-struct OutdatedNode {
-    std::string name;
-    bool never_ran = false;  // its containers cannot start: an image that does not exist, say
-
-    bool operator==(const OutdatedNode&) const = default;
-};
-
-// Errors of both: as KubernetesApi::ask().
-boost::asio::awaitable<Result<std::vector<OutdatedNode>>> outdated_nodes(
-    const KubernetesApi& api, const ClusterNodes& cluster);
+// Whether the pod's init container, which copies its certificate, ran before that time. Pure.
+bool joined_before(const Json::Value& pod, WallTime time);
 
 // Deletes the node's pod where it is outdated, after `first`; its StatefulSet makes the new one
-// once the JVM has ended in order. False: it is not. A pod that was created before `not_before`
-// is outdated too.
+// once the JVM has ended in order. False: it is not. A pod that joined before `not_before` is
+// outdated too. Errors: as KubernetesApi::ask().
 boost::asio::awaitable<Result<bool>> replace_outdated(
     const KubernetesApi& api, const std::string& cluster, const ClusterNode& node,
     std::function<boost::asio::awaitable<void>()> first = {}, WallTime not_before = {});

@@ -79,7 +79,9 @@ boost::asio::awaitable<std::optional<Notice>> take_quorum_step(
         .message =
             "the chart's numbers of controllers and ZooKeeper servers are not applied yet: " +
             step.waits,
-        .next_step = "resolve this, or revert the change with `helm upgrade`"};
+        .next_step =
+            "resolve this, or revert the change in your values and run `helm upgrade` with -f",
+        .outlook = Notice::Outlook::retried};
 }
 
 }  // namespace ballast::coordinator

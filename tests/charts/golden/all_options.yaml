@@ -7,6 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-coordinator.team-a
 rules:
@@ -26,6 +27,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-coordinator.team-a
 roleRef:
@@ -40,6 +42,12 @@ subjects:
 apiVersion: v1
 data:
   cluster.yaml: |
+    acls:
+    - operations:
+      - describe
+      topics:
+      - orders
+      user: '*'
     apiVersion: ballast/v1
     authorization:
       allowEveryoneIfNoAclFound: true
@@ -60,9 +68,19 @@ data:
         port: 9094
         type: nodeport
       - advertised: broker-{id}.example.com:{port}
+        bootstrap: kafka.example.com:9095
         name: public
         port: 9095
         type: loadbalancer
+      - advertised: routed-{id}.example.com:443
+        authentication:
+        - scram-sha-512
+        - plain
+        bootstrap: routed.example.com:443
+        name: routed
+        port: 9097
+        tls: true
+        type: tlsroute
       - authentication: kerberos
         name: clients
         port: 9092
@@ -80,6 +98,7 @@ data:
         dirs:
         - data-1
         - data-2
+        - /disks/disk-2/data
       version: 3.8.1
     kerberos:
       kdc:
@@ -94,6 +113,10 @@ data:
       audience: kafka
       issuer: https://login.example.org
       keys: https://login.example.org/keys
+    quotas:
+    - client: batch
+      limits:
+        consumer_byte_rate: 10M
     secrets:
       vault:
         address: https://vault.example.org:8200
@@ -102,6 +125,25 @@ data:
     tls:
       certificates: vault:pki/sign/kafka
       replication: true
+      zookeeper: true
+    topics:
+    - config:
+        retention.ms: 604800000
+      name: orders
+      partitions: 12
+      replicas: 2
+    users:
+    - acls:
+      - operations:
+        - produce
+        topics:
+        - orders
+      name: Billing_App
+      passwordFile: /passwords/orders-user-billing-app-9bc06a98/password
+    - authentication: external
+      name: alice@EXAMPLE.ORG
+      quotas:
+        producer_byte_rate: 10485760
     zookeeper:
       config:
         tickTime: 1000
@@ -110,6 +152,7 @@ data:
         options:
         - -Xlog:gc
       replicas: 5
+      version: 3.8.6
   nodes.json: |
     {"schema": 1, "cluster": "orders", "coordinator": "orders-coordinator.team-a.svc", "nodes": [
       {"address":"orders-kafka-0.orders-kafka.team-a.svc.example.internal","id":0,"name":"kafka-0","role":"kafka"},
@@ -128,6 +171,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders
   namespace: team-a
@@ -147,6 +191,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     grafana_dashboard: '1'
     helm.sh/chart: ballast-0.1.0
   name: orders-dashboards
@@ -161,10 +206,12 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-coordinator
   namespace: team-a
 spec:
+  progressDeadlineSeconds: 86400
   replicas: 1
   selector:
     matchLabels:
@@ -175,12 +222,12 @@ spec:
     type: Recreate
   template:
     metadata:
-      annotations:
-        checksum/cluster: 664eaf90aa960cdc3335a8431bd888084b40f8cb31dea6f08555890b6d4f7d84
       labels:
         app.kubernetes.io/component: coordinator
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: ballast
+        cost-center: orders
+        team: a
     spec:
       affinity:
         nodeAffinity: {}
@@ -199,6 +246,10 @@ spec:
         command:
         - ballast-coordinator
         env:
+        - name: BALLAST_VALUES_CHECKSUM
+          value: 3f1f7dbc3540ebc7bc16dd2d26fceb45050f71cc488d88687f5b873313d20aab
+        - name: KAFKA_HEAP_OPTS
+          value: -Xmx128m
         - name: XDG_DATA_HOME
           value: /data
         - name: XDG_CACHE_HOME
@@ -220,15 +271,16 @@ spec:
         - containerPort: 9404
           name: metrics
         readinessProbe:
-          httpGet:
-            path: /healthz
-            port: api
-            scheme: HTTPS
+          exec:
+            command:
+            - test
+            - -e
+            - /data/ballast/orders/ready
           periodSeconds: 2
           timeoutSeconds: 5
         resources:
           limits:
-            memory: 256Mi
+            memory: 512Mi
           requests:
             cpu: 20m
             memory: 64Mi
@@ -238,6 +290,7 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /data
           name: data
@@ -245,11 +298,16 @@ spec:
           name: cluster
         - mountPath: /tmp
           name: tmp
+        - mountPath: /passwords
+          name: secret-passwords
+          readOnly: true
+        workingDir: /tmp
       enableServiceLinks: false
       imagePullSecrets:
       - name: registry
       nodeSelector:
         disks: slow
+        kubernetes.io/arch: amd64
       priorityClassName: important
       securityContext:
         fsGroup: 10001
@@ -273,6 +331,16 @@ spec:
         name: cluster
       - emptyDir: {}
         name: tmp
+      - name: secret-passwords
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: password
+                path: orders-user-billing-app-9bc06a98/password
+              name: billing-login
+              optional: true
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -283,6 +351,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-coordinator
   namespace: team-a
@@ -308,6 +377,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-kafka
   namespace: team-a
@@ -334,6 +404,7 @@ spec:
     - port: 9092
     - port: 9094
     - port: 9095
+    - port: 9097
     - port: 9096
   podSelector:
     matchLabels:
@@ -352,6 +423,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-zookeeper
   namespace: team-a
@@ -369,6 +441,7 @@ spec:
     - port: 2181
     - port: 3888
     - port: 2888
+    - port: 2281
   podSelector:
     matchLabels:
       app.kubernetes.io/component: zookeeper
@@ -389,6 +462,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-test
   namespace: team-a
@@ -431,6 +505,7 @@ spec:
   - name: registry
   nodeSelector:
     disks: fast
+    kubernetes.io/arch: amd64
   priorityClassName: important
   restartPolicy: Never
   securityContext:
@@ -452,25 +527,39 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   labels:
-    app.kubernetes.io/component: cluster
+    app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
-  name: orders
+  name: orders-kafka
   namespace: team-a
 spec:
-  maxUnavailable: 1
   selector:
-    matchExpressions:
-    - key: app.kubernetes.io/component
-      operator: In
-      values:
-      - kafka
-      - zookeeper
-      - controller
     matchLabels:
+      app.kubernetes.io/component: kafka
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: ballast
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-zookeeper
+  namespace: team-a
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: zookeeper
       app.kubernetes.io/instance: orders
       app.kubernetes.io/name: ballast
 ---
@@ -483,6 +572,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
     release: prometheus
   name: orders
@@ -503,6 +593,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-coordinator
   namespace: team-a
@@ -529,9 +620,22 @@ rules:
 - apiGroups:
   - ''
   resourceNames:
+  - orders-user-billing-app-9bc06a98
+  resources:
+  - secrets
+  verbs:
+  - get
+  - update
+  - delete
+- apiGroups:
+  - ''
+  resourceNames:
   - orders-operations
   - orders-inventories
   - orders-born
+  - orders-status
+  - orders-hook
+  - orders-ca-cert
   resources:
   - configmaps
   verbs:
@@ -580,6 +684,43 @@ rules:
   - orders-zookeeper
   - orders-controller
   resources:
+  - statefulsets
+  verbs:
+  - patch
+  - delete
+- apiGroups:
+  - policy
+  resourceNames:
+  - orders-kafka
+  - orders-zookeeper
+  - orders-controller
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - get
+  - patch
+- apiGroups:
+  - ''
+  resources:
+  - services
+  verbs:
+  - list
+  - patch
+  - delete
+- apiGroups:
+  - gateway.networking.k8s.io
+  resources:
+  - tlsroutes
+  verbs:
+  - get
+  - patch
+- apiGroups:
+  - apps
+  resourceNames:
+  - orders-kafka
+  - orders-zookeeper
+  - orders-controller
+  resources:
   - statefulsets/scale
   verbs:
   - get
@@ -595,6 +736,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-coordinator
   namespace: team-a
@@ -616,6 +758,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-coordinator
   namespace: team-a
@@ -627,6 +770,7 @@ spec:
   - name: metrics
     port: 9404
     targetPort: metrics
+  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: coordinator
     app.kubernetes.io/instance: orders
@@ -641,6 +785,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-kafka
   namespace: team-a
@@ -674,6 +819,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-kafka-bootstrap
   namespace: team-a
@@ -682,7 +828,6 @@ spec:
   - name: clients
     port: 9092
     targetPort: clients
-  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -697,6 +842,32 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: name
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-external
+  namespace: team-a
+spec:
+  ports:
+  - name: external
+    port: 9094
+  selector:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: ballast
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: nodeport
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-kafka-external-0
   namespace: team-a
@@ -719,6 +890,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: nodeport
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-kafka-external-1
   namespace: team-a
@@ -735,6 +908,61 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: name
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-proxied
+  namespace: team-a
+spec:
+  ports:
+  - name: proxied
+    port: 9096
+  selector:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: ballast
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    external-dns.alpha.kubernetes.io/hostname: kafka.example.com
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: loadbalancer
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-public
+  namespace: team-a
+spec:
+  externalTrafficPolicy: Local
+  loadBalancerClass: example.com/balancer
+  loadBalancerSourceRanges:
+  - 203.0.113.0/24
+  ports:
+  - name: public
+    port: 9095
+    targetPort: 9095
+  selector:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: ballast
+  type: LoadBalancer
+---
+apiVersion: v1
+kind: Service
+metadata:
   annotations:
     external-dns.alpha.kubernetes.io/hostname: broker-0.example.com
   labels:
@@ -743,10 +971,16 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: loadbalancer
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-kafka-public-0
   namespace: team-a
 spec:
+  externalTrafficPolicy: Local
+  loadBalancerClass: example.com/balancer
+  loadBalancerSourceRanges:
+  - 203.0.113.0/24
   ports:
   - name: public
     port: 9095
@@ -767,10 +1001,16 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: loadbalancer
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-kafka-public-1
   namespace: team-a
 spec:
+  externalTrafficPolicy: Local
+  loadBalancerClass: example.com/balancer
+  loadBalancerSourceRanges:
+  - 203.0.113.0/24
   ports:
   - name: public
     port: 9095
@@ -784,11 +1024,82 @@ apiVersion: v1
 kind: Service
 metadata:
   labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: tlsroute
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-routed
+  namespace: team-a
+spec:
+  ports:
+  - name: routed
+    port: 9097
+  selector:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: ballast
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: tlsroute
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-routed-0
+  namespace: team-a
+spec:
+  ports:
+  - name: routed
+    port: 9097
+  publishNotReadyAddresses: true
+  selector:
+    statefulset.kubernetes.io/pod-name: orders-kafka-0
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: tlsroute
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-routed-1
+  namespace: team-a
+spec:
+  ports:
+  - name: routed
+    port: 9097
+  publishNotReadyAddresses: true
+  selector:
+    statefulset.kubernetes.io/pod-name: orders-kafka-1
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
     app.kubernetes.io/component: zookeeper
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-zookeeper
   namespace: team-a
@@ -826,6 +1137,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-coordinator
   namespace: team-a
@@ -839,6 +1151,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
     release: prometheus
   name: orders
@@ -863,12 +1176,14 @@ metadata:
   annotations:
     ballast.dev/replicas: '2'
     ballast.dev/storage: 1Ti
+    ballast.dev/storage-disk-2: 2Ti
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-kafka
   namespace: team-a
@@ -882,10 +1197,14 @@ spec:
   serviceName: orders-kafka
   template:
     metadata:
+      annotations:
+        sidecar.istio.io/inject: 'false'
       labels:
         app.kubernetes.io/component: kafka
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: ballast
+        cost-center: orders
+        team: a
     spec:
       affinity:
         podAntiAffinity:
@@ -903,6 +1222,9 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
+        env:
+        - name: TZ
+          value: UTC
         image: registry.example.com:5000/team/kafka-with-plugins:7
         imagePullPolicy: Always
         livenessProbe:
@@ -953,6 +1275,8 @@ spec:
         volumeMounts:
         - mountPath: /ballast
           name: data
+        - mountPath: /disks/disk-2
+          name: disk-2
         - mountPath: /run/ballast
           name: secrets
         - mountPath: /tmp
@@ -966,10 +1290,40 @@ spec:
         - mountPath: /var/run/secrets/vault
           name: vault
           readOnly: true
+        - mountPath: /opt/plugins
+          name: plugins
+      - image: registry.example.com/tools:1
+        name: ship-logs
+        resources:
+          limits:
+            memory: 16Mi
+          requests:
+            cpu: 10m
+            memory: 16Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
       enableServiceLinks: false
       imagePullSecrets:
       - name: registry
       initContainers:
+      - image: registry.example.com/tools:1
+        name: fetch-plugins
+        resources:
+          limits:
+            memory: 16Mi
+          requests:
+            cpu: 10m
+            memory: 16Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
       - args:
         - join
         - --node-dir
@@ -1014,9 +1368,12 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /ballast
           name: data
+        - mountPath: /disks/disk-2
+          name: disk-2
         - mountPath: /run/ballast
           name: secrets
         - mountPath: /tmp
@@ -1039,6 +1396,7 @@ spec:
           subPathExpr: $(POD_NAME).key
       nodeSelector:
         disks: fast
+        kubernetes.io/arch: amd64
       priorityClassName: important
       securityContext:
         fsGroup: 10001
@@ -1048,6 +1406,7 @@ spec:
         runAsUser: 10001
         seccompProfile:
           type: RuntimeDefault
+      serviceAccountName: kafka
       terminationGracePeriodSeconds: 300
       tolerations:
       - key: kafka
@@ -1094,10 +1453,14 @@ spec:
               audience: vault
               expirationSeconds: 600
               path: token
+      - emptyDir: {}
+        name: plugins
   updateStrategy:
     type: OnDelete
   volumeClaimTemplates:
   - metadata:
+      annotations:
+        backup: daily
       name: data
     spec:
       accessModes:
@@ -1106,6 +1469,17 @@ spec:
         requests:
           storage: 100Gi
       storageClassName: fast
+  - metadata:
+      annotations:
+        backup: daily
+      name: disk-2
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 2Ti
+      storageClassName: slow
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -1119,6 +1493,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    cost-center: orders
     helm.sh/chart: ballast-0.1.0
   name: orders-zookeeper
   namespace: team-a
@@ -1138,6 +1513,7 @@ spec:
         app.kubernetes.io/component: zookeeper
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: ballast
+        cost-center: orders
     spec:
       affinity:
         podAntiAffinity:
@@ -1261,6 +1637,7 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /ballast
           name: data
@@ -1286,6 +1663,7 @@ spec:
           subPathExpr: $(POD_NAME).key
       nodeSelector:
         disks: fast
+        kubernetes.io/arch: amd64
       priorityClassName: important
       securityContext:
         fsGroup: 10001
@@ -1338,3 +1716,136 @@ spec:
         requests:
           storage: 20Gi
       storageClassName: fast
+---
+apiVersion: gateway.networking.k8s.io/v1alpha2
+kind: TLSRoute
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-routed
+  namespace: team-a
+spec:
+  hostnames:
+  - routed.example.com
+  parentRefs:
+  - name: gateway
+  rules:
+  - backendRefs:
+    - name: orders-kafka-routed
+      port: 9097
+---
+apiVersion: gateway.networking.k8s.io/v1alpha2
+kind: TLSRoute
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-routed-0
+  namespace: team-a
+spec:
+  hostnames:
+  - routed-0.example.com
+  parentRefs:
+  - name: gateway
+  rules:
+  - backendRefs:
+    - name: orders-kafka-routed-0
+      port: 9097
+---
+apiVersion: gateway.networking.k8s.io/v1alpha2
+kind: TLSRoute
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-routed-1
+  namespace: team-a
+spec:
+  hostnames:
+  - routed-1.example.com
+  parentRefs:
+  - name: gateway
+  rules:
+  - backendRefs:
+    - name: orders-kafka-routed-1
+      port: 9097
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-version.team-a
+spec:
+  matchConstraints:
+    namespaceSelector:
+      matchLabels:
+        kubernetes.io/metadata.name: team-a
+    resourceRules:
+    - apiGroups:
+      - apps
+      apiVersions:
+      - v1
+      operations:
+      - UPDATE
+      resourceNames:
+      - orders-kafka
+      - orders-controller
+      resources:
+      - statefulsets
+  paramKind:
+    apiVersion: v1
+    kind: ConfigMap
+  validations:
+  - expression: variables.versions.all(v, v == '' || v >= variables.oldest)
+    messageExpression: '''the data of this cluster needs Kafka '' + variables.oldest + '' or later; run helm upgrade with
+      -f and your current values'''
+  variables:
+  - expression: 'has(params.data) && ''oldest-kafka'' in params.data ? params.data[''oldest-kafka''] : ''0.0'''
+    name: oldest
+  - expression: object.spec.template.spec.containers .filter(c, !oldObject.spec.template.spec.containers.exists(old, old.image
+      == c.image)) .map(c, c.image.find('-kafka-[0-9][.][0-9][.]').find('[0-9][.][0-9]'))
+    name: versions
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-version.team-a
+spec:
+  paramRef:
+    name: orders-born
+    namespace: team-a
+    parameterNotFoundAction: Allow
+  policyName: orders-kafka-version.team-a
+  validationActions:
+  - Deny

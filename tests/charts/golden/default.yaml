@@ -52,6 +52,7 @@ metadata:
   name: demo-coordinator
   namespace: default
 spec:
+  progressDeadlineSeconds: 86400
   replicas: 1
   selector:
     matchLabels:
@@ -62,8 +63,6 @@ spec:
     type: Recreate
   template:
     metadata:
-      annotations:
-        checksum/cluster: 60b74e69d7f9b554f7fdcaa924c35d7df7dc647cdc5ffca424d2b35cf6b3aa45
       labels:
         app.kubernetes.io/component: coordinator
         app.kubernetes.io/instance: demo
@@ -82,6 +81,10 @@ spec:
         command:
         - ballast-coordinator
         env:
+        - name: BALLAST_VALUES_CHECKSUM
+          value: 7b7d319b72f7411989d83e231e3572919a9ecc9d29839ad5b656a623048030d3
+        - name: KAFKA_HEAP_OPTS
+          value: -Xmx128m
         - name: XDG_DATA_HOME
           value: /data
         - name: XDG_CACHE_HOME
@@ -103,15 +106,16 @@ spec:
         - containerPort: 9404
           name: metrics
         readinessProbe:
-          httpGet:
-            path: /healthz
-            port: api
-            scheme: HTTPS
+          exec:
+            command:
+            - test
+            - -e
+            - /data/ballast/demo/ready
           periodSeconds: 2
           timeoutSeconds: 5
         resources:
           limits:
-            memory: 256Mi
+            memory: 512Mi
           requests:
             cpu: 20m
             memory: 64Mi
@@ -121,6 +125,7 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /data
           name: data
@@ -128,7 +133,13 @@ spec:
           name: cluster
         - mountPath: /tmp
           name: tmp
+        - mountPath: /passwords
+          name: secret-passwords
+          readOnly: true
+        workingDir: /tmp
       enableServiceLinks: false
+      nodeSelector:
+        kubernetes.io/arch: amd64
       securityContext:
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
@@ -148,6 +159,107 @@ spec:
         name: cluster
       - emptyDir: {}
         name: tmp
+      - name: secret-passwords
+        projected:
+          defaultMode: 288
+          sources: null
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: coordinator
+    app.kubernetes.io/instance: demo
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    helm.sh/chart: ballast-0.1.0
+  name: demo-coordinator
+  namespace: default
+spec:
+  ingress:
+  - ports:
+    - port: 9404
+    - port: 8443
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: coordinator
+      app.kubernetes.io/instance: demo
+      app.kubernetes.io/name: ballast
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: demo
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    helm.sh/chart: ballast-0.1.0
+  name: demo-kafka
+  namespace: default
+spec:
+  ingress:
+  - ports:
+    - port: 9404
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: demo
+          app.kubernetes.io/name: ballast
+    ports:
+    - port: 7443
+    - port: 9092
+    - port: 9091
+    - port: 9089
+    - port: 9088
+  - ports:
+    - port: 9092
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: kafka
+      app.kubernetes.io/instance: demo
+      app.kubernetes.io/name: ballast
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: demo
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    helm.sh/chart: ballast-0.1.0
+  name: demo-zookeeper
+  namespace: default
+spec:
+  ingress:
+  - ports:
+    - port: 9404
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: demo
+          app.kubernetes.io/name: ballast
+    ports:
+    - port: 7443
+    - port: 2181
+    - port: 3888
+    - port: 2888
+    - port: 2281
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: zookeeper
+      app.kubernetes.io/instance: demo
+      app.kubernetes.io/name: ballast
+  policyTypes:
+  - Ingress
 ---
 apiVersion: v1
 kind: Pod
@@ -199,6 +311,8 @@ spec:
     - mountPath: /tmp
       name: tmp
   enableServiceLinks: false
+  nodeSelector:
+    kubernetes.io/arch: amd64
   restartPolicy: Never
   securityContext:
     fsGroup: 10001
@@ -216,25 +330,37 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   labels:
-    app.kubernetes.io/component: cluster
+    app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
     helm.sh/chart: ballast-0.1.0
-  name: demo
+  name: demo-kafka
   namespace: default
 spec:
-  maxUnavailable: 1
   selector:
-    matchExpressions:
-    - key: app.kubernetes.io/component
-      operator: In
-      values:
-      - kafka
-      - zookeeper
-      - controller
     matchLabels:
+      app.kubernetes.io/component: kafka
+      app.kubernetes.io/instance: demo
+      app.kubernetes.io/name: ballast
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: zookeeper
+    app.kubernetes.io/instance: demo
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    helm.sh/chart: ballast-0.1.0
+  name: demo-zookeeper
+  namespace: default
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: zookeeper
       app.kubernetes.io/instance: demo
       app.kubernetes.io/name: ballast
 ---
@@ -276,6 +402,9 @@ rules:
   - demo-operations
   - demo-inventories
   - demo-born
+  - demo-status
+  - demo-hook
+  - demo-ca-cert
   resources:
   - configmaps
   verbs:
@@ -317,6 +446,36 @@ rules:
   - get
   - list
   - watch
+- apiGroups:
+  - apps
+  resourceNames:
+  - demo-kafka
+  - demo-zookeeper
+  - demo-controller
+  resources:
+  - statefulsets
+  verbs:
+  - patch
+  - delete
+- apiGroups:
+  - policy
+  resourceNames:
+  - demo-kafka
+  - demo-zookeeper
+  - demo-controller
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - get
+  - patch
+- apiGroups:
+  - ''
+  resources:
+  - services
+  verbs:
+  - list
+  - patch
+  - delete
 - apiGroups:
   - apps
   resourceNames:
@@ -371,6 +530,7 @@ spec:
   - name: metrics
     port: 9404
     targetPort: metrics
+  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: coordinator
     app.kubernetes.io/instance: demo
@@ -426,7 +586,6 @@ spec:
   - name: clients
     port: 9092
     targetPort: clients
-  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: demo
@@ -630,6 +789,7 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /ballast
           name: data
@@ -653,6 +813,8 @@ spec:
         - mountPath: /pki/node.key
           name: pki
           subPathExpr: $(POD_NAME).key
+      nodeSelector:
+        kubernetes.io/arch: amd64
       securityContext:
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
@@ -853,6 +1015,7 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /ballast
           name: data
@@ -876,6 +1039,8 @@ spec:
         - mountPath: /pki/node.key
           name: pki
           subPathExpr: $(POD_NAME).key
+      nodeSelector:
+        kubernetes.io/arch: amd64
       securityContext:
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch

@@ -19,7 +19,7 @@ ballast_test(cli_canary_test
   SOURCES canary_page_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_contexts_test
-  SOURCES contexts_test.cpp
+  SOURCES contexts_test.cpp pod_files_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_groups_test
   SOURCES ../coordinator_agents/fake_cluster.cpp group_reader_test.cpp groups_test.cpp

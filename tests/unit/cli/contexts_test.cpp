@@ -81,12 +81,12 @@ TEST(KubectlCommand, IsTheSameCommandInThePod) {
                                         "--",
                                         "ballast"};
         wanted.insert(wanted.end(), there.begin(), there.end());
-        EXPECT_EQ(kubectl_command(context, words, false), wanted);
+        EXPECT_EQ(kubectl_command(context, words, PodInput::none), wanted);
     }
-    EXPECT_THAT(
-        kubectl_command({.name = "a", .release = "a", .name_space = "", .kubectl = ""}, {}, true),
-        ElementsAre("kubectl", "exec", "--stdin", "--tty", "deployment/a-coordinator",
-                    "--container=coordinator", "--", "ballast"));
+    EXPECT_THAT(kubectl_command({.name = "a", .release = "a", .name_space = "", .kubectl = ""}, {},
+                                PodInput::terminal),
+                ElementsAre("kubectl", "exec", "--stdin", "--tty", "deployment/a-coordinator",
+                            "--container=coordinator", "--", "ballast"));
 }
 
 }  // namespace

@@ -49,10 +49,10 @@ TEST(BrokerImport, NoListenerLosesItsSecurity) {
          "clients:9092:SSL:mtls ssl:9093:SSL:mtls", "also listen on 9092"},
         {"listeners=PLAINTEXT://localhost:9092, SSL://:9093", "ssl:9093:SSL:", "was bound to"},
         {"listeners=SASL_SSL://:9092\nsasl.enabled.mechanisms=PLAIN",
-         "clients:9092:SASL_SSL:scram-sha-512", "PLAIN is not supported"},
+         "clients:9092:SASL_SSL:plain", "PLAIN passwords of listener SASL_SSL are not imported"},
         {"advertised.listeners=SASL_PLAINTEXT://"
          "a:9092\nsasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256",
-         "clients:9092:SASL_PLAINTEXT:scram-sha-256", "ballast user create"},
+         "clients:9092:SASL_PLAINTEXT:plain", "ballast user create"},
         {"listeners=IN://:9091,CLIENTS://:9094\ninter.broker.listener.name=IN\n"
          "listener.security.protocol.map=IN:PLAINTEXT,CLIENTS:SSL\n"
          "listener.name.clients.ssl.client.auth=required",

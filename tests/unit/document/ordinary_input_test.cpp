@@ -92,12 +92,12 @@ TEST(OrdinaryInput, AuthenticationCanBeSpelledAsInKafkaAndStrimzi) {
 }
 
 TEST(OrdinaryInput, UnsupportedAuthenticationIsNeverDropped) {
-    EXPECT_THAT(refusal_of(with_authentication("PLAIN")), HasSubstr("'PLAIN' is not a supported"));
+    EXPECT_THAT(refusal_of(with_authentication("NTLM")), HasSubstr("'NTLM' is not a supported"));
     EXPECT_THAT(refusal_of(with_authentication("{type: custom}")), HasSubstr("'custom' is not"));
     for (const char* map : {"{}", "{kind: tls}", "{type: oauth, clientId: a}"}) {
         EXPECT_THAT(refusal_of(with_authentication(map)), HasSubstr("'type' and no other")) << map;
     }
-    for (const char* value : {"{type: [tls]}", "{type: null}", "[tls]"}) {
+    for (const char* value : {"{type: [tls]}", "{type: null}"}) {
         EXPECT_THAT(refusal_of(with_authentication(value)), HasSubstr("a single value")) << value;
     }
 }

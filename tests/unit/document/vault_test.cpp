@@ -27,7 +27,7 @@ TEST(Vault, StaysInTheDocumentAsItWasWritten) {
                               .keytab = given->document.security.keytab}};
     EXPECT_THAT(differences(without, given->document),
                 ::testing::Contains("secrets.vault.login: (default) -> kubernetes"));
-    EXPECT_FALSE(to_yaml({}).contains("secrets")) << "older documents keep their revision";
+    EXPECT_FALSE(to_yaml(Document{}).contains("secrets")) << "older documents keep their revision";
 }
 
 TEST(Vault, HasAPlaceForEachNode) {

@@ -69,7 +69,7 @@ constexpr Wrong kKeys[] = {
     {"WrongPlace", "replicas: 3\n", 2, "replicas", "unknown key", "kafka.replicas"},
     {"HeapAtKafka", "kafka:\n  heap: 1Gi\n", 3, "kafka.heap", "unknown key", "kafka.jvm.heap"},
     {"PropertyAtTop", "num.partitions: 6\n", 2, "num.partitions", "unknown key", "kafka.config"},
-    {"FarOff", "colour: blue\n", 2, "colour", "unknown key", "valid keys are apiVersion"},
+    {"FarOff", "colour: blue\n", 2, "colour", "unknown key", "valid keys are acls, apiVersion"},
     {"UpperCase", "Name: demo\n", 2, "Name", "unknown key", "name?"},
     {"GroupIsAWord", "kafka: 3\n", 2, "kafka", "expected a map", "replicas"},
     {"GroupIsAList", "logging: [INFO]\n", 2, "logging", "expected a map", "level"},

@@ -48,36 +48,35 @@ TEST(BirthMark, StandsAsLongAsOneVolumeDoes) {
     struct Row {
         const char* what;
         std::optional<VolumeClaims> mark;
-        VolumeClaims present;
         VolumeClaims own;
         bool serves;
+        int empty_nodes;  // of 2
         BirthStep step;
     };
     const Row rows[] = {
-        {"before the first quorum", {}, {"z1", "z2"}, {"z1", "z2"}, false, none},
-        {"the first quorum serves", {}, {"z1", "z2"}, {"z1", "z2"}, true, write},
-        {"volumes without claims", {}, {"other"}, {}, true, none},
-        {"all is said", VolumeClaims{"z1"}, {"z1", "other"}, {"z1"}, true, none},
-        {"a claim was added", VolumeClaims{"z1"}, {"z1", "k0"}, {"z1", "k0"}, true, write},
-        {"a new claim, no quorum", VolumeClaims{"z1"}, {"z1", "z2"}, {"z1", "z2"}, false, none},
-        {"a wiped majority",
-         VolumeClaims{"z1", "z2", "z3"},
-         {"z3", "n1", "n2"},
-         {"z3", "n1", "n2"},
-         false,
-         none},
-        {"all but a broker's", VolumeClaims{"z1", "k0"}, {"k0", "n1"}, {"k0", "n1"}, false, none},
-        {"its label was taken off", VolumeClaims{"z1"}, {"z1"}, {}, false, none},
-        {"all are new", VolumeClaims{"z1", "k0"}, {"n1", "n2"}, {"n1", "n2"}, false, take_back},
-        {"all are gone", VolumeClaims{"z1"}, {}, {}, false, take_back},
-        {"taken back by half", VolumeClaims{}, {"n1"}, {"n1"}, false, take_back},
+        {"before the first quorum", {}, {"z1", "z2"}, false, 0, none},
+        {"the first quorum serves", {}, {"z1", "z2"}, true, 0, write},
+        {"volumes without claims", {}, {}, true, 0, none},
+        {"all is said", VolumeClaims{"z1"}, {"z1"}, true, 0, none},
+        {"a claim was added", VolumeClaims{"z1"}, {"z1", "k0"}, true, 0, write},
+        {"a new claim, no quorum", VolumeClaims{"z1"}, {"z1", "z2"}, false, 0, none},
+        {"all but a broker's", VolumeClaims{"z1", "k0"}, {"k0", "n1"}, false, 2, none},
+        {"no node has reported", VolumeClaims{"z1", "k0"}, {"n1", "n2"}, false, 0, none},
+        {"one volume was restored", VolumeClaims{"z1", "k0"}, {"n1", "n2"}, false, 1, none},
+        {"a restored cluster serves", VolumeClaims{"z1", "k0"}, {"n1", "n2"}, true, 0, write},
+        {"all are new and empty", VolumeClaims{"z1", "k0"}, {"n1", "n2"}, false, 2, take_back},
     };
     for (const auto& row : rows) {
         std::optional<BirthMark> mark;
         if (row.mark) {
-            mark = BirthMark{.claims = *row.mark, .files = {}};
+            mark = BirthMark{.claims = *row.mark, .files = {.document = {}, .nodes = cluster(2)}};
         }
-        EXPECT_EQ(next_birth_step(mark, row.present, row.own, row.serves), row.step) << row.what;
+        ClusterView view;
+        view.zookeeper = {{.id = 1, .serving = row.serves}};
+        for (const auto& node : cluster(row.empty_nodes).nodes) {
+            view.nodes.push_back({.name = node.name, .heard = view.now, .never_served = true});
+        }
+        EXPECT_EQ(next_birth_step(mark, row.own, view), row.step) << row.what;
     }
 }
 

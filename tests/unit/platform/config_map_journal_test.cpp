@@ -51,6 +51,23 @@ TEST_F(ConfigMapJournal, KeepsWhatItWasToldOverTheEndOfThePod) {
     EXPECT_FALSE(server_.object(kObject)["metadata"].isMember("ownerReferences"));
 }
 
+TEST_F(ConfigMapJournal, EncryptsAnOperationThatHasALiteralSecret) {
+    auto operation = numbered(1);
+    operation.work.kind = OperationKind::apply;
+    operation.work.document.revision = "abc";
+    operation.work.document.text =
+        "apiVersion: ballast/v1\nname: demo\nkafka: {config: {my.password: hunter2}}\n";
+    const auto first = journal();
+    ASSERT_TRUE(first->load());
+    EXPECT_FALSE(first->save(operation)) << "there is no key";
+    Json::Value nodes;
+    nodes["stringData"]["replication.password"] = "random";
+    server_.put("secrets/demo-nodes", nodes);
+    ASSERT_TRUE(first->save(operation));
+    EXPECT_THAT(server_.object(kObject).toStyledString(), ::testing::Not(HasSubstr("hunter2")));
+    EXPECT_EQ(journal()->load()->operations.at(0).work.document.text, operation.work.document.text);
+}
+
 TEST_F(ConfigMapJournal, IsOneCoordinatorsAlone) {
     const auto old = journal();
     ASSERT_TRUE(old->load());

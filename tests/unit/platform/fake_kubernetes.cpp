@@ -63,6 +63,15 @@ std::string verb_of(const Request& request) {
 
 }  // namespace
 
+Json::Value chart_object(const std::string& component) {
+    Json::Value object;
+    auto& labels = object["metadata"]["labels"];
+    labels["app.kubernetes.io/name"] = "ballast";
+    labels[coordinator::kInstanceLabel] = "demo";
+    labels[coordinator::kComponentLabel] = component;
+    return object;
+}
+
 FakeKubernetes::FakeKubernetes() {
     const auto put_file = [&](const char* name, const std::string& text) {
         EXPECT_TRUE(write_file_durably(pki_.folder() / name, text, 0600));
@@ -77,7 +86,7 @@ FakeKubernetes::FakeKubernetes() {
     const auto handler = [this](Request request) -> net::awaitable<Response> {
         co_return answer(request);
     };
-    for (const std::string group : {"/api/v1", "/apis/apps/v1"}) {
+    for (const std::string group : {"/api/v1", "/apis/apps/v1", "/apis/policy/v1"}) {
         for (const std::string end :
              {"{resource}", "{resource}/{name}", "{resource}/{name}/{part}"}) {
             for (const auto* method : {"GET", "POST", "PUT", "PATCH", "DELETE"}) {

@@ -62,4 +62,7 @@ class FakeKubernetes {
     http::Response scale(const std::string& id, const http::Request& request);
 };
 
+// An object with the labels that the chart gives to a part of the cluster "demo".
+Json::Value chart_object(const std::string& component);
+
 }  // namespace ballast::test

@@ -47,6 +47,8 @@ class KubernetesPlatformTest : public ::testing::Test {
     std::optional<Operation> active_;
     Result<Operation> begun_ = fail(ErrorKind::refused, "no", "NOT_WHILE_IT_RUNS");
     ClusterView view_;
+    OperationBook book_;
+    std::string checksum_;
 
     void SetUp() override {
         write("cluster.yaml", kDocument);
@@ -63,7 +65,8 @@ class KubernetesPlatformTest : public ::testing::Test {
                                          .folder = folder_.coordinator().root,
                                          .files = root_.path(),
                                          .api = server_.place(),
-                                         .rack_label = rack_label_});
+                                         .rack_label = rack_label_,
+                                         .checksum = checksum_});
     }
     Result<void> prepare() const { return platform()->prepare(); }
     // As the chart writes it.
@@ -97,7 +100,7 @@ class KubernetesPlatformTest : public ::testing::Test {
         write("cluster.yaml", document);
         const auto files = read_cluster_files(root_.path(), "demo");
         ASSERT_TRUE(files) << files.error().message;
-        Json::Value claim;
+        auto claim = test::chart_object("kafka");
         claim["metadata"]["uid"] = "a";
         server_.put("persistentvolumeclaims/data-demo-kafka-0", claim);
         Json::Value mark;
@@ -146,7 +149,9 @@ class KubernetesPlatformTest : public ::testing::Test {
                  .cancel = [&](std::string id) -> boost::asio::awaitable<void> {
                      scaled_.push_back("cancel " + id);
                      co_return;
-                 }}),
+                 },
+                 .book = [&]() -> const OperationBook& { return book_; },
+                 .release = [](const std::set<std::string>&) {}}),
             boost::asio::detached);
         io.run();
         return words.value_or(std::vector<std::string>());
@@ -159,7 +164,7 @@ TEST_F(KubernetesPlatformTest, GoesOnWithWhatTheClusterHasWhateverTheChartSays) 
     write("cluster.yaml", "apiVersion: ballast/v1\nname: demo\nkafka: {replicas: 1}\n");
     EXPECT_THAT(first_words(), ElementsAre(AllOf(HasSubstr("DOCUMENT_NOT_APPLIED"),
                                                  HasSubstr("zookeeper.replicas: 1 -> 3"))));
-    EXPECT_THAT(applied_, ElementsAre(AllOf(StartsWith("chart-"), HasSubstr("replicas: 3"))));
+    EXPECT_THAT(scaled_, ElementsAre("zookeeper 3"));
     EXPECT_EQ(read_cluster_document(folder_)->zookeeper.replicas, 1);
     write("cluster.yaml", "name: demo\nkafka:\n  replica: 3\n");
     EXPECT_THAT(first_words(),
@@ -265,7 +270,8 @@ TEST_F(KubernetesPlatformTest, RefusesMembersThatItsStatefulSetsCannotHave) {
     EXPECT_EQ(refusal(Role::kafka, 100), "");
     EXPECT_THAT(refusal(Role::kafka, 101), HasSubstr("at most 100"));
     EXPECT_THAT(refusal(Role::kafka, 2, {"kafka-0"}), HasSubstr("highest IDs"));
-    EXPECT_THAT(refusal(Role::zookeeper, 3), HasSubstr("ZooKeeper"));
+    server_.put("statefulsets/demo-zookeeper", test::chart_object("zookeeper"));
+    EXPECT_EQ(refusal(Role::zookeeper, 3), "");
     EXPECT_THAT(refusal(Role::controller, 3), HasSubstr("controllers.replicas"));
     present.kafka.listeners.push_back({.name = "outside", .type = "nodeport"});
     EXPECT_THAT(refusal(Role::kafka, 4), HasSubstr("needs a Service for each broker"));
@@ -342,8 +348,7 @@ TEST_F(KubernetesPlatformTest, MakesAPodAnewThatNeverRan) {
         set["status"]["updateRevision"] = "mended";
         server_.put("statefulsets/demo-" + role, set);
     }
-    Json::Value pod;
-    pod["metadata"]["labels"]["app.kubernetes.io/instance"] = "demo";
+    auto pod = test::chart_object("kafka");
     pod["metadata"]["labels"]["controller-revision-hash"] = "no-such-image";
     pod["status"]["phase"] = "Running";
     server_.put("pods/demo-kafka-0", pod);
@@ -352,6 +357,28 @@ TEST_F(KubernetesPlatformTest, MakesAPodAnewThatNeverRan) {
     EXPECT_THAT(first_words(),
                 ElementsAre(AllOf(HasSubstr("PODS_OUTDATED"), EndsWith(": kafka-0"))));
     EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-kafka-0"));
+}
+
+TEST_F(KubernetesPlatformTest, ClosesTheBudgetOfARoleThatItKnowsNothingOf) {
+    checksum_ = "1";
+    be_born();
+    Json::Value budget;
+    budget["spec"]["maxUnavailable"] = 1;
+    server_.put("poddisruptionbudgets/demo-kafka", budget);
+    EXPECT_THAT(first_words(), IsEmpty());
+    EXPECT_EQ(server_.object("poddisruptionbudgets/demo-kafka")["spec"]["maxUnavailable"], 0);
+}
+
+TEST_F(KubernetesPlatformTest, EncryptsALiteralSecretThatAnEarlierReleaseLeftInTheMark) {
+    be_born(
+        "apiVersion: ballast/v1\nname: demo\nkafka: {replicas: 1, config: {my.password: hunter2}}\n"
+        "zookeeper: {replicas: 1}\n");
+    EXPECT_THAT(first_words(),
+                ElementsAre(AllOf(StartsWith("LITERAL_SECRET"), HasSubstr("my.password"))));
+    EXPECT_THAT(server_.object("configmaps/demo-born").toStyledString(), Not(HasSubstr("hunter2")));
+    const auto next = platform();
+    ASSERT_TRUE(next->prepare());
+    EXPECT_EQ(next->document()->kafka.config["my.password"], "hunter2");
 }
 
 TEST_F(KubernetesPlatformTest, NamesTheRightThatIsMissing) {
@@ -391,7 +418,7 @@ TEST_F(KubernetesPlatformTest, MakesTheFolderThatCommandsKnow) {
 TEST_F(KubernetesPlatformTest, LeavesUpAndDownToHelm) {
     ASSERT_TRUE(prepare());
     const std::pair<LocalCommand, const char*> rows[] = {
-        {LocalCommand::up, "`helm upgrade demo CHART -n default`"},
+        {LocalCommand::up, "`helm upgrade demo CHART -n default -f VALUES`"},
         {LocalCommand::down, "`helm uninstall demo -n default`"},
         {LocalCommand::purge, "`kubectl delete pvc -n default -l "}};
     for (const auto& [command, words] : rows) {

@@ -41,10 +41,8 @@ class PodKeeperTest : public ::testing::Test {
         server_.put("statefulsets/demo-" + role, set);
     }
     void put_labelled(const std::string& id, const std::string& component) {
-        Json::Value object;
+        auto object = test::chart_object(component);
         object["metadata"]["uid"] = "uid-of-" + id;
-        object["metadata"]["labels"]["app.kubernetes.io/instance"] = "demo";
-        object["metadata"]["labels"]["app.kubernetes.io/component"] = component;
         server_.put(id, object);
     }
     Json::Value pods(const std::string& role) {
@@ -61,6 +59,13 @@ class PodKeeperTest : public ::testing::Test {
         EXPECT_TRUE(done) << done.error().message;
         return keeper.born() == nullptr ? 0 : keeper.born()->nodes.nodes.size();
     }
+    void report_empty_volumes() {
+        view_.zookeeper[0].serving = false;
+        for (const auto& node : files_.nodes.nodes) {
+            view_.nodes.push_back({.name = node.name, .heard = view_.now, .never_served = true});
+        }
+    }
+    bool is_mark_retired() { return is_retired(server_.object("configmaps/demo-born")["data"]); }
     void be_born() {
         put_set("kafka", "1");
         put_set("zookeeper", "1");
@@ -216,27 +221,41 @@ TEST_F(PodKeeperTest, GrowsVolumesWithTheChart) {
                                                   HasSubstr(" to 1Ti: Kubernetes refuses"))));
 }
 
-TEST_F(PodKeeperTest, TakesTheMarkBackOnceAllVolumesAreGone) {
+TEST_F(PodKeeperTest, KeepsTheMarkAndThePodsWhenARestoreReplacesAllClaims) {
+    be_born();
+    const auto mark = server_.object("configmaps/demo-born")["data"];
+    put_labelled("pods/demo-zookeeper-1", "zookeeper");
+    server_.remove("persistentvolumeclaims/data-demo-zookeeper-1");
+    view_.zookeeper[0].serving = false;
+    auto next = keeper();
+    EXPECT_EQ(begin(next), 2U);
+    look(next);
+    EXPECT_EQ(server_.object("configmaps/demo-born")["data"], mark);
+    EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-zookeeper-1"));
+    EXPECT_EQ(next.notices().at(0).code, "VOLUMES_REPLACED");
+}
+
+TEST_F(PodKeeperTest, FinishesTakingTheMarkBackAfterAnInterruption) {
     be_born();
     put_labelled("pods/demo-zookeeper-1", "zookeeper");
-    put_labelled("pods/demo-kafka-0", "kafka");
+    put_labelled("pods/demo-coordinator-a", "coordinator");
     server_.remove("persistentvolumeclaims/data-demo-zookeeper-1");
-    // Broken off before each of its steps, and done by the next coordinator.
-    for (const std::string step : {"patch configmaps/demo-born", "delete pods/demo-zookeeper-1",
-                                   "delete configmaps/demo-born"}) {
+    report_empty_volumes();
+    for (const std::string step : {"patch configmaps/demo-born", "delete pods/demo-zookeeper-1"}) {
         server_.before = [step](const std::string& call) -> std::optional<http::Response> {
             return call == step ? std::optional(FakeKubernetes::status(503, "", "gone"))
                                 : std::nullopt;
         };
         auto killed = keeper();
-        EXPECT_FALSE(run_here(killed.begin())) << step;
+        EXPECT_EQ(begin(killed), 2U);
+        EXPECT_FALSE(run_here(killed.look(files_, coordinator_))) << step;
         server_.before = nullptr;
-        EXPECT_FALSE(server_.object("configmaps/demo-born").isNull()) << step;
+        EXPECT_FALSE(is_mark_retired()) << step;
     }
     auto next = keeper();
     EXPECT_EQ(begin(next), 0U);
-    EXPECT_TRUE(server_.object("configmaps/demo-born").isNull());
-    EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-kafka-0"));
+    EXPECT_TRUE(is_mark_retired());
+    EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-coordinator-a"));
 }
 
 TEST_F(PodKeeperTest, MarksNewVolumesOfAnEnsembleThatServes) {
@@ -250,6 +269,7 @@ TEST_F(PodKeeperTest, MarksNewVolumesOfAnEnsembleThatServes) {
     put_labelled("persistentvolumeclaims/other-demo-zookeeper-1", "zookeeper");
     auto next = keeper();
     EXPECT_EQ(begin(next), 2U);
+    look(next);
     EXPECT_FALSE(server_.object("pods/demo-zookeeper-1").isNull());
     EXPECT_EQ(server_.object("configmaps/demo-born")["data"]["claims"],
               "uid-of-persistentvolumeclaims/other-demo-zookeeper-1\n");
@@ -260,9 +280,10 @@ TEST_F(PodKeeperTest, BeginsAnewWhereVolumesGoWhileItRuns) {
     auto keeper = this->keeper();
     EXPECT_EQ(begin(keeper), 2U);
     server_.remove("persistentvolumeclaims/data-demo-zookeeper-1");
+    report_empty_volumes();
     look(keeper);
     EXPECT_THAT(anew_, HasSubstr("all volumes of the cluster are gone"));
-    EXPECT_TRUE(server_.object("configmaps/demo-born").isNull());
+    EXPECT_TRUE(is_mark_retired());
 }
 
 }  // namespace

@@ -10,7 +10,6 @@ namespace {
 
 using test::FakeKubernetes;
 using ::testing::ElementsAre;
-using ::testing::IsEmpty;
 
 Json::Value revised_set(const std::string& revision, int generation = 2, int observed = 2) {
     Json::Value set;
@@ -55,15 +54,13 @@ class PodReplacement : public ::testing::Test {
 };
 
 TEST_F(PodReplacement, IsForOutdatedPodsAlone) {
-    EXPECT_THAT(*run_here(outdated_nodes(server_.api(), cluster_)),
-                ElementsAre(OutdatedNode{"kafka-0"}));
     EXPECT_EQ(replace(0), true);
     EXPECT_EQ(replace(1), false);
     EXPECT_EQ(replace(2), false);
     EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-kafka-1", "pods/demo-zookeeper-1"));
     EXPECT_EQ(replace(0), true) << "its new pod is not there yet";
     server_.put("pods/demo-kafka-0", pod("new"));
-    EXPECT_THAT(*run_here(outdated_nodes(server_.api(), cluster_)), IsEmpty());
+    EXPECT_EQ(replace(0), false);
 }
 
 TEST_F(PodReplacement, IsAlsoForAPodFromBeforeARotation) {

@@ -1,6 +1,7 @@
+{{- if include "ballast.enabled" . }}
 {{- /* `helm test`: a record is written and read through the bootstrap Service. */ -}}
 {{- $name := include "ballast.name" . -}}
-{{- $part := list . "kafka" -}}
+{{- $part := list . "kafka" }}
 apiVersion: v1
 kind: Pod
 metadata:
@@ -34,3 +35,4 @@ spec:
   volumes:
     - name: tmp
       emptyDir: {}
+{{- end }}

@@ -1,0 +1,19 @@
+// Reads the lists `topics`, `users`, `acls` and `quotas`, as rows of the schema.
+#pragma once
+
+#include <string>
+
+#include "common/document/schema.hpp"
+
+namespace ballast::document {
+
+void read_declared_topics(Document& document, const std::string& path, const yaml::Node& node,
+                          Reporter& out);
+void read_declared_users(Document& document, const std::string& path, const yaml::Node& node,
+                         Reporter& out);
+void read_declared_acls(Document& document, const std::string& path, const yaml::Node& node,
+                        Reporter& out);
+void read_declared_quotas(Document& document, const std::string& path, const yaml::Node& node,
+                          Reporter& out);
+
+}  // namespace ballast::document

@@ -1,0 +1,174 @@
+#include "common/document/declarations.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
+#include "common/yaml/yaml.hpp"
+
+namespace ballast::document {
+namespace {
+
+// Builds one entry in flow style. A member that has its default is left out.
+class FlowMap {
+  public:
+    FlowMap& text(std::string_view key, const std::string& value) {
+        return value.empty() ? *this : add(key, yaml::quote(value));
+    }
+    FlowMap& number(std::string_view key, int value) {
+        return value == 0 ? *this : add(key, std::to_string(value));
+    }
+    FlowMap& flag(std::string_view key, bool value) { return value ? add(key, "true") : *this; }
+    FlowMap& texts(std::string_view key, std::vector<std::string> values) {
+        std::ranges::transform(values, values.begin(), yaml::quote);
+        return list(key, values);
+    }
+    FlowMap& list(std::string_view key, const std::vector<std::string>& items) {
+        return items.empty() ? *this : add(key, "[" + join(items, ", ") + "]");
+    }
+    FlowMap& map(std::string_view key, const TextMap& values) {
+        FlowMap inner;
+        for (const auto& [name, value] : values) {
+            inner.add(yaml::quote(name), yaml::quote(value));
+        }
+        return values.empty() ? *this : add(key, inner.str());
+    }
+    std::string str() const { return "{" + join(members_, ", ") + "}"; }
+
+  private:
+    std::vector<std::string> members_;
+
+    FlowMap& add(std::string_view key, std::string_view value) {
+        members_.push_back(fmt::format("{}: {}", key, value));
+        return *this;
+    }
+};
+
+std::string entry_text(const DeclaredTopic& topic) {
+    return FlowMap()
+        .text("name", topic.name)
+        .number("partitions", topic.partitions)
+        .number("replicas", topic.replicas)
+        .map("config", topic.config)
+        .map("confirm", topic.confirm)
+        .flag("delete", topic.is_deleted)
+        .str();
+}
+
+std::string entry_text(const DeclaredAcl& acl) {
+    return FlowMap()
+        .text("user", acl.user)
+        .texts("operations", acl.operations)
+        .texts("topics", acl.topics)
+        .texts("groups", acl.groups)
+        .texts("transactionalIds", acl.transactional_ids)
+        .flag("cluster", acl.cluster)
+        .flag("prefix", acl.prefix)
+        .text("host", acl.host)
+        .flag("deny", acl.deny)
+        .flag("delete", acl.is_deleted)
+        .str();
+}
+
+FlowMap quota_entity(const DeclaredQuota& quota) {
+    return FlowMap().text("user", quota.user).text("client", quota.client).text("ip", quota.ip);
+}
+
+std::string entry_text(const DeclaredQuota& quota) {
+    return quota_entity(quota).map("limits", quota.limits).flag("delete", quota.is_deleted).str();
+}
+
+std::string entry_text(const DeclaredUser& user) {
+    std::vector<std::string> acls;
+    for (const auto& acl : user.acls) {
+        acls.push_back(entry_text(acl));
+    }
+    return FlowMap()
+        .text("name", user.name)
+        .text("authentication", user.authentication)
+        .text("listener", user.listener)
+        .text("passwordFile", user.password_file)
+        .list("acls", acls)
+        .map("quotas", user.quotas)
+        .flag("delete", user.is_deleted)
+        .str();
+}
+
+template <class Entry>
+std::string section_text(std::string_view key, const std::vector<Entry>& entries) {
+    auto out = entries.empty() ? std::string() : fmt::format("{}:\n", key);
+    for (const auto& entry : entries) {
+        out += fmt::format("  - {}\n", entry_text(entry));
+    }
+    return out;
+}
+
+// The text of each entry, by its key and by what tells it from others with that key.
+std::map<std::pair<std::string, std::string>, std::string> entries_by_identity(
+    const Declarations& declared) {
+    std::map<std::pair<std::string, std::string>, std::string> entries;
+    for (const auto& topic : declared.topics) {
+        entries[{"topics." + topic.name, ""}] = entry_text(topic);
+    }
+    for (const auto& user : declared.users) {
+        entries[{"users." + user.name, ""}] = entry_text(user);
+    }
+    for (const auto& acl : declared.acls) {
+        entries[{"acls", entry_text(acl)}] = entry_text(acl);
+    }
+    for (const auto& quota : declared.quotas) {
+        entries[{"quotas", quota_entity(quota).str()}] = entry_text(quota);
+    }
+    return entries;
+}
+
+}  // namespace
+
+std::string to_yaml(const Declarations& declared) {
+    return section_text("topics", declared.topics) + section_text("users", declared.users) +
+           section_text("acls", declared.acls) + section_text("quotas", declared.quotas);
+}
+
+std::vector<DeclarationChange> declaration_changes(const Declarations& from,
+                                                   const Declarations& to) {
+    auto before = entries_by_identity(from);
+    auto after = entries_by_identity(to);
+    auto all = before;
+    all.insert(after.begin(), after.end());
+    std::vector<DeclarationChange> changes;
+    for (const auto& [identity, text] : all) {
+        if (before[identity] != after[identity]) {
+            changes.push_back({identity.first, before[identity], after[identity]});
+        }
+    }
+    return changes;
+}
+
+bool is_plain_user_name(std::string_view name) {
+    constexpr std::size_t kLongest = 64;
+    return !name.empty() && name.size() <= kLongest && !name.starts_with('.') &&
+           std::ranges::all_of(name, [](char c) {
+               return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '-' ||
+                      c == '_' || c == '.';
+           });
+}
+
+double quota_amount(std::string_view text) {
+    for (const std::string_view unit : {"%", "/s", "B"}) {
+        if (text.ends_with(unit)) {
+            text.remove_suffix(unit.size());
+        }
+    }
+    double number = 0;
+    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (read.ec == std::errc{} && read.ptr == text.data() + text.size()) {
+        return std::isfinite(number) ? number : -1;
+    }
+    return static_cast<double>(parse_size(text).value_or(-1));
+}
+
+}  // namespace ballast::document

@@ -1,0 +1,42 @@
+#include "coordinator/platform/kubernetes/chart_reader.hpp"
+
+#include "common/document/secrets.hpp"
+#include "common/net/blocking.hpp"
+#include "common/yaml/yaml.hpp"
+#include "coordinator/state/declarations_file.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+std::string kafka_version_named_in(const std::string& document) {
+    const auto root = yaml::parse(document);
+    const auto* const kafka = root ? root->find("kafka") : nullptr;
+    const auto* const version = kafka == nullptr ? nullptr : kafka->find("version");
+    return version == nullptr ? "" : version->text;
+}
+
+}  // namespace
+
+boost::asio::awaitable<Result<bool>> ChartReader::read(const ClusterFiles& present,
+                                                       boost::asio::thread_pool& disk) {
+    CO_TRY(const auto chart, co_await api_.find(kConfigMaps, cluster_));
+    version_ = chart["metadata"]["resourceVersion"].asString();
+    if (auto wanted = version_ + " " + document::revision(present.document); wanted != parsed_) {
+        // Thousands of declared topics take a second.
+        CO_TRY_VOID(co_await run_blocking(disk, [&] {
+            const auto text = chart["data"]["cluster.yaml"].asString();
+            kafka_version_ = kafka_version_named_in(text);
+            files_ = parse_cluster_files(text, chart["data"]["nodes.json"].asString(),
+                                         "ConfigMap " + cluster_, cluster_, &present);
+            if (!files_) {
+                return Result<void>();
+            }
+            literal_secrets_ = document::literal_secrets(files_->document);
+            return write_declarations(folder_, files_->document.declared);
+        }));
+        parsed_ = std::move(wanted);
+    }
+    co_return !chart.isNull();
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,44 @@
+// Reads the chart's ConfigMap, which the files in the coordinator's pod follow only a minute later.
+#pragma once
+
+#include <boost/asio/awaitable.hpp>
+#include <boost/asio/thread_pool.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "coordinator/platform/kubernetes/cluster_files.hpp"
+#include "coordinator/platform/kubernetes/kubernetes_api.hpp"
+#include "coordinator/state/cluster_folder.hpp"
+
+namespace ballast::coordinator {
+
+class ChartReader {
+  public:
+    ChartReader(KubernetesApi api, std::string cluster, ClusterFolder folder)
+        : api_(std::move(api)), cluster_(std::move(cluster)), folder_(std::move(folder)) {}
+
+    // Parses the ConfigMap if it or `present` has changed, and stores its declarations in the
+    // folder. False if there is no ConfigMap. Errors: as KubernetesApi::ask(), and io.
+    boost::asio::awaitable<Result<bool>> read(const ClusterFiles& present,
+                                              boost::asio::thread_pool& disk);
+
+    // All as of the last read.
+    const Result<ClusterFiles>& files() const { return files_; }
+    const std::string& version() const { return version_; }  // of the ConfigMap
+    // Also if the files are invalid; empty if they name none.
+    const std::string& kafka_version() const { return kafka_version_; }
+    const std::vector<std::string>& literal_secrets() const { return literal_secrets_; }  // keys
+
+  private:
+    KubernetesApi api_;
+    std::string cluster_;
+    ClusterFolder folder_;
+    std::string parsed_;  // the version and the revision that files_ was parsed for
+    Result<ClusterFiles> files_;
+    std::string version_;
+    std::string kafka_version_;
+    std::vector<std::string> literal_secrets_;
+};
+
+}  // namespace ballast::coordinator

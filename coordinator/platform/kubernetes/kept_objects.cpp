@@ -1,0 +1,160 @@
+#include "coordinator/platform/kubernetes/kept_objects.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <optional>
+#include <set>
+
+#include "common/document/migration.hpp"
+#include "coordinator/platform/kubernetes/node_sets.hpp"
+
+namespace ballast::coordinator {
+
+namespace net = boost::asio;
+
+namespace {
+
+// The chart looks for this one, to go on rendering the Services that have it.
+constexpr const char* kInUse = "ballast.dev/in-use";
+constexpr std::array<std::pair<const char*, const char*>, 3> kKeepAnnotations{
+    {{kInUse, "true"},
+     {"helm.sh/resource-policy", "keep"},
+     {"argocd.argoproj.io/sync-options", "Prune=false"}}};
+constexpr std::array<KubernetesResource, 2> kTlsRoutes{
+    {{"/apis/gateway.networking.k8s.io/v1", "tlsroutes", ""},
+     {"/apis/gateway.networking.k8s.io/v1alpha2", "tlsroutes", ""}}};
+
+// A patch that sets or removes the annotations. It leaves other values of the same keys alone.
+Json::Value keep_patch(const Json::Value& object, bool keeps) {
+    const auto& present = object["metadata"]["annotations"];
+    Json::Value patch;
+    for (const auto& [key, value] : kKeepAnnotations) {
+        if (keeps ? !present.isMember(key) : present[key] == value) {
+            patch["metadata"]["annotations"][key] = keeps ? Json::Value(value) : Json::Value();
+        }
+    }
+    return patch;
+}
+
+// A TLSRoute has the name of its Service, and Kubernetes deletes it with that Service.
+net::awaitable<Result<void>> keep_route(KubernetesApi api, Json::Value service, bool keeps) {
+    const auto name = name_of(service);
+    for (const auto& routes : kTlsRoutes) {
+        const auto route = co_await api.find(routes, name);
+        if (!route && route.error().kind != ErrorKind::refused) {  // no listener has routes now
+            co_return std::unexpected(route.error());
+        }
+        if (route && !route->isNull()) {
+            auto patch = keep_patch(*route, keeps);
+            auto& owner = patch["metadata"]["ownerReferences"][0];
+            owner["apiVersion"] = "v1";
+            owner["kind"] = "Service";
+            owner["name"] = name;
+            owner["uid"] = service["metadata"]["uid"];
+            co_return co_await api.patch(routes, name, std::move(patch));
+        }
+    }
+    co_return Result<void>{};
+}
+
+struct ObjectNeeds {
+    std::set<std::string> of_cluster;
+    std::optional<std::set<std::string>> of_chart;
+};
+
+// True if the object was deleted.
+net::awaitable<Result<bool>> settle_object(KubernetesApi api, KubernetesResource resource,
+                                           Json::Value object, const ObjectNeeds& needs) {
+    const auto name = name_of(object);
+    const bool is_needed = needs.of_cluster.contains(name);
+    const bool is_marked = object["metadata"]["annotations"].isMember(kInUse);
+    if (is_needed == is_marked || (!is_needed && !needs.of_chart)) {
+        co_return false;
+    }
+    if (!is_needed && !needs.of_chart->contains(name)) {
+        CO_TRY_VOID(co_await api.remove(resource, std::move(object)));
+        co_return true;
+    }
+    if (object["metadata"]["labels"]["ballast.dev/listener-type"] == "tlsroute") {
+        CO_TRY_VOID(co_await keep_route(api, object, is_needed));
+    }
+    CO_TRY_VOID(co_await api.patch(resource, name, keep_patch(object, is_needed)));
+    co_return false;
+}
+
+// By name. A role's headless Service has the name of its StatefulSet.
+std::set<std::string> objects_needed_by(const ClusterFiles& files, std::string_view phase) {
+    const auto& cluster = files.nodes.cluster;
+    std::set<std::string> names;
+    for (const auto& node : files.nodes.nodes) {
+        if ((node.role == Role::zookeeper && phase == document::kFinalized.name) ||
+            (node.role == Role::controller && phase == document::kReverted.name)) {
+            continue;
+        }
+        names.insert(set_name(cluster, node.role));
+        for (const auto& listener : files.document.kafka.listeners) {
+            if (node.role == Role::kafka && listener.type != "internal") {
+                names.insert(fmt::format("{}-kafka-{}", cluster, listener.name));
+                names.insert(fmt::format("{}-kafka-{}-{}", cluster, listener.name, node.id));
+            }
+        }
+    }
+    return names;
+}
+
+}  // namespace
+
+net::awaitable<Result<std::vector<std::string>>> keep_needed_objects(KubernetesApi api,
+                                                                     const ClusterFiles& present,
+                                                                     const ClusterFiles* chart) {
+    ObjectNeeds needs{
+        .of_cluster = objects_needed_by(present, present.document.controllers.migration),
+        .of_chart = {}};
+    if (chart != nullptr) {
+        needs.of_chart = objects_needed_by(*chart, "");  // the chart renders a role in any phase
+    }
+    std::vector<std::string> deleted;
+    for (const auto& resource : {kStatefulSets, kServices}) {
+        CO_TRY(const auto objects, co_await api.list_of(resource, present.nodes.cluster));
+        for (const auto& object : objects) {
+            CO_TRY(const bool is_deleted, co_await settle_object(api, resource, object, needs));
+            if (is_deleted) {
+                deleted.push_back(fmt::format("{}/{}", resource.name, name_of(object)));
+            }
+        }
+    }
+    co_return deleted;
+}
+
+net::awaitable<Result<void>> protect_object(KubernetesApi api, KubernetesResource resource,
+                                            Json::Value object) {
+    const auto wanted = state_annotations();
+    Json::Value patch;
+    for (const auto& key : wanted.getMemberNames()) {
+        if (!object.isNull() && !std::as_const(object)["metadata"]["annotations"].isMember(key)) {
+            patch["metadata"]["annotations"][key] = wanted[key];
+        }
+    }
+    if (patch.isNull()) {
+        co_return Result<void>{};
+    }
+    co_return co_await api.patch(resource, name_of(object), std::move(patch));
+}
+
+net::awaitable<Result<void>> protect_state(KubernetesApi api, std::string cluster) {
+    constexpr std::array<std::pair<KubernetesResource, const char*>, 6> kState{
+        {{kSecrets, "-ca"},
+         {kSecrets, "-nodes"},
+         {kSecrets, "-user-credentials"},
+         {kConfigMaps, "-born"},
+         {kConfigMaps, "-operations"},
+         {kConfigMaps, "-inventories"}}};
+    for (const auto& [resource, suffix] : kState) {
+        CO_TRY(auto object, co_await api.find(resource, cluster + suffix));
+        CO_TRY_VOID(co_await protect_object(api, resource, std::move(object)));
+    }
+    co_return Result<void>{};
+}
+
+}  // namespace ballast::coordinator

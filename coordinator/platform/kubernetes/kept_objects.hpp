@@ -1,0 +1,27 @@
+// Stops Helm and Argo CD from deleting what the cluster still needs. The annotations are set on the
+// live objects and not in the chart: that way they hold for any revision that Helm rolls back to,
+// while `helm uninstall` still removes everything. Errors: as KubernetesApi::ask().
+#pragma once
+
+#include <boost/asio/awaitable.hpp>
+#include <string>
+#include <vector>
+
+#include "coordinator/platform/kubernetes/cluster_files.hpp"
+#include "coordinator/platform/kubernetes/kubernetes_api.hpp"
+
+namespace ballast::coordinator {
+
+// Marks the StatefulSets and Services that `present` needs. One that it no longer needs is deleted
+// if the chart has dropped it; without `chart`, nothing is. Returns what was deleted.
+boost::asio::awaitable<Result<std::vector<std::string>>> keep_needed_objects(
+    KubernetesApi api, const ClusterFiles& present, const ClusterFiles* chart);
+
+// Adds the annotations of state_annotations() to the state that an earlier release created.
+boost::asio::awaitable<Result<void>> protect_state(KubernetesApi api, std::string cluster);
+
+// The same for one object that was read, unless it has them.
+boost::asio::awaitable<Result<void>> protect_object(KubernetesApi api, KubernetesResource resource,
+                                                    Json::Value object);
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,40 @@
+// What pods and volume claims, as Kubernetes reports them, mean for the cluster. Pure.
+#pragma once
+
+#include <json/value.h>
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "common/base/clock.hpp"
+#include "common/cluster/cluster_nodes.hpp"
+#include "coordinator/model/cluster_view.hpp"
+
+namespace ballast::coordinator {
+
+struct PodObjects {
+    std::map<std::string, Json::Value> pods;  // by the name of the node; some have none
+    std::map<Role, Json::Value> sets;
+};
+
+// It is terminating, and the StatefulSet that it belonged to has been deleted.
+bool is_abandoned(const PodObjects& objects, const ClusterNode& node);
+
+// The terminating nodes that must not wait until they can be spared: those without a StatefulSet,
+// brokers before the quorum that they need, and those that have used up half of a short grace
+// period and would be killed otherwise.
+std::set<std::string> released_nodes(const PodObjects& objects, const ClusterNodes& cluster,
+                                     WallTime now);
+
+// Pods that cannot be scheduled or started.
+std::vector<Notice> pending_pod_notices(const PodObjects& objects, WallTime now);
+
+// Claims that are being deleted, have lost their volume or do not grow. `not_growing` has the
+// reasons for which Kubernetes refused an expansion, by claim.
+std::vector<Notice> claim_notices(const std::vector<Json::Value>& claims,
+                                  const std::map<std::string, std::string>& not_growing,
+                                  WallTime now);
+
+}  // namespace ballast::coordinator

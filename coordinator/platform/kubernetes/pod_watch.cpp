@@ -1,0 +1,253 @@
+#include "coordinator/platform/kubernetes/pod_watch.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "common/cluster/mark_keys.hpp"
+#include "common/cluster/roles.hpp"
+#include "common/document/protocol_version.hpp"
+#include "common/net/blocking.hpp"
+#include "common/tls/authority.hpp"
+#include "coordinator/pki/certificate_look.hpp"
+#include "coordinator/plan/evictions.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/platform/kubernetes/image_guard.hpp"
+#include "coordinator/platform/kubernetes/pod_templates.hpp"
+
+namespace ballast::coordinator {
+
+namespace net = boost::asio;
+
+namespace {
+
+// The pods of a larger cluster are listed less often, because the list takes megabytes.
+constexpr std::size_t kFewPods = 30;
+constexpr std::chrono::seconds kSlowPeriod{10};
+
+std::map<std::string, WallTime> issue_times(const ClusterFolder& folder,
+                                            const ClusterNodes& cluster) {
+    std::map<std::string, WallTime> times;
+    for (const auto& node : cluster.nodes) {
+        const auto text = read_file(folder.node(node.name).certificate()).value_or("");
+        if (const auto look = look_at_certificate(text, "", "")) {
+            times[node.name] = look->begins + tls::kClockSlack;
+        }
+    }
+    return times;
+}
+
+}  // namespace
+
+net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
+                                            const Platform::Coordinator& coordinator) {
+    const auto& [present, cluster] = inputs.present;
+    const SystemClock clock;
+    const auto budgets =
+        inputs.has_budgets ? co_await set_budgets(cluster, coordinator) : Result<void>();
+    objects_.sets = keeper.sets();
+    if (cluster.nodes.size() <= kFewPods || clock.steady() - pods_seen_ >= kSlowPeriod) {
+        CO_TRY_VOID(co_await read_pods(cluster, coordinator));
+    }
+    coordinator.release(released_nodes(objects_, cluster, clock.wall()));
+    auto notices = pending_pod_notices(objects_, clock.wall());
+    CO_TRY(const auto oldest, co_await find_oldest_kafka(present, keeper, coordinator));
+    cannot_run_ = keeper.born() != nullptr &&
+                  !why_version_cannot_run(inputs.chart_version, present, oldest).empty();
+    is_unapplied_ = inputs.is_chart_refused && inputs.chart_version != present.kafka.version;
+    book_ = coordinator.book;
+    if (cannot_run_) {
+        notices.push_back(co_await refuse_image(inputs, oldest, coordinator));
+    }
+    if (const auto outdated = co_await find_outdated(cluster, coordinator); !outdated.empty()) {
+        notices.push_back(
+            {.code = "PODS_OUTDATED",
+             .message = "these pods still use an earlier pod template or certificate: " +
+                        join(outdated, ", "),
+             .next_step = "run `ballast roll` to replace them"});
+    }
+    notices_ = std::move(notices);
+    if (!is_migrating(present)) {
+        co_await restore_vote(coordinator);
+    }
+    if (!inputs.has_budgets || !budgets) {
+        co_return budgets;
+    }
+    co_return co_await wake_new_sets(cluster);
+}
+
+// An operator may confirm a refused change with `ballast apply`, which then needs the new pods.
+bool PodWatch::holds_pods() const {
+    const auto* const worker = is_unapplied_ ? book_().worker() : nullptr;
+    return cannot_run_ ||
+           (is_unapplied_ && (worker == nullptr || worker->work.kind != OperationKind::apply));
+}
+
+net::awaitable<Result<bool>> PodWatch::replace(std::string cluster, ClusterNode node,
+                                               Platform::Preparing first, WallTime not_before) {
+    if (!book_) {
+        co_return fail(ErrorKind::unreachable, "the coordinator has not read the chart yet");
+    }
+    if (holds_pods()) {
+        co_return not_before == WallTime{}
+            ? Result<bool>(false)
+            : fail(ErrorKind::refused,
+                   "its pod is not replaced while the chart has a refused version of Kafka");
+    }
+    not_before = std::max(not_before, certificates_[node.name]);
+    co_return co_await replace_outdated(api_, cluster, node, std::move(first), not_before);
+}
+
+net::awaitable<Result<void>> PodWatch::read_pods(const ClusterNodes& cluster,
+                                                 const Platform::Coordinator& coordinator) {
+    CO_TRY(const auto pods, co_await api_.list_of(kPods, cluster.cluster));
+    objects_.pods.clear();
+    for (const auto& pod : pods) {
+        if (const auto* const node = cluster.on_host(name_of(pod))) {
+            objects_.pods[node->name] = pod;
+        }
+    }
+    pods_seen_ = SystemClock().steady();
+    if (pods_seen_ - certificates_seen_ >= kSlowPeriod) {
+        certificates_seen_ = pods_seen_;
+        certificates_ =
+            co_await run_blocking(coordinator.disk, [&] { return issue_times(folder_, cluster); });
+    }
+    co_return Result<void>{};
+}
+
+// The chart leaves maxUnavailable out, which allows no eviction until it is set here.
+net::awaitable<Result<void>> PodWatch::set_budgets(const ClusterNodes& cluster,
+                                                   const Platform::Coordinator& coordinator) {
+    for (const auto role : kAllRoles) {
+        if (cluster.of_role(role).empty()) {
+            continue;
+        }
+        const auto name = set_name(cluster.cluster, role);
+        CO_TRY(const auto budget, co_await api_.find(kDisruptionBudgets, name));
+        Json::Value patch;
+        const auto& wanted = patch["spec"]["maxUnavailable"] =
+            eviction_budget(coordinator.view(), role);
+        if (!budget.isNull() && budget["spec"]["maxUnavailable"] != wanted) {
+            CO_TRY_VOID(co_await api_.patch(kDisruptionBudgets, name, patch));
+        }
+    }
+    co_return Result<void>{};
+}
+
+// A StatefulSet cannot create a pod while the previous set's pod of that name terminates, and backs
+// off for minutes. Any change of the set makes it try again.
+net::awaitable<Result<void>> PodWatch::wake_new_sets(const ClusterNodes& cluster) {
+    for (const auto role : kAllRoles) {
+        const auto left =
+            static_cast<int>(std::ranges::count_if(cluster.nodes, [&](const auto& node) {
+                return node.role == role && is_abandoned(objects_, node);
+            }));
+        if (left != abandoned_[role] && objects_.sets.contains(role)) {
+            Json::Value patch;
+            patch["metadata"]["annotations"]["ballast.dev/previous-pods"] =
+                left == 0 ? Json::Value() : Json::Value(std::to_string(left));
+            CO_TRY_VOID(co_await api_.patch(kStatefulSets, set_name(cluster.cluster, role), patch));
+            abandoned_[role] = left;
+        }
+    }
+    co_return Result<void>{};
+}
+
+// The mark has it for a coordinator that starts while no broker serves, and for the pods.
+net::awaitable<Result<std::string>> PodWatch::find_oldest_kafka(
+    const document::Document& present, PodKeeper& keeper,
+    const Platform::Coordinator& coordinator) {
+    if (keeper.mark() == nullptr) {
+        co_return std::string();
+    }
+    const auto known = keeper.mark()->oldest_kafka;
+    std::vector<kafka::FeatureLevel> levels;
+    if (const auto now = SystemClock().steady(); !has_zookeeper(present) &&
+                                                 now - features_seen_ >= kSlowPeriod &&
+                                                 has_fresh_metadata(coordinator.view())) {
+        features_seen_ = now;
+        levels = (co_await coordinator.features()).value_or(levels);
+    }
+    const auto oldest = oldest_kafka_for(present, levels);
+    if (oldest.empty() || (!known.empty() && !document::is_older_minor(known, oldest))) {
+        co_return known;
+    }
+    Json::Value data;
+    data[kOldestKafka] = oldest;
+    CO_TRY_VOID(co_await keeper.change_mark(std::move(data)));
+    co_return oldest;
+}
+
+net::awaitable<Notice> PodWatch::refuse_image(const Inputs& inputs, const std::string& oldest,
+                                              const Platform::Coordinator& coordinator) {
+    const auto& [present, cluster] = inputs.present;
+    std::string failure;
+    for (const auto role : {Role::kafka, Role::controller}) {
+        const auto name = set_name(cluster.cluster, role);
+        const auto patch = image_patch(objects_, role, coordinator.view(), present, oldest);
+        if (patch.isNull()) {
+            continue;
+        }
+        if (const auto restored = co_await api_.patch(kStatefulSets, name, patch)) {
+            coordinator.tell(fmt::format("gave the StatefulSet {} its previous image back", name));
+        } else if (restored.error().code != kConflict) {
+            failure =
+                "; a pod that is recreated now does not start, because " + restored.error().message;
+        }
+    }
+    co_return Notice{
+        .code = "IMAGE_REFUSED",
+        .message = "the chart's image is refused: " +
+                   why_version_cannot_run(inputs.chart_version, present, oldest) + failure,
+        .next_step = fmt::format("run `helm upgrade` with -f and values that have kafka.version {}",
+                                 present.kafka.version),
+        .degrades = true,
+        .outlook = Notice::Outlook::refused};
+}
+
+// A pod without a JVM has nothing to lose, and its StatefulSet would wait for it for ever.
+net::awaitable<std::vector<std::string>> PodWatch::find_outdated(
+    const ClusterNodes& cluster, const Platform::Coordinator& coordinator) {
+    std::vector<std::string> outdated;
+    for (const auto& node : cluster.nodes) {
+        const auto pod = objects_.pods.find(node.name);
+        const auto set = objects_.sets.find(node.role);
+        if (pod == objects_.pods.end() || set == objects_.sets.end() ||
+            pod->second["metadata"].isMember("deletionTimestamp")) {
+            continue;
+        }
+        const auto* const seen = find_node(coordinator.view(), node.name);
+        const bool is_held = seen != nullptr && is_fresh(coordinator.view(), seen->heard) &&
+                             seen->state == "HELD" && !seen->on_hold;
+        const bool is_pending = pod->second["status"]["phase"] == "Pending";
+        const bool has_old_template = is_outdated(set->second, pod->second);
+        if (has_old_template && (is_pending || (is_held && !holds_pods()))) {
+            if ((co_await replace_outdated(api_, cluster.cluster, node)).value_or(false)) {
+                coordinator.tell(
+                    fmt::format("{}: its pod {} and is being recreated from the current chart",
+                                node.name, is_pending ? "never started" : "cannot start its JVM"));
+            }
+        } else if (!holds_pods() &&
+                   (has_old_template || joined_before(pod->second, certificates_[node.name]))) {
+            outdated.push_back(node.name);
+        }
+    }
+    co_return outdated;
+}
+
+// Once for each JVM, so that an operator who cancels the operation has the last word.
+net::awaitable<void> PodWatch::restore_vote(const Platform::Coordinator& coordinator) {
+    const auto* const node = vote_to_restore(coordinator.view());
+    if (node == nullptr || coordinator.active() != nullptr) {
+        co_return;
+    }
+    const auto key = fmt::format("vote-{}-{}", node->name, node->incarnation);
+    if (coordinator.book().find_key(key) == nullptr &&
+        vote_throttle_.allows(key, SystemClock().steady())) {
+        (void)co_await coordinator.restore_vote(node->name, key);  // `health` reports the lost vote
+    }
+}
+
+}  // namespace ballast::coordinator

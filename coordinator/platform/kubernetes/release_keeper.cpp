@@ -1,0 +1,64 @@
+#include "coordinator/platform/kubernetes/release_keeper.hpp"
+
+#include <fmt/format.h>
+#include <poll.h>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "common/net/run_here.hpp"
+#include "coordinator/platform/kubernetes/kept_objects.hpp"
+
+namespace ballast::coordinator {
+
+namespace net = boost::asio;
+
+net::awaitable<Result<void>> ReleaseKeeper::keep_objects(const ClusterFiles& present,
+                                                         const ChartReader& chart,
+                                                         const Platform::Coordinator& coordinator) {
+    constexpr std::chrono::seconds kObjectsPeriod{10};
+    const auto now = SystemClock().steady();
+    if (status_.is_ready() && now - objects_seen_ < kObjectsPeriod) {
+        co_return Result<void>{};
+    }
+    objects_seen_ = now;
+    // Read before the credentials, which are complete only once the declarations are applied.
+    const auto& told = coordinator.view().notices;
+    has_published_ = std::ranges::count(told, kDeclarationsPending, &Notice::code) == 0;
+    const auto& wanted = chart.files();
+    auto document = present.document;
+    document.declared = {};
+    if (wanted) {
+        document.declared.users = wanted->document.declared.users;
+    }
+    notices_ = co_await user_secrets_.publish(std::move(document), coordinator.disk);
+    CO_TRY(const auto deleted,
+           co_await keep_needed_objects(api_, present, wanted ? &*wanted : nullptr));
+    for (const auto& object : deleted) {
+        coordinator.tell("deleted " + object + ", which the cluster no longer needs");
+    }
+    co_return Result<void>{};
+}
+
+net::awaitable<void> ReleaseKeeper::report(ReleaseFacts facts, std::string version) {
+    auto verdict = judge_release(facts);
+    if (verdict.state == ReleaseState::applied && !has_published_) {
+        verdict = {ReleaseState::checking, "the Secrets of the users are being written"};
+    }
+    (void)co_await status_.report(std::move(verdict), std::move(version), SystemClock().steady());
+}
+
+void ReleaseKeeper::report_unusable_chart(const Error& error) {
+    constexpr int kHookMilliseconds = 45'000;  // less than the liveness probe waits
+    const auto chart = run_here(api_.find(kConfigMaps, cluster_));
+    if (chart &&
+        run_here(status_.report({ReleaseState::failed, error.message},
+                                (*chart)["metadata"]["resourceVersion"].asString(), {})) &&
+        status_.is_ready()) {
+        fmt::print(stderr, "{}\n", error.message);
+        ::poll(nullptr, 0, kHookMilliseconds);
+    }
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,142 @@
+#include "coordinator/upkeep/declarations_keeper.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <boost/asio/as_tuple.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
+#include "common/net/blocking.hpp"
+#include "coordinator/admin/declared/declaration_pass.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/state/declarations_file.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+
+constexpr std::chrono::seconds kFilePeriod{2};
+constexpr std::chrono::seconds kWhileWaiting{4};
+constexpr std::chrono::seconds kDriftPeriod{30};
+
+Notice pending_notice(const std::string& what, Notice::Outlook outlook) {
+    return {.code = kDeclarationsPending,
+            .message = "some declarations are not applied yet: " + what,
+            .next_step = "wait; the coordinator keeps trying",
+            .outlook = outlook};
+}
+
+std::vector<Notice> notices_of(const DeclarationReport& report) {
+    std::vector<Notice> notices;
+    if (!report.refused.empty()) {
+        notices.push_back(
+            {.code = "DECLARATION_REFUSED",
+             .message = "some declarations are refused: " + summary_of(report.refused),
+             .next_step = "correct or confirm them in cluster.yaml or in your values",
+             .outlook = Notice::Outlook::refused});
+    }
+    if (!report.waiting.empty()) {
+        notices.push_back(pending_notice(summary_of(report.waiting), Notice::Outlook::retried));
+    }
+    if (!report.drift.empty()) {
+        notices.push_back(
+            {.code = "DECLARATION_DRIFT",
+             .message = "Kafka differs from the declarations: " + summary_of(report.drift),
+             .next_step =
+                 "declare these changes, or undo them with `ballast topic alter`, `ballast "
+                 "acl remove` or `ballast quota set`"});
+    }
+    return notices;
+}
+
+// Starts the first reassignment that can start, and adds the others to the report.
+net::awaitable<void> start_reassignment(const DeclarationParts& parts, DeclarationReport& report) {
+    for (const auto& [topic, replicas] : report.reassignments) {
+        OperationRequest request;
+        request.work.kind = OperationKind::rebalance;
+        request.rebalance = {.topic = topic, .replicas = replicas, .accepts_fewer_replicas = true};
+        request.by = kByDeclarations;
+        request.reason = fmt::format("topic {} is declared with {} replicas", topic, replicas);
+        const auto subject = request.reason + ", ";
+        const auto& all = parts.book.all();
+        const auto last = std::find_if(all.rbegin(), all.rend(), [&](const Operation& operation) {
+            return operation.reason == request.reason;
+        });
+        if (last != all.rend() && last->state == OperationState::cancelled) {
+            report.refused.push_back(fmt::format(
+                "{}but {} was cancelled; to continue, run `ballast rebalance --topic {} "
+                "--replication-factor {}`",
+                subject, last->id, topic, replicas));
+        } else if (const auto* const active = parts.book.active()) {
+            report.waiting.push_back(subject + "and " + active->id + " has not finished");
+        } else {
+            const auto begun = co_await parts.begin(std::move(request));
+            report.waiting.push_back(subject + (begun ? "and " + begun->id + " has started"
+                                                      : "but " + begun.error().message));
+        }
+    }
+}
+
+// True if something is left for the next pass.
+net::awaitable<bool> run_declaration_pass(const DeclarationParts& parts) {
+    DeclarationReport report;
+    const auto ran = co_await parts.administer([&](const AdminCluster& cluster) {
+        report = apply_declarations(cluster);
+        return report.done.empty() ? "" : "applied declarations: " + summary_of(report.done);
+    });
+    if (!ran) {
+        report.waiting.push_back(ran.error().message);
+    }
+    const bool is_scheduled =
+        !report.reassignments.empty() && !parts.upkeep.platform.is_in_maintenance_window();
+    if (!is_scheduled) {
+        co_await start_reassignment(parts, report);
+    }
+    auto notices = notices_of(report);
+    if (is_scheduled) {
+        notices.push_back(
+            pending_notice("a new replication factor waits for the maintenance window",
+                           Notice::Outlook::scheduled));
+    }
+    parts.upkeep.set_notices(std::move(notices));
+    co_return !report.waiting.empty();
+}
+
+}  // namespace
+
+net::awaitable<void> keep_declarations(DeclarationParts parts) {
+    const auto& upkeep = parts.upkeep;
+    const auto report_unread = [&] {
+        upkeep.set_notices(
+            {pending_notice("they have not been compared with Kafka", Notice::Outlook::retried)});
+    };
+    net::steady_timer pause(co_await net::this_coro::executor);
+    std::optional<std::string> seen;
+    SteadyTime due{};
+    report_unread();
+    for (;;) {
+        const auto text = co_await run_blocking(
+            upkeep.disk, [&] { return read_file(parts.folder.root / kDeclarationsFile); });
+        if (!text && text.error().kind == ErrorKind::not_found) {
+            if (std::exchange(seen, "") != "") {
+                upkeep.set_notices({});
+            }
+        } else {
+            if (std::exchange(seen, text.value_or("")) != text.value_or("")) {
+                due = {};
+                report_unread();
+            }
+            if (upkeep.clock.steady() >= due && has_fresh_metadata(upkeep.views.view())) {
+                const bool is_waiting = co_await run_declaration_pass(parts);
+                due = upkeep.clock.steady() + (is_waiting ? kWhileWaiting : kDriftPeriod);
+            }
+        }
+        pause.expires_after(kFilePeriod);
+        (void)co_await pause.async_wait(net::as_tuple(net::use_awaitable));
+    }
+}
+
+}  // namespace ballast::coordinator

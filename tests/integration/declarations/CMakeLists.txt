@@ -1,0 +1,7 @@
+foreach(run local.controller hosts.zookeeper)
+  string(REPLACE "." ";" arguments ${run})
+  add_test(NAME declarations_test.${run}
+    COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/declarations_test ${arguments})
+  set_tests_properties(declarations_test.${run} PROPERTIES LABELS "integration;slow" PROCESSORS 2
+    TIMEOUT 1500 SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
+endforeach()

@@ -1,0 +1,150 @@
+#include <gmock/gmock.h>
+
+#include "common/base/files.hpp"
+#include "common/net/run_here.hpp"
+#include "coordinator/platform/kubernetes/kept_objects.hpp"
+#include "coordinator/platform/kubernetes/release_status.hpp"
+#include "coordinator/platform/kubernetes/user_secrets.hpp"
+#include "tests/unit/cli_cluster/temporary_folder.hpp"
+#include "tests/unit/platform/fake_kubernetes.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+
+class ReleaseObjects : public ::testing::Test {
+  protected:
+    ballast::test::FakeKubernetes server_;
+    ballast::test::TemporaryFolder root_;
+    boost::asio::thread_pool disk_{1};
+
+    static ClusterFiles with_brokers(int count) {
+        ClusterFiles files{.document = {},
+                           .nodes = {.cluster = "demo", .coordinator = {}, .nodes = {}}};
+        files.document.kafka.listeners = {{.name = "out", .type = "nodeport"}};
+        for (int id = 0; id < count; ++id) {
+            files.nodes.nodes.push_back({"kafka-" + std::to_string(id), Role::kafka, id, ""});
+        }
+        return files;
+    }
+    std::vector<std::string> keep(const ClusterFiles& present, const ClusterFiles* chart) {
+        return run_here(keep_needed_objects(server_.api(), present, chart)).value();
+    }
+    Json::Value policy_of(const std::string& id) {
+        return server_.object(id)["metadata"]["annotations"]["helm.sh/resource-policy"];
+    }
+    ReleaseStatus status() { return {server_.api(), {"demo", "sum"}, root_.path() / "ready"}; }
+    std::vector<Notice> publish(const std::string& user) {
+        const auto text =
+            "apiVersion: ballast/v1\nname: demo\nkafka:\n  listeners: [{name: login, port: 9095, "
+            "type: internal, authentication: scram-sha-512}]\nusers: [" +
+            user + "]\n";
+        UserSecrets secrets(server_.api(), {root_.path()});
+        // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): It outlives the
+        // call.
+        const auto work = [&]() -> boost::asio::awaitable<Result<std::vector<Notice>>> {
+            co_return co_await secrets.publish(document::read(text, "").value().document, disk_);
+        };
+        return run_here(work()).value();
+    }
+    void store_password() {
+        std::filesystem::create_directories(root_.path() / "users/billing");
+        ASSERT_TRUE(write_file_durably(root_.path() / "users/billing/password", "hunter2\n"));
+    }
+};
+
+TEST_F(ReleaseObjects, ABrokersServiceStaysUntilTheBrokerIsGone) {
+    const auto one = with_brokers(1);
+    server_.put("services/demo-kafka-out-1", ballast::test::chart_object("kafka"));
+    server_.put("services/demo-coordinator", ballast::test::chart_object("coordinator"));
+    EXPECT_THAT(keep(with_brokers(2), &one), IsEmpty());
+    EXPECT_EQ(policy_of("services/demo-kafka-out-1"), "keep");
+    EXPECT_THAT(keep(one, nullptr), IsEmpty()) << "the chart is invalid, and may still have it";
+    EXPECT_THAT(keep(one, &one), ElementsAre("services/demo-kafka-out-1"));
+    EXPECT_THAT(server_.ids("services"), ElementsAre("services/demo-coordinator"));
+}
+
+TEST_F(ReleaseObjects, ZooKeeperIsLeftToHelmOnceTheMigrationIsFinalized) {
+    auto files = with_brokers(1);
+    files.nodes.nodes.push_back({"zookeeper-1", Role::zookeeper, 1, ""});
+    server_.put("statefulsets/demo-zookeeper", ballast::test::chart_object("zookeeper"));
+    EXPECT_THAT(keep(files, &files), IsEmpty());
+    EXPECT_EQ(policy_of("statefulsets/demo-zookeeper"), "keep");
+    files.document.controllers.migration = "finalized";
+    EXPECT_THAT(keep(files, &files), IsEmpty());
+    EXPECT_TRUE(policy_of("statefulsets/demo-zookeeper").isNull());
+}
+
+TEST_F(ReleaseObjects, ArgoCdIsToldNotToPruneTheStateOfAnEarlierRelease) {
+    server_.put("secrets/demo-ca", {});
+    ASSERT_TRUE(run_here(protect_state(server_.api(), "demo")));
+    EXPECT_THAT(server_.object("secrets/demo-ca").toStyledString(), HasSubstr("Prune=false"));
+}
+
+TEST_F(ReleaseObjects, AFailureMakesThePodReadyOnlyIfAHookWillReportIt) {
+    server_.put("configmaps/demo", {});
+    const auto version =
+        server_.object("configmaps/demo")["metadata"]["resourceVersion"].asString();
+    auto reporter = status();
+    ASSERT_TRUE(run_here(reporter.report({ReleaseState::failed, "why"}, version, {})));
+    EXPECT_FALSE(std::filesystem::exists(root_.path() / "ready"));
+    Json::Value hook;
+    hook["data"]["checksum"] = "sum";
+    server_.put("configmaps/demo-hook", hook);
+    ASSERT_TRUE(run_here(reporter.report({ReleaseState::failed, "why"}, version, {})));
+    EXPECT_TRUE(std::filesystem::exists(root_.path() / "ready"));
+    EXPECT_TRUE(server_.object("configmaps/demo-hook").isNull());
+    const std::chrono::seconds patience{30};
+    EXPECT_EQ(await_release_status(server_.api(), {"demo", "sum"}, patience).error().message,
+              "why");
+    EXPECT_EQ(await_release_status(server_.api(), {"demo", "other"}, std::chrono::seconds{1})
+                  .error()
+                  .kind,
+              ErrorKind::timed_out);
+}
+
+TEST_F(ReleaseObjects, ARefusalThatIsRetriedFailsTheReleaseOnlyWhenItLasts) {
+    const std::chrono::seconds patience{60};
+    auto reporter = status();
+    const auto state_after = [&](std::chrono::seconds time) {
+        EXPECT_TRUE(run_here(
+            reporter.report({ReleaseState::checking, "why", patience}, "1", SteadyTime{} + time)));
+        return server_.object("configmaps/demo-status")["data"]["state"].asString();
+    };
+    EXPECT_EQ(state_after({}), "checking");
+    EXPECT_EQ(state_after(patience / 2), "checking");
+    EXPECT_EQ(state_after(patience), "failed");
+}
+
+TEST_F(ReleaseObjects, AUsersSecretFollowsItsCredentialsAndOutlivesItsEntry) {
+    EXPECT_THAT(publish("{name: billing}"), IsEmpty());
+    EXPECT_THAT(server_.ids("secrets"), IsEmpty());
+    store_password();
+    EXPECT_THAT(publish("{name: billing}"), IsEmpty());
+    EXPECT_EQ(server_.secret("demo-user-billing", "bootstrap.servers"),
+              "demo-kafka-bootstrap.default.svc:9095");
+    EXPECT_THAT(publish(""), IsEmpty());
+    EXPECT_EQ(server_.secret("demo-user-billing", "password"), "hunter2");
+    std::filesystem::remove_all(root_.path() / "users/billing");
+    EXPECT_THAT(publish("{name: billing, delete: true}"), IsEmpty());
+    EXPECT_THAT(server_.ids("secrets"), IsEmpty());
+}
+
+TEST_F(ReleaseObjects, SomebodyElsesSecretIsNotOverwritten) {
+    store_password();
+    server_.put("secrets/demo-user-billing", {});
+    EXPECT_EQ(publish("{name: billing}").at(0).code, "USER_SECRET_NOT_WRITTEN");
+    EXPECT_FALSE(server_.object("secrets/demo-user-billing").isMember("data"));
+}
+
+TEST(UserSecretName, DiffersForUsersThatKubernetesWouldSpellAlike) {
+    EXPECT_EQ(user_secret_name("demo", "a-b"), "demo-user-a-b");
+    EXPECT_NE(user_secret_name("demo", "a_b"), user_secret_name("demo", "A.b"));
+    EXPECT_NE(user_secret_name("demo", "credentials"), "demo-user-credentials");
+}
+
+}  // namespace
+}  // namespace ballast::coordinator
