@@ -18,7 +18,6 @@ function(ballast_simulation name histories)
     set_tests_properties(${name}.sanitized PROPERTIES LABELS sim TIMEOUT 600)
     return()
   endif()
-  add_dependencies(system_tests ${name})
   add_test(NAME ${name} COMMAND ${name} --histories ${histories})
   set_tests_properties(${name} PROPERTIES LABELS sim TIMEOUT 3000)
   foreach(run planted ${ARGN})
@@ -27,10 +26,6 @@ function(ballast_simulation name histories)
     set_tests_properties(${name}.${run} PROPERTIES LABELS sim TIMEOUT 3000)
   endforeach()
 endfunction()
-
-# What tests/run builds in the release tree: the programs, the simulations and the JVM tests.
-add_custom_target(system_tests)
-add_dependencies(system_tests ballast ballast-agent ballast-init ballast-coordinator)
 
 file(GLOB unit_folders CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} unit/*/CMakeLists.txt)
 file(GLOB fuzz_folders CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} fuzz/*/CMakeLists.txt)

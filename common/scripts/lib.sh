@@ -102,12 +102,17 @@ drop_outdated_headers() {
   done < <(find "$tree" -name '*.pch')
 }
 
-# build PRESET target...: shows ninja's own progress.
-build() {
+# compile PRESET target...: builds in a configured tree, and shows ninja's own progress.
+compile() {
   local preset=$1
   shift
-  configure "$preset"
   drop_outdated_headers "$preset"
   # Huge pages make the compiler faster.
   GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ninja -C "$BALLAST_ROOT/build/$preset" "$@"
+}
+
+# build PRESET target...
+build() {
+  configure "$1"
+  compile "$@"
 }

@@ -3,8 +3,11 @@
 
 ballast_library(integration_support IO
   SOURCES support/agent_login.cpp support/broken_machine.cpp support/command.cpp
-    support/fault_cluster.cpp support/java_clients.cpp support/records.cpp support/test_cluster.cpp
-  DEPS ballast_judge)
+    support/failure_logs.cpp support/fault_cluster.cpp support/java_clients.cpp support/records.cpp
+    support/test_cluster.cpp
+  DEPS ballast_judge GTest::gtest)
+target_compile_definitions(ballast_integration_support
+  PRIVATE BALLAST_INTEGRATION_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
 
 # Clusters of two tests would take the same addresses: each test has a network of its own, or, where
 # the machine forbids that, runs alone.
@@ -15,15 +18,16 @@ if(alone)
   set(own_network)
 endif()
 
-# ballast_integration_run(NAME EXECUTABLE TIMEOUT seconds [SLOW] [BESIDE]
+# ballast_integration_run(NAME EXECUTABLE TIMEOUT seconds [SMOKE] [BESIDE]
 #                         [ENVIRONMENT VARIABLE=VALUE ...])
 # The tests of a file share a cluster, so a CTest test is an executable, or a filter of one. BESIDE:
 # two cores are enough for it and another one; the others wait for answers that would come too late.
+# SMOKE: the default tier runs it. All others are labelled slow.
 function(ballast_integration_run name executable)
-  cmake_parse_arguments(arg "SLOW;BESIDE" "TIMEOUT" "ENVIRONMENT" ${ARGN})
+  cmake_parse_arguments(arg "SMOKE;BESIDE" "TIMEOUT" "ENVIRONMENT" ${ARGN})
   add_test(NAME ${name} COMMAND ${own_network} $<TARGET_FILE:${executable}>)
   set(labels integration)
-  if(arg_SLOW)
+  if(NOT arg_SMOKE)
     list(APPEND labels slow)
   endif()
   set(cores 2)
@@ -42,44 +46,48 @@ endfunction()
 
 # ballast_integration_test(NAME SOURCES ... and what ballast_integration_run() takes)
 function(ballast_integration_test name)
-  cmake_parse_arguments(arg "SLOW;BESIDE" "TIMEOUT" "SOURCES;ENVIRONMENT" ${ARGN})
+  cmake_parse_arguments(arg "BESIDE" "TIMEOUT" "SOURCES;ENVIRONMENT" ${ARGN})
   add_executable(${name} ${arg_SOURCES})
   ballast_test_setup(${name} ballast_integration_support)
-  add_dependencies(system_tests ${name})
   set(options)
-  foreach(option SLOW BESIDE)
-    if(arg_${option})
-      list(APPEND options ${option})
-    endif()
-  endforeach()
+  if(arg_BESIDE)
+    set(options BESIDE)
+  endif()
   ballast_integration_run(${name} ${name} ${options} TIMEOUT ${arg_TIMEOUT}
     ENVIRONMENT ${arg_ENVIRONMENT})
 endfunction()
 
-# ballast_integration_share(NAME TIMEOUT seconds PATTERN...): tests of an executable that CI leaves to
-# `--full`, since others tell nearly as much in less time.
+# ballast_integration_share(NAME TIMEOUT seconds PATTERN...): moves these tests of an executable into
+# NAME.rest, so that `--changed` can run the shorter part alone.
 function(ballast_integration_share name timeout)
   list(JOIN ARGN ":" patterns)
   get_test_property(${name} ENVIRONMENT environment)
   list(APPEND environment "GTEST_FILTER=-${patterns}")
   set_tests_properties(${name} PROPERTIES ENVIRONMENT "${environment}")
-  ballast_integration_run(${name}.rest ${name} TIMEOUT ${timeout} SLOW
+  ballast_integration_run(${name}.rest ${name} TIMEOUT ${timeout}
     ENVIRONMENT "GTEST_FILTER=${patterns}")
 endfunction()
 
+# ballast_smoke_test(NAME FILTER): the cases of an executable that the default tier runs, as
+# NAME.smoke. Together they take about 6 minutes, and none of them may judge a latency.
+function(ballast_smoke_test name filter)
+  ballast_integration_run(${name}.smoke ${name} SMOKE TIMEOUT 900 ENVIRONMENT "GTEST_FILTER=${filter}")
+endfunction()
+
 ballast_integration_test(lifecycle_test SOURCES lifecycle_test.cpp TIMEOUT 900)
+ballast_smoke_test(lifecycle_test -*.L2_*)
 ballast_integration_test(overview_test SOURCES overview_test.cpp TIMEOUT 900)
 ballast_integration_test(roll_test SOURCES roll_test.cpp TIMEOUT 1500
   ENVIRONMENT GTEST_FILTER=-*HoldsWhenABroker*:*TenTimes*:*KilledAgainAndAgain*)
 foreach(filter HoldsWhenABroker TenTimes KilledAgainAndAgain)
-  ballast_integration_run(roll_test.${filter} roll_test TIMEOUT 1800 SLOW
+  ballast_integration_run(roll_test.${filter} roll_test TIMEOUT 1800
     ENVIRONMENT GTEST_FILTER=*${filter}*)
 endforeach()
-ballast_integration_test(rack_roll_test SOURCES rack_roll_test.cpp TIMEOUT 3000 SLOW)
-ballast_integration_test(robustness_test SOURCES robustness_test.cpp TIMEOUT 1200 SLOW)
+ballast_integration_test(rack_roll_test SOURCES rack_roll_test.cpp TIMEOUT 3000)
+ballast_integration_test(robustness_test SOURCES robustness_test.cpp TIMEOUT 1200)
 ballast_integration_share(robustness_test 1200 *ManyTimesInARow)
-ballast_integration_test(agents_test SOURCES agents_test.cpp TIMEOUT 900 SLOW)
-ballast_integration_test(canary_feels_test SOURCES canary_feels_test.cpp TIMEOUT 600 SLOW)
+ballast_integration_test(agents_test SOURCES agents_test.cpp TIMEOUT 900)
+ballast_integration_test(canary_feels_test SOURCES canary_feels_test.cpp TIMEOUT 600)
 ballast_integration_test(broker_faults_test SOURCES broker_faults_test.cpp TIMEOUT 900)
 ballast_integration_share(broker_faults_test 900 *ALockedLogDir* *AFolderOverWhich* *AVolumeOfAnotherCluster*
   *ATakenPort* *AnIdThatALiveBrokerHas* *ADamagedIndex* *AnEmptyVolumeIsNotTheFirst*)
@@ -94,63 +102,65 @@ target_link_libraries(names_test PRIVATE ballast_http)
 ballast_integration_test(next_start_test SOURCES next_start_test.cpp TIMEOUT 900)
 ballast_integration_test(apply_test SOURCES apply_test.cpp changes_test.cpp TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=-*DoesEachChange*)
-ballast_integration_run(apply_test.EachChange apply_test TIMEOUT 2400 SLOW
+ballast_smoke_test(apply_test *.SaysBefore*:*.RestartsNobody*)
+ballast_integration_run(apply_test.EachChange apply_test TIMEOUT 2400
   ENVIRONMENT GTEST_FILTER=*DoesEachChange*)
-ballast_integration_test(kafka_upgrade_test SOURCES kafka_upgrade_test.cpp TIMEOUT 1200 SLOW)
+ballast_integration_test(kafka_upgrade_test SOURCES kafka_upgrade_test.cpp TIMEOUT 1200)
 ballast_integration_test(controllers_test SOURCES controllers_test.cpp TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=-*OwnNodes*)
 target_compile_definitions(controllers_test PRIVATE BALLAST_SOURCES="${PROJECT_SOURCE_DIR}")
-ballast_integration_run(controllers_test.own_nodes controllers_test TIMEOUT 1200 SLOW
+ballast_smoke_test(controllers_test *.ARollOfAllNodesLosesNoRecord:*.OneThatIsKilled*)
+ballast_integration_run(controllers_test.own_nodes controllers_test TIMEOUT 1200
   ENVIRONMENT BALLAST_CONTROLLERS=3)
 foreach(kafka 4.0.2 4.2.2)
-  ballast_integration_run(controllers_test.${kafka} controllers_test TIMEOUT 900 SLOW
+  ballast_integration_run(controllers_test.${kafka} controllers_test TIMEOUT 900
     ENVIRONMENT BALLAST_KAFKA=${kafka} GTEST_FILTER=-*OwnNodes*)
 endforeach()
-ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900 SLOW
+ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice*)
-ballast_integration_run(migration_test.back migration_test TIMEOUT 1800 SLOW
+ballast_integration_run(migration_test.back migration_test TIMEOUT 1800
   ENVIRONMENT GTEST_FILTER=*GoesBack*)
-ballast_integration_run(migration_test.kills migration_test TIMEOUT 2400 SLOW
+ballast_integration_run(migration_test.kills migration_test TIMEOUT 2400
   ENVIRONMENT GTEST_FILTER=*OutlivesKills*)
-ballast_integration_run(migration_test.tls migration_test TIMEOUT 1200 SLOW
+ballast_integration_run(migration_test.tls migration_test TIMEOUT 1200
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice* BALLAST_TLS=1)
-ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900 SLOW)
-ballast_integration_test(tls_move_test SOURCES tls_move_test.cpp TIMEOUT 3600 SLOW)
-ballast_integration_test(tls_listeners_test SOURCES tls_listeners_test.cpp TIMEOUT 900 SLOW)
+ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900)
+ballast_integration_test(tls_move_test SOURCES tls_move_test.cpp TIMEOUT 3600)
+ballast_integration_test(tls_listeners_test SOURCES tls_listeners_test.cpp TIMEOUT 900)
 ballast_integration_share(tls_listeners_test 900 *CloseAndOpenTheFirstOne*)
-ballast_integration_run(tls_listeners_test.rotations tls_listeners_test TIMEOUT 900 SLOW
+ballast_integration_run(tls_listeners_test.rotations tls_listeners_test TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=*ServeNewCertificates* BALLAST_ROTATIONS=20)
 ballast_integration_test(security_test TIMEOUT 900
   SOURCES security_test.cpp support/kdc.cpp support/token_issuer.cpp)
 target_link_libraries(security_test PRIVATE ballast_tls)
-ballast_integration_test(security_matrix_test TIMEOUT 1500 SLOW
+ballast_integration_test(security_matrix_test TIMEOUT 1500
   SOURCES security_matrix_test.cpp support/kdc.cpp)
-ballast_integration_run(security_matrix_test.3.8.1 security_matrix_test TIMEOUT 1500 SLOW
+ballast_integration_run(security_matrix_test.3.8.1 security_matrix_test TIMEOUT 1500
   ENVIRONMENT BALLAST_KAFKA=3.8.1)
-ballast_integration_test(zookeeper_tls_test SOURCES zookeeper_tls_test.cpp TIMEOUT 900 SLOW)
+ballast_integration_test(zookeeper_tls_test SOURCES zookeeper_tls_test.cpp TIMEOUT 900)
 target_link_libraries(zookeeper_tls_test PRIVATE ballast_agent_relay)
 ballast_integration_test(vault_test SOURCES vault_test.cpp support/openbao.cpp TIMEOUT 600 BESIDE)
 ballast_integration_test(acl_test SOURCES acl_test.cpp TIMEOUT 600 BESIDE)
-ballast_integration_test(takeover_test SOURCES takeover_test.cpp TIMEOUT 900 SLOW)
+ballast_integration_test(takeover_test SOURCES takeover_test.cpp TIMEOUT 900)
 ballast_integration_test(data_kept_test SOURCES data_kept_test.cpp TIMEOUT 600 BESIDE)
 ballast_integration_test(damage_test SOURCES damage_test.cpp TIMEOUT 600 BESIDE)
-ballast_integration_test(sizes_test SOURCES sizes_test.cpp TIMEOUT 900 SLOW)
-ballast_integration_test(machine_faults_test SOURCES machine_faults_test.cpp TIMEOUT 1200 SLOW)
+ballast_integration_test(sizes_test SOURCES sizes_test.cpp TIMEOUT 900)
+ballast_integration_test(machine_faults_test SOURCES machine_faults_test.cpp TIMEOUT 1200)
 ballast_integration_share(machine_faults_test 1200 *BeyondItsRetention* *DirsThatCannotBeWritten*
   *ACertificateThatEndsSoon*)
-ballast_integration_test(jvm_faults_test SOURCES jvm_faults_test.cpp TIMEOUT 600 SLOW)
+ballast_integration_test(jvm_faults_test SOURCES jvm_faults_test.cpp TIMEOUT 600)
 
 add_library(kill_point MODULE support/kill_point.cpp)
 target_compile_features(kill_point PRIVATE cxx_std_23)
-ballast_integration_test(kill_points_test TIMEOUT 3600 SLOW
+ballast_integration_test(kill_points_test TIMEOUT 3600
   SOURCES coordinator_kill_points_test.cpp kill_points_test.cpp
   ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=-Coordinator*:*.OfAStart:*.OfARestart*)
 # These start a JVM for each write, and together they would not fit into a shard.
 foreach(scenario OfAStart OfARestart OfARestartByANewDocument)
-  ballast_integration_run(kill_points_test.${scenario} kill_points_test TIMEOUT 1600 SLOW
+  ballast_integration_run(kill_points_test.${scenario} kill_points_test TIMEOUT 1600
     ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=KillPoints.${scenario})
 endforeach()
-ballast_integration_run(kill_points_test.coordinator kill_points_test TIMEOUT 2400 SLOW
+ballast_integration_run(kill_points_test.coordinator kill_points_test TIMEOUT 2400
   ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=Coordinator*)
 target_compile_definitions(kill_points_test
   PRIVATE BALLAST_KILL_POINT_LIBRARY="$<TARGET_FILE:kill_point>")
@@ -162,10 +172,10 @@ ballast_integration_test(kafka_admin_test TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=-*MembersGoWhile*)
 target_compile_definitions(kafka_admin_test
   PRIVATE BALLAST_SCRIPTS="${PROJECT_SOURCE_DIR}/common/scripts")
-ballast_integration_run(kafka_admin_test.MembersGo kafka_admin_test TIMEOUT 300 SLOW
+ballast_integration_run(kafka_admin_test.MembersGo kafka_admin_test TIMEOUT 300
   ENVIRONMENT GTEST_FILTER=*MembersGoWhile*)
 foreach(kafka 3.7.2 3.8.1)
-  ballast_integration_run(kafka_admin_test.${kafka} kafka_admin_test TIMEOUT 1200 SLOW
+  ballast_integration_run(kafka_admin_test.${kafka} kafka_admin_test TIMEOUT 1200
     ENVIRONMENT BALLAST_KAFKA=${kafka})
 endforeach()
 
@@ -174,7 +184,7 @@ target_compile_definitions(page_test PRIVATE
   BALLAST_PAGE_CHECK="${CMAKE_CURRENT_SOURCE_DIR}/page/page_check.py"
   BALLAST_PAGE_OUTPUT="${CMAKE_CURRENT_BINARY_DIR}/page")
 
-ballast_integration_test(schema_test SOURCES schema/schema_test.cpp TIMEOUT 700 SLOW)
+ballast_integration_test(schema_test SOURCES schema/schema_test.cpp TIMEOUT 700)
 target_compile_definitions(schema_test PRIVATE
   BALLAST_SCHEMA_CHECK="${CMAKE_CURRENT_SOURCE_DIR}/schema/schema_check.sh")
 
@@ -183,7 +193,7 @@ ballast_integration_test(metrics_test TIMEOUT 900
     metrics/prometheus_test.cpp metrics/scrapes_test.cpp)
 ballast_integration_share(metrics_test 900 *OfAZooKeeperServer* *OfManyScrapes* *OfAJvmThatHangs*)
 target_compile_definitions(metrics_test PRIVATE BALLAST_SOURCES="${PROJECT_SOURCE_DIR}")
-ballast_integration_run(metrics_test.soak metrics_test TIMEOUT 1500 SLOW
+ballast_integration_run(metrics_test.soak metrics_test TIMEOUT 1500
   ENVIRONMENT GTEST_FILTER=*LeaveNothingBehind BALLAST_SCRAPES=3000)
 
 add_test(NAME manual_test COMMAND ${own_network} ${PROJECT_SOURCE_DIR}/tests/manual/run_examples

@@ -10,6 +10,10 @@ version=3.9.2
 url=https://10.77.0.1:8443
 
 on_exit() {
+  if [ $? -ne 0 ]; then
+    "$here/print_logs" "$work"
+    [ -z "${BALLAST_KEEP:-}" ] || { "$here/keep_cluster" "$work"; return; }
+  fi
   pkill -KILL -f -- "$work/" || true
   rm -rf "$work" /dev/shm/ballast-0/machines-0
 }

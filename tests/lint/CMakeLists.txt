@@ -1,4 +1,4 @@
-# Lints as tests. tests/run gives them the lowest priority, hence the long timeouts.
+# Lints as tests.
 function(ballast_lint name)
   add_test(NAME lint.${name} COMMAND ${ARGN})
   set_tests_properties(lint.${name} PROPERTIES LABELS lint TIMEOUT 3000 SKIP_RETURN_CODE 77)
@@ -16,10 +16,16 @@ ballast_lint(monitoring_planted ${here}/check_monitoring.py ${root} --planted)
 ballast_lint(manual ${root}/tests/manual/check_pages.py ${root})
 ballast_lint(manual_planted ${root}/tests/manual/check_pages.py ${root} --planted)
 set(product agent common coordinator)
-ballast_lint(dropped_results
+foreach(tool dropped_results tidy)
+  ballast_lint(${tool} ${here}/each_source.py ${tool} ${root} ${CMAKE_BINARY_DIR} ${product} tests --recent)
+endforeach()
+ballast_lint(dropped_results.all
   ${here}/each_source.py dropped_results ${root} ${CMAKE_BINARY_DIR} ${product})
-ballast_lint(tidy ${here}/each_source.py tidy ${root} ${CMAKE_BINARY_DIR} ${product} tests)
+ballast_lint(tidy.all ${here}/each_source.py tidy ${root} ${CMAKE_BINARY_DIR} ${product} tests)
 ballast_lint(python ${here}/check_python.sh ${root})
 ballast_lint(suite ${root}/tests/suite/suite_test.py)
+ballast_lint(areas ${root}/tests/suite/check_tables.py ${CMAKE_BINARY_DIR})
 # They take all cores.
-set_tests_properties(lint.dropped_results lint.tidy PROPERTIES RUN_SERIAL TRUE)
+set_tests_properties(lint.dropped_results lint.tidy lint.dropped_results.all lint.tidy.all
+  PROPERTIES RUN_SERIAL TRUE)
+set_tests_properties(lint.dropped_results.all lint.tidy.all lint.planted PROPERTIES LABELS "lint;slow")

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Runs a clang tool over the sources of a build, as many at once as there are cores.
 
-each_source.py tidy|dropped_results ROOT BUILD FOLDER...
+each_source.py tidy|dropped_results ROOT BUILD FOLDER... [--recent]
 prints the findings in these folders of ROOT, exits 1 if there is one; tidy looks only at the
-sources and headers that new_files.sh lists
+sources and headers that new_files.sh lists. With --recent, both tools look only at those of these
+files that changed in the day of commits before HEAD, or after HEAD.
 
 Most of the time goes into the headers, so sources with the same flags are looked at together, as one
 that includes them all. Where that does not compile (equal names), or may drop a Result, the group is
@@ -34,17 +35,21 @@ def run(*words):
     return subprocess.run(words, capture_output=True, text=True, check=False)
 
 
+def new_files(root, *options):
+    listed = run(HERE / "new_files.sh", *options, root, "*.cpp", "*.hpp")
+    if listed.returncode:
+        print(listed.stderr)
+        sys.exit(listed.returncode)
+    return listed.stdout.splitlines()
+
+
 class Tidy:
     """clang-tidy with the tree's .clang-tidy."""
 
     def __init__(self, root):
         self.config = root / ".clang-tidy"
         self.settings = self.config.read_text() + run("clang-tidy-19", "--version").stdout
-        listed = run(HERE / "new_files.sh", root, "*.cpp", "*.hpp")
-        if listed.returncode:
-            print(listed.stderr)
-            sys.exit(listed.returncode)
-        self.names = listed.stdout.splitlines()
+        self.names = new_files(root)
         self.files = [str(root / name) for name in self.names]
 
     def is_certain(self, finding):
@@ -187,12 +192,18 @@ def findings(tool, group):
 
 def main():
     name, root, build = sys.argv[1], pathlib.Path(sys.argv[2]).resolve(), pathlib.Path(sys.argv[3]).resolve()
-    folders = tuple(f"{root}/{folder}/" for folder in sys.argv[4:])
+    recent = "--recent" in sys.argv
+    folders = tuple(f"{root}/{folder}/" for folder in sys.argv[4:] if folder != "--recent")
     tool = {"tidy": Tidy, "dropped_results": DroppedResults}[name](root)
     MEMORY.mkdir(parents=True, exist_ok=True)
     forget_old()
     entries = {entry["file"]: entry for entry in compiled(build) if entry["file"].startswith(folders)}
     entries = list(tool.select(entries))
+    if not entries:
+        sys.exit(f"error: the build in {build} has no source for {name}")
+    if recent:
+        changed = {str(root / file) for file in new_files(root, "--recent")}
+        entries = [entry for entry in entries if entry["file"] in changed]
     headers = included(build, root)
     marks = {entry["file"]: fingerprint(entry, headers, tool.settings, root, build) for entry in entries}
 
@@ -211,7 +222,7 @@ def main():
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         found = [finding for some in pool.map(look_at, groups(left)) for finding in some]
     print(f"{len(entries)} sources, {len(left)} looked at, {len(found)} with findings")
-    return 1 if found or not entries else 0
+    return 1 if found else 0
 
 
 sys.exit(main())

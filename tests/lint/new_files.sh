@@ -1,11 +1,22 @@
 #!/usr/bin/env bash
-# new_files.sh ROOT PATHSPEC...: the tracked files that were added after the release 65c573c, one a
-# line. A file that was only moved is not new. Exit code 77, "skipped", without that commit.
+# new_files.sh [--recent] ROOT PATHSPEC...: the tracked files that were added after the release 65c573c,
+# one a line. A file that was only moved is not new. Exit code 77, "skipped", without that commit.
+# --recent lists only those that changed since the last commit that is a day older than HEAD.
 set -euo pipefail
 base=${BALLAST_LINT_BASE:-65c573c}
+recent=no
+if [ "$1" = --recent ]; then
+  recent=yes
+  shift
+fi
 cd "$1"
 if ! git cat-file -e "$base^{commit}" 2>/dev/null; then
   echo "skipped: this checkout lacks the commit $base; run git fetch --unshallow" >&2
   exit 77
 fi
-git diff --find-renames -l0 --diff-filter=A --name-only "$base" -- "${@:2}"
+added=$(git diff --find-renames -l0 --diff-filter=A --name-only "$base" -- "${@:2}")
+if [ "$recent" = yes ]; then
+  since=$(git rev-list -1 --before="@$(($(git log -1 --format=%ct) - 24 * 3600))" HEAD)
+  added=$(comm -12 <(sort <<<"$added") <(git diff --name-only "${since:-$base}" | sort))
+fi
+[ -z "$added" ] || echo "$added"

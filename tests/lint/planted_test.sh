@@ -39,11 +39,15 @@ passes() {
   fi
 }
 
+commit() {
+  git -C "$root" -c user.name=test -c user.email=test@example.org commit --allow-empty -qm "$1"
+}
+
 git -C "$root" init -q
 cp "$here/../../.clang-format" "$here/../../.clang-tidy" "$root"
 plant agent/old.py <<<'import os'
 plant agent/old.hpp <<<'struct old_name {};'
-git -C "$root" -c user.name=test -c user.email=test@example.org commit -qm 'Older files get no lint pass'
+commit 'Older files get no lint pass'
 
 plant agent/a.py <<<'import sys'
 finds F401 "$here/check_python.sh" "$root"
@@ -73,6 +77,7 @@ boost::asio::awaitable<void> asks() {
 }
 CODE
 finds 'co_await asked()' "$here/each_source.py" dropped_results "$root" "$root/build" agent
+finds 'co_await asked()' "$here/each_source.py" dropped_results "$root" "$root/build" agent --recent
 plant agent/a.cpp <<<'#include "coordinator/cli/frame/args.hpp"'
 finds 'never know each other' "$here/check_sources.py" "$root"
 
@@ -90,4 +95,13 @@ passes "$here/check_shell.sh" "$root"
 passes "$here/check_sources.py" "$root"
 passes "$here/each_source.py" tidy "$root" "$root/build" agent
 passes "$here/each_source.py" dropped_results "$root" "$root/build" agent
+
+# A finding that is more than a day older than HEAD is left to the run over all files.
+BALLAST_LINT_BASE=$(git -C "$root" rev-parse HEAD)
+plant agent/a.cpp <<<'struct bad_name {};'
+commit 'Add a finding'
+finds bad_name "$here/each_source.py" tidy "$root" "$root/build" agent --recent
+GIT_COMMITTER_DATE=$(date -d '2 days' -R) commit 'Two days later'
+passes "$here/each_source.py" tidy "$root" "$root/build" agent --recent
+finds bad_name "$here/each_source.py" tidy "$root" "$root/build" agent
 exit "$failed"

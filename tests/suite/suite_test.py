@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests of the shard plan, and of the summary and the phases against real runs of CTest."""
+"""Tests of the choice of tests, and of the summary and the stages against real runs of CTest."""
 import pathlib
 import subprocess
 import sys
@@ -8,6 +8,9 @@ import unittest
 import unittest.mock
 
 sys.dont_write_bytecode = True
+import catalog  # noqa: E402
+import changes  # noqa: E402
+import check_tables  # noqa: E402
 import run  # noqa: E402
 import shards  # noqa: E402
 import summary  # noqa: E402
@@ -46,27 +49,76 @@ class Summary(unittest.TestCase):
                                       "FAILED  leaks", "3 passed, 2 failed, 2 skipped"])
 
 
-class Phases(unittest.TestCase):
-    def outcomes(self, build_command):
-        """Of a run with one test of each kind."""
+class Stages(unittest.TestCase):
+    def outcomes(self, lint_command):
+        """Runs one test of each stage."""
         with tempfile.TemporaryDirectory() as folder:
             build = pathlib.Path(folder)
-            for tree, name in {"release": "jvm", "release/tests": "lint", "asan": "unit"}.items():
+            trees = {"release": f"add_test(lint {lint_command})\nadd_test(jvm true)\nadd_test(other false)",
+                     "asan": "add_test(unit true)"}
+            for tree, tests in trees.items():
                 (build / tree).mkdir()
-                (build / tree / "CTestTestfile.cmake").write_text(f"add_test({name} true)")
-            (build / "asan/build.ninja").write_text(f"rule r\n  command = {build_command}\nbuild x: r\n")
-            tests = {"jvm": {"LABELS": ["integration"]}, "lint": {"LABELS": ["lint"]}}
-            with unittest.mock.patch.object(run, "BUILD", build):
-                results = run.run_tests(tests, [*tests, run.SANITIZERS], [], build)
-        return {test.name: test.outcome for test in results}
+                (build / tree / "CTestTestfile.cmake").write_text(tests)
+            for stage, name in {"checks": "lint", "sanitized": catalog.SANITIZERS, "clusters": "jvm"}.items():
+                (build / stage).write_text(name)
+            with unittest.mock.patch.object(catalog, "BUILD", build):
+                return [(test.name, test.outcome) for test in run.run_tests(build, [])]
 
-    def test_every_kind_runs(self):
-        self.assertEqual(self.outcomes("true"),
-                         dict.fromkeys(["jvm", "lint", "unit", run.SANITIZERS], "passed"))
+    def test_the_cluster_tests_run_last(self):
+        self.assertEqual(self.outcomes("true"), [("lint", "passed"), ("unit", "passed"), ("jvm", "passed")])
 
-    def test_a_failed_build_fails_the_run(self):
-        self.assertEqual(self.outcomes("false"),
-                         {"jvm": "passed", "lint": "passed", run.SANITIZERS: "failed"})
+    def test_no_cluster_starts_after_a_failure(self):
+        self.assertEqual(self.outcomes("false"), [("lint", "failed"), ("unit", "passed")])
+
+
+SLOW = {"integration", "slow"}
+CATALOG = [catalog.Test("plan_test", {"unit"}, 1, "tests/unit/plan"),
+           catalog.Test("jmx_test", {"unit"}, 1, "tests/unit/jmx"),
+           catalog.Test("roll_test", SLOW, 100, "tests/integration"),
+           catalog.Test("roll_test.long", SLOW, 2000, "tests/integration"),
+           catalog.Test("apply_test", SLOW, 120, "tests/integration"),
+           catalog.Test("page_test", SLOW, 150, "tests/integration"),
+           catalog.Test("kubernetes.api", {"kubernetes", "slow"}, 200, "tests/k8s")]
+AREAS = [(["coordinator/plan"], ["roll_test*", "apply_test"]), (["coordinator/web"], ["page_test"])]
+
+
+class Changes(unittest.TestCase):
+    def selected(self, *files, budget=changes.BUDGET_SECONDS):
+        selection = changes.select(CATALOG, files, AREAS, budget)
+        return [[test.name for test in tests]
+                for tests in (selection.sanitized, selection.slow, selection.left_out)]
+
+    def test_a_directory_selects_its_unit_tests_and_its_rows(self):
+        self.assertEqual(self.selected("coordinator/plan/may_stop.cpp"),
+                         [["plan_test"], ["roll_test", "apply_test"], ["roll_test.long"]])
+
+    def test_a_changed_test_selects_itself(self):
+        self.assertEqual(self.selected("tests/unit/jmx/any.cpp", "tests/integration/apply_test.cpp",
+                                       "tests/k8s/api_test.sh"),
+                         [["jmx_test"], ["apply_test", "kubernetes.api"], []])
+
+    def test_every_area_gets_a_test_before_one_gets_two(self):
+        budget = changes.SANITIZER_BASE_SECONDS + changes.SANITIZER_PROGRAM_SECONDS + 260
+        self.assertEqual(self.selected("coordinator/plan/a.cpp", "coordinator/web/a.js", budget=budget)[1],
+                         ["roll_test", "page_test"])
+
+    def test_an_unrelated_file_selects_nothing(self):
+        self.assertEqual(self.selected("LICENSE"), [[], [], []])
+
+
+class Tables(unittest.TestCase):
+    def test_a_new_directory_and_stale_rows_are_reported(self):
+        files = ["coordinator/plan/a.cpp", "coordinator/plan/deep/a.cpp", "coordinator/new/a.cpp",
+                 "coordinator/main.cpp"]
+        areas = [*AREAS, (["coordinator/*.cpp"], ["roll_test", "gone_test"])]
+        self.assertEqual(list(check_tables.area_problems(areas, files, CATALOG)),
+                         ["no row has a slow test for coordinator/new; add the directory to a row",
+                          "no file matches coordinator/web", "no test matches gone_test"])
+
+    def test_a_need_that_nothing_provides_is_reported(self):
+        needs = [(["@kubernetes"], ["kafka-3.8.1", "sunshine"])]
+        self.assertEqual(list(check_tables.need_problems(needs, ["kafka-*"], CATALOG)),
+                         ["needs.sh does not provide sunshine"])
 
 
 if __name__ == "__main__":

@@ -1,1 +1,3 @@
-ballast_integration_test(backup_jvm_test SOURCES backup_jvm_test.cpp TIMEOUT 600 BESIDE)
+add_executable(backup_jvm_test backup_jvm_test.cpp)
+ballast_test_setup(backup_jvm_test ballast_integration_support)
+ballast_integration_run(backup_jvm_test backup_jvm_test SMOKE TIMEOUT 600)

@@ -1,1 +1,1 @@
-ballast_integration_test(disks_test SOURCES disks_test.cpp TIMEOUT 1200 SLOW)
+ballast_integration_test(disks_test SOURCES disks_test.cpp TIMEOUT 1200)

@@ -1,5 +1,5 @@
-ballast_integration_test(random_operator_test SOURCES random_operator_test.cpp TIMEOUT 2400 SLOW)
-ballast_integration_run(random_operator_test.zookeeper random_operator_test TIMEOUT 2400 SLOW
+ballast_integration_test(random_operator_test SOURCES random_operator_test.cpp TIMEOUT 2400)
+ballast_integration_run(random_operator_test.zookeeper random_operator_test TIMEOUT 2400
   ENVIRONMENT BALLAST_QUORUM=zookeeper)
 
 foreach(run local.controller local.zookeeper hosts.controller)

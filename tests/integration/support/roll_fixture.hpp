@@ -80,8 +80,11 @@ class RollFixture : public FaultFixture<Suite> {
         return judge ? *std::move(judge) : nullptr;
     }
 
+    enum class Latency { judged, ignored };
+
     // All nodes, under load: each has a new JVM, and no client was harmed.
-    void roll_unnoticed(int records_per_second, Seconds limit) const {
+    void roll_unnoticed(int records_per_second, Seconds limit,
+                        Latency latency = Latency::judged) const {
         const auto judge = start_judge(records_per_second);
         ASSERT_TRUE(judge);
         judge::uninterrupted(Seconds{5});
@@ -91,10 +94,14 @@ class RollFixture : public FaultFixture<Suite> {
         EXPECT_EQ(roll.exit_code, 0) << roll.out << roll.err;
         const auto report = judge->finish();
         ASSERT_TRUE(report) << report.error().message;
-        EXPECT_TRUE(without_failures_at_starts(*report, cluster()).clean())
-            << ::testing::PrintToString(report->errors) << ", failed " << report->failed
-            << ", with a limit of 5 s " << report->strict_failed << '\n'
-            << roll.out;
+        if (latency == Latency::judged) {
+            EXPECT_TRUE(without_failures_at_starts(*report, cluster()).clean())
+                << ::testing::PrintToString(report->errors) << ", failed " << report->failed
+                << ", with a limit of 5 s " << report->strict_failed << '\n'
+                << roll.out;
+        } else {
+            expect_unnoticed(report);
+        }
         EXPECT_TRUE(report->unread.empty());
         EXPECT_EQ(report->times.under_min_isr.count(), 0);
         for (const auto& [node, pid] : jvms()) {

@@ -45,13 +45,24 @@ class OwnDataHome {
         folder_ = mkdtemp(pattern.data());
         setenv("XDG_DATA_HOME", folder_.c_str(), 1);
     }
-    ~OwnDataHome() { std::filesystem::remove_all(folder_); }
+    ~OwnDataHome() {
+        if (!kept) {
+            std::filesystem::remove_all(folder_);
+        }
+    }
     OwnDataHome(const OwnDataHome&) = delete;
     OwnDataHome& operator=(const OwnDataHome&) = delete;
+
+    static inline bool kept = false;  // A cluster in the index is left running.
 
   private:
     std::filesystem::path folder_;
 };
+
+std::filesystem::path temporary_directory() {
+    std::string pattern = environment("TMPDIR", "/tmp") + "/ballast-test-XXXXXX";
+    return mkdtemp(pattern.data());
+}
 
 }  // namespace
 
@@ -65,13 +76,16 @@ std::filesystem::path kafka_home(const std::string& version) {
            "kafka" / version;
 }
 
-TestCluster::TestCluster(std::string name) : name_(std::move(name)) {
+TestCluster::TestCluster(std::string name)
+    : name_(std::move(name)), folder_(temporary_directory() / name_) {
     static OwnDataHome index;
-    std::string pattern = environment("TMPDIR", "/tmp") + "/ballast-test-XXXXXX";
-    folder_ = std::filesystem::path(mkdtemp(pattern.data())) / name_;
 }
 
 TestCluster::~TestCluster() {
+    if (failure_logs_.keep_cluster(name_)) {
+        OwnDataHome::kept = true;
+        return;
+    }
     const auto outcome = down({"--purge", "--yes"});
     if (outcome.exit_code != 0) {
         std::cerr << "down --purge of " << name_ << " failed:\n" << outcome.out << outcome.err;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tests/integration/support/command.hpp"
+#include "tests/integration/support/failure_logs.hpp"
 
 namespace ballast::test {
 
@@ -67,6 +68,7 @@ class TestCluster {
   private:
     std::string name_;
     std::filesystem::path folder_;
+    FailureLogs failure_logs_{folder_.parent_path()};
 
     std::vector<std::string> curl(const std::string& node, const std::string& path,
                                   const std::string& certificate = kOperator) const;

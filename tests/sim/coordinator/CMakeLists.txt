@@ -4,3 +4,6 @@ ballast_executable(roll_simulation IO
   DEPS ballast_agent_decisions ballast_coordinator_operation_runner CLI11::CLI11)
 
 ballast_simulation(roll_simulation 500 each_crash cancels)
+if(NOT BALLAST_SANITIZE)
+  set_tests_properties(roll_simulation.planted roll_simulation.each_crash PROPERTIES LABELS "sim;slow")
+endif()

@@ -1,0 +1,57 @@
+# Provides the needs that needs.txt names. Source this after common/scripts/lib.sh and packages.sh.
+# shellcheck shell=bash
+
+# shellcheck source=common/scripts/kafka.sh
+source "$BALLAST_ROOT/common/scripts/kafka.sh"
+# shellcheck source=common/scripts/jmx_exporter.sh
+source "$BALLAST_ROOT/common/scripts/jmx_exporter.sh"
+# shellcheck source=common/scripts/openbao.sh
+source "$BALLAST_ROOT/common/scripts/openbao.sh"
+# shellcheck source=common/scripts/python_linters.sh
+source "$BALLAST_ROOT/common/scripts/python_linters.sh"
+
+is_root() { [ "$(id -u)" -eq 0 ]; }
+
+# Without root, or without a way to get the programs, the Kubernetes tests are counted as skipped.
+can_run_kubernetes() {
+  is_root && { command -v micromamba || command -v go; } >/dev/null
+}
+
+# packages_for NEED: prints its Debian packages.
+packages_for() {
+  case $1 in
+    linters) say clang-tidy-19 clang-format-19 shellcheck python3-venv ;;
+    yaml) say python3-yaml ;;
+    sanitizers) say libclang-rt-19-dev ;;
+    browser) say chromium chromium-driver python3-selenium ;;
+    kerberos) say krb5-kdc krb5-admin-server krb5-user libsasl2-modules-gssapi-mit ;;
+    schemathesis) say python3-venv ;;
+    faketime | kcat | debootstrap) say "$1" ;;
+    systemd) ! is_root || say systemd-container ;;
+    slow-links) ! is_root || say vde-switch vde-wirefilter ;;
+    kubernetes)
+      # shellcheck source=tests/k8s/rig.sh
+      ! can_run_kubernetes || (source "$BALLAST_ROOT/tests/k8s/rig.sh" && missing_rig_packages)
+      ;;
+  esac
+}
+
+# fetch_for NEED: downloads what is not a Debian package into the cache.
+fetch_for() {
+  case $1 in
+    kafka)
+      fetch_kafka_with_tools "$KAFKA_DEFAULT"
+      fetch_kafka_with_tools "$KAFKA_WITHOUT_ZOOKEEPER"
+      ;;
+    kafka-*) fetch_kafka_with_tools "${1#kafka-}" ;;
+    zookeeper-*) fetch_zookeeper "${1#zookeeper-}" ;;
+    linters) fetch_python_linters ;;
+    prometheus) fetch_prometheus ;;
+    jmx-exporter) fetch_jmx_exporter ;;
+    openbao) fetch_openbao ;;
+    schemathesis) "$BALLAST_ROOT/tests/integration/schema/schema_check.sh" --install ;;
+    helm) "$BALLAST_ROOT/tests/k8s/build" --charts ;;
+    kubernetes) ! can_run_kubernetes || "$BALLAST_ROOT/tests/k8s/build" ;;
+    network-policies) ! is_root || ! command -v go >/dev/null || "$BALLAST_ROOT/tests/k8s/build" --policies ;;
+  esac
+}
