@@ -6,6 +6,6 @@ ballast_library(coordinator_identity SOURCES coordinator_identity.cpp DEPS balla
 ballast_library(coordinator_event_log SOURCES event_log.cpp DEPS ballast_base jsoncpp_lib)
 
 ballast_executable(ballast-coordinator IO
-  SOURCES args.cpp coordinator.cpp coordinator_chart.cpp coordinator_nodes.cpp main.cpp
+  SOURCES args.cpp coordinator.cpp coordinator_brokers.cpp coordinator_chart.cpp coordinator_nodes.cpp main.cpp
   DEPS ballast_coordinator_agents ballast_coordinator_api ballast_coordinator_event_log ballast_coordinator_identity ballast_coordinator_inventory ballast_platform_kubernetes
     ballast_coordinator_reconciler ballast_coordinator_upkeep ballast_init_client ballast_tls CLI11::CLI11)

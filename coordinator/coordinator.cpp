@@ -17,16 +17,10 @@
 #include "common/net/address.hpp"
 #include "common/net/blocking.hpp"
 #include "common/tls/renewal.hpp"
-#include "coordinator/agents/broker_settings.hpp"
-#include "coordinator/agents/relay_channel.hpp"
-#include "coordinator/agents/replica_moves.hpp"
 #include "coordinator/api/operation_routes.hpp"
-#include "coordinator/inventory/inventory_json.hpp"
-#include "coordinator/inventory/read_inventory.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/reconciler.hpp"
-#include "coordinator/store/kept_inventories.hpp"
 #include "coordinator/upkeep/declarations_keeper.hpp"
 #include "coordinator/upkeep/registration_keeper.hpp"
 
@@ -37,7 +31,6 @@ namespace net = boost::asio;
 namespace {
 
 constexpr std::chrono::milliseconds kCatchUp{3000};
-constexpr std::chrono::milliseconds kSettings{5000};  // each question to a broker
 
 // Pages that point a name of theirs at a loopback address are kept out by the Host they send.
 AccessOptions access_options(const Coordinator::Inputs& inputs, net::thread_pool& disk) {
@@ -216,144 +209,6 @@ void Coordinator::set_notices(NoticesOf task, std::vector<Notice> notices) {
         std::ranges::copy(some, std::back_inserter(all));
     }
     keeper_.set_notices(std::move(all));
-}
-
-// An operation may be what mends the cluster, so it begins without one, too.
-net::awaitable<void> Coordinator::keep_inventory(std::string operation) {
-    const auto* const broker = serving_broker();
-    const auto kept = broker == nullptr
-                          ? fail(ErrorKind::unreachable, "no broker is serving")
-                          : co_await keep_inventory_of(*keeper_.agent(broker->name), operation);
-    if (!kept) {
-        tell(fmt::format(
-            "{}: could not save the topics, settings, quotas and ACLs before the operation: {}",
-            operation, kept.error().message));
-    }
-}
-
-net::awaitable<Result<void>> Coordinator::keep_inventory_of(agent_api::Agent& agent,
-                                                            std::string operation) {
-    const kafka::CallLimit limit{.time = kSettings, .response_bytes = kafka::kMaxMetadataFrame};
-    RelayChannel channel(agent);
-    kafka::Exchange exchange(channel, "ballast-coordinator");
-    CO_TRY_VOID(co_await exchange.negotiate(limit));
-    CO_TRY(auto inventory, co_await read_inventory(exchange, limit));
-    const auto* const begun = std::as_const(operations_).book().find(operation);
-    const bool leaves_zookeeper = begun != nullptr && !begun->work.document.later.empty() &&
-                                  begun->work.document.later.back().phase == document::kMoved.name;
-    co_return co_await run_blocking(disk_, [&, inventory = std::move(inventory)]() -> Result<void> {
-        const auto text = to_json(to_json_value(inventory));
-        TRY_VOID(in_.platform->keep_inventory(operation, text));
-        return leaves_zookeeper ? in_.platform->keep_inventory(std::string(kBeforeMigration), text)
-                                : Result<void>{};
-    });
-}
-
-net::awaitable<Result<std::vector<kafka::FeatureLevel>>> Coordinator::read_features() {
-    const auto* const broker = serving_broker();
-    if (broker == nullptr) {
-        co_return fail(ErrorKind::unreachable, "no broker is serving", "BROKER_DOWN");
-    }
-    RelayChannel channel(*keeper_.agent(broker->name));
-    kafka::Exchange exchange(channel, "ballast-coordinator");
-    CO_TRY_VOID(co_await exchange.negotiate({.time = kSettings}));
-    co_return exchange.api_versions().features;
-}
-
-const NodeView* Coordinator::serving_broker() {
-    const auto& nodes = keeper_.view().nodes;
-    const auto found = std::ranges::find_if(nodes, [](const NodeView& node) {
-        return node.role == Role::kafka && node.state == "SERVING";
-    });
-    return found == nodes.end() ? nullptr : &*found;
-}
-
-net::awaitable<Result<std::vector<SettingDrift>>> Coordinator::find_drift_now(
-    BrokerSettings documented) {
-    co_await settings_.catch_up();
-    const auto nodes = keeper_.view().nodes;
-    std::vector<SettingDrift> all;
-    for (const auto& node : nodes) {
-        if (node.role != Role::kafka || node.state != "SERVING") {
-            continue;
-        }
-        CO_TRY(const auto found,
-               co_await look_for_drift(
-                   {.agent = *keeper_.agent(node.name), .broker = node.id, .limit = kSettings},
-                   node.name, documented, settings_.own()));
-        for (const auto& drift : found) {  // what all were given each of them tells
-            if (std::ranges::find(all, drift) == all.end() && !is_our_limit(drift.name, node.id)) {
-                all.push_back(drift);
-            }
-        }
-    }
-    co_return all;
-}
-
-// Of replicas that move. Somebody else's slows brokers down for ever.
-bool Coordinator::is_our_limit(const std::string& setting, std::int32_t broker) const {
-    return std::ranges::any_of(operations_.book().all(), [&](const Operation& operation) {
-        const auto& limited = operation.moves.limited_brokers;
-        return is_move_limit(setting, operation.moves.on_disks != nullptr) &&
-               std::ranges::find(limited, broker) != limited.end();
-    });
-}
-
-net::awaitable<std::map<std::int32_t, DiskUse>> Coordinator::read_disks() {
-    const auto nodes = keeper_.view().nodes;
-    std::map<std::int32_t, DiskUse> disks;
-    for (const auto& node : nodes) {
-        if (node.role == Role::kafka && node.state == "SERVING") {
-            if (auto use = co_await read_disk_use(*keeper_.agent(node.name), {}, kSettings)) {
-                disks[node.id] = *std::move(use);
-            }
-        }
-    }
-    co_return disks;
-}
-
-net::awaitable<Result<SettingInForce>> Coordinator::read_setting_now(std::string node,
-                                                                     std::string name) {
-    co_await settings_.catch_up();
-    const auto& nodes = keeper_.view().nodes;
-    const auto broker = std::ranges::find(nodes, node, &NodeView::name);
-    if (broker == nodes.end() || broker->role != Role::kafka) {
-        co_return fail(ErrorKind::not_found,
-                       fmt::format("{} is not a broker of this cluster; only brokers report their "
-                                   "effective configuration",
-                                   node));
-    }
-    const auto id = broker->id;
-    co_return co_await read_setting(
-        {.agent = *keeper_.agent(node), .broker = id, .limit = kSettings}, std::move(name),
-        settings_.replaceable());
-}
-
-// Whoever does not hear it runs by its own until an `apply`.
-net::awaitable<void> Coordinator::offer_to_all(std::string document) {
-    std::vector<std::string> names;
-    for (const auto& node : keeper_.view().nodes) {
-        if (is_fresh(keeper_.view(), node.heard)) {
-            names.push_back(node.name);
-        }
-    }
-    for (const auto& name : names) {
-        (void)co_await agent_api::offer_document(*keeper_.agent(name), {}, document, kSettings);
-    }
-}
-
-// Any broker that serves can tell.
-net::awaitable<Result<std::vector<SettingVerdict>>> Coordinator::judge_settings_now(
-    BrokerSettings wanted) {
-    co_await settings_.catch_up();
-    const auto* const broker = serving_broker();
-    if (broker == nullptr) {
-        co_return fail(ErrorKind::unreachable, "no broker is serving", "BROKER_DOWN");
-    }
-    const auto id = broker->id;
-    co_return co_await judge_settings(
-        {.agent = *keeper_.agent(broker->name), .broker = id, .limit = kSettings},
-        std::move(wanted), settings_.replaceable());
 }
 
 net::awaitable<void> Coordinator::catch_up() {

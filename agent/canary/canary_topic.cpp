@@ -10,6 +10,7 @@
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/describe_configs.hpp"
+#include "common/kafka/replication_factors.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -20,6 +21,7 @@ constexpr const char* kFactorKey = "default.replication.factor";
 constexpr const char* kMinIsrKey = "min.insync.replicas";
 constexpr std::int16_t kTopicExists = 36;
 constexpr std::int16_t kInvalidPartitions = 37;  // somebody else has added them
+constexpr std::int16_t kInvalidAssignment = 39;
 constexpr std::int16_t kNotController = 41;
 
 // Of a topic's partitions.
@@ -89,6 +91,49 @@ net::awaitable<Result<std::int16_t>> extend(kafka::Exchange& exchange, std::size
     co_return created.empty() ? std::int16_t{-1} : created.front().error;
 }
 
+// Kafka refuses a whole request that names a cordoned broker. This finds such brokers by validating
+// one topic on each, which creates nothing.
+net::awaitable<Result<std::vector<kafka::Broker>>> without_cordoned(
+    kafka::Exchange& exchange, std::vector<kafka::Broker> brokers, kafka::CallLimit limit) {
+    const auto trial_of = [](const kafka::Broker& broker) {
+        return fmt::format("{}_trial_{}", kafka::kCanaryTopic, broker.id);
+    };
+    kafka::CreateTopics request{.timeout = limit.time, .validate_only = true};
+    for (const auto& broker : brokers) {
+        request.topics.push_back({.name = trial_of(broker), .assignments = {{0, {broker.id}}}});
+    }
+    CO_TRY(const auto results,
+           co_await exchange.ask(kafka::ApiKey::create_topics, kafka::encode_create_topics(request),
+                                 kafka::decode_create_topics, limit));
+    std::erase_if(brokers, [&](const kafka::Broker& broker) {
+        const auto result =
+            std::ranges::find(results, trial_of(broker), &kafka::CreatedTopic::name);
+        return result != results.end() && result->error == kInvalidAssignment;
+    });
+    co_return brokers;
+}
+
+// Returns Kafka's error code.
+net::awaitable<Result<std::int16_t>> add_missing(kafka::Exchange& exchange,
+                                                 std::vector<kafka::Broker> brokers,
+                                                 kafka::Topic topic, Defaults wanted,
+                                                 kafka::CallLimit limit) {
+    if (brokers.size() < wanted.replicas) {
+        co_return fail(ErrorKind::refused,
+                       fmt::format("{} is not created until {} brokers are running, because it "
+                                   "would have too few replicas",
+                                   kafka::kCanaryTopic, wanted.replicas));
+    }
+    auto missing = missing_partitions(std::move(brokers), wanted.replicas, topic);
+    if (missing.empty()) {
+        co_return std::int16_t{0};
+    }
+    if (topic.partitions.empty()) {
+        co_return co_await create(exchange, std::move(missing), wanted.min_isr, limit);
+    }
+    co_return co_await extend(exchange, topic.partitions.size(), std::move(missing), limit);
+}
+
 Result<void> judge_answer(std::int16_t error) {
     if (error == 0 || error == kTopicExists || error == kInvalidPartitions) {
         return {};
@@ -147,23 +192,18 @@ net::awaitable<Result<void>> make_canary_topic(BrokerLogin login, std::int32_t b
     if (topic.partitions.empty()) {
         CO_TRY(wanted, co_await read_defaults(connection.exchange(), broker, call));
     } else {  // Kafka takes a further partition only with as many replicas as the first one has
-        wanted.replicas = topic.partitions[0].replicas.size();
+        wanted.replicas = static_cast<std::size_t>(kafka::replica_count(topic));
     }
-    if (metadata.brokers.size() < wanted.replicas) {
-        co_return fail(ErrorKind::refused,
-                       fmt::format("{} is not created until {} brokers are running, because it "
-                                   "would have too few replicas",
-                                   kafka::kCanaryTopic, wanted.replicas));
+    auto& exchange = connection.exchange();
+    CO_TRY(auto error, co_await add_missing(exchange, metadata.brokers, topic, wanted, call));
+    if (error == kInvalidAssignment) {
+        CO_TRY(auto usable, co_await without_cordoned(exchange, std::move(metadata.brokers), call));
+        if (std::ranges::count(usable, broker, &kafka::Broker::id) == 0) {
+            co_return fail(ErrorKind::refused,
+                           "the broker is cordoned, so it gets no canary partition");
+        }
+        CO_TRY(error, co_await add_missing(exchange, std::move(usable), topic, wanted, call));
     }
-    auto missing = missing_partitions(std::move(metadata.brokers), wanted.replicas, topic);
-    if (missing.empty()) {
-        co_return Result<void>{};
-    }
-    CO_TRY(const auto error,
-           topic.partitions.empty()
-               ? co_await create(connection.exchange(), std::move(missing), wanted.min_isr, call)
-               : co_await extend(connection.exchange(), topic.partitions.size(), std::move(missing),
-                                 call));
     co_return judge_answer(error);
 }
 

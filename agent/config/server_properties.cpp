@@ -10,49 +10,16 @@
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
+#include "common/document/broker_defaults.hpp"
 #include "common/document/broker_ids.hpp"
 #include "common/document/brokers_listeners.hpp"
-#include "common/document/config_values.hpp"
 #include "common/document/listeners.hpp"
+#include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/net/address.hpp"
 
 namespace ballast::agent {
 namespace {
-
-// What a user's `config:` may replace.
-Properties defaults(const document::Document& document) {
-    const auto replication = document::replication_of(document.kafka);
-    return {
-        {"default.replication.factor", std::to_string(replication.factor)},
-        {"min.insync.replicas", std::to_string(replication.min_insync)},
-        {"offsets.topic.replication.factor", std::to_string(replication.offsets_factor)},
-        {"transaction.state.log.replication.factor",
-         std::to_string(replication.transaction_factor)},
-        {"transaction.state.log.min.isr", std::to_string(replication.transaction_min_isr)},
-        // A topic that appears by a typing error has nobody who watches it.
-        {"auto.create.topics.enable", "false"},
-        // An unclean leader loses acknowledged records.
-        {"unclean.leader.election.enable", "false"},
-        // A follower that asks its new leader a moment too soon waits so long before it asks again,
-        // and acks=all with it, at every move of a leader. Kafka's own is 1000.
-        {"replica.fetch.backoff.ms", "250"},
-        // So many fetches that are over stay on the heap, a follower's with 170 bytes for each of
-        // its partitions. Kafka's own 1000 and 10,000 partitions on three brokers are 570 MB.
-        {"fetch.purgatory.purge.interval.requests", "100"},
-        // Log recovery after an unclean stop is what makes a start long; 1 is Kafka's default.
-        {"num.recovery.threads.per.data.dir", "2"},
-    };
-}
-
-// Likewise, where there is ZooKeeper.
-const Properties kZooKeeperDefaults{
-    {"zookeeper.session.timeout.ms", "18000"},
-    // Kafka's own 3 tries 5 s apart make the last broker of a cluster that goes down wait 15 s for
-    // leaders that nobody can take.
-    {"controlled.shutdown.max.retries", "5"},
-    {"controlled.shutdown.retry.backoff.ms", "1000"},
-};
 
 std::string zookeeper_connect(const document::Document& document, const NodeIdentity& identity) {
     const auto port = document.security.zookeeper_tls ? ports::kZooKeeperTls : ports::kZooKeeper;
@@ -222,10 +189,7 @@ std::string rack_of(const document::Document& document, const NodeIdentity& iden
     if (of_machine) {
         return *of_machine;
     }
-    const auto& racks = document.kafka.racks;
-    return identity.role != Role::kafka || racks.empty()
-               ? std::string()
-               : racks[static_cast<std::size_t>(identity.id) % racks.size()];
+    return identity.role == Role::kafka ? rack_of_broker(document, identity.id) : "";
 }
 
 std::string render_server_properties(const document::Document& document,
@@ -248,11 +212,13 @@ std::string render_server_properties(const document::Document& document,
             own->second = kControllersAuthorizer;
         }
     }
-    merged.merge(defaults(document));
+    for (const auto& setting : document::broker_defaults(document.kafka)) {
+        if (!setting.needs_zookeeper || !identity.has_left_zookeeper()) {
+            merged.emplace(setting.key, setting.value);
+        }
+    }
     merged.merge(internal_topic_defaults(document.kafka));
-    if (!identity.has_left_zookeeper()) {
-        merged.insert(kZooKeeperDefaults.begin(), kZooKeeperDefaults.end());
-    } else if (!identity.quorum.has_controller(identity.id)) {
+    if (identity.has_left_zookeeper() && !identity.quorum.has_controller(identity.id)) {
         merged.erase("default.replication.factor");  // controllers go by theirs, brokers warn of it
     }
     return rendered_properties(document::revision(document), merged);

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/plural.hpp"
+
 namespace ballast::agent {
 
 Result<void> may_leave(const BrokerFigures& broker) {
@@ -14,9 +16,9 @@ Result<void> may_leave(const BrokerFigures& broker) {
         return {};
     }
     return fail(ErrorKind::refused,
-                fmt::format("the broker reports that it leads {} partitions at or under min ISR "
+                fmt::format("the broker reports that it leads {} at or under min ISR "
                             "({} of them under min ISR)",
-                            at + under, under),
+                            counted(at + under, "partition"), under),
                 "NO_REPLICA_TO_SPARE");
 }
 

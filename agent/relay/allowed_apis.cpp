@@ -36,6 +36,7 @@ constexpr std::array kAllowed{
     AllowedApi{describe_share_group_offsets, RelayRight::reads},
     AllowedApi{offset_fetch, RelayRight::reads},
     AllowedApi{list_offsets, RelayRight::reads},
+    AllowedApi{find_coordinator, RelayRight::changes},  // It may create the offsets topic.
     AllowedApi{offset_commit, RelayRight::changes},
     AllowedApi{alter_share_group_offsets, RelayRight::changes},
     AllowedApi{delete_groups, RelayRight::changes},
@@ -52,6 +53,7 @@ constexpr std::array kAllowed{
     AllowedApi{alter_replica_log_dirs, RelayRight::changes},
     AllowedApi{update_features, RelayRight::changes},
     AllowedApi{unregister_broker, RelayRight::changes},
+    AllowedApi{unregister_controller, RelayRight::changes},
     AllowedApi{add_raft_voter, RelayRight::changes},
     AllowedApi{remove_raft_voter, RelayRight::changes},
 };

@@ -84,6 +84,11 @@ Result<VaultToken> read_token(const JsonView& view, const char* value, const cha
     return token;
 }
 
+std::optional<bool> has_issuer_key(const JsonView& issuer) {
+    return issuer.has("key_id") ? std::optional(!issuer.string("key_id").value_or("").empty())
+                                : std::nullopt;
+}
+
 }  // namespace
 
 Result<Json::Value> read_vault_answer(int status, std::string_view body) {
@@ -184,15 +189,16 @@ Result<SecretFiles> read_vault_certificate(const Json::Value& answer, std::strin
     return files;
 }
 
-Result<std::vector<std::string>> read_vault_issuers(const Json::Value& answer) {
+Result<std::vector<VaultIssuer>> read_vault_issuers(const Json::Value& answer) {
     constexpr std::size_t kMostIssuers = 64;
     TRY(const auto data, checked(JsonView(answer).object("data")));
     TRY(auto ids, checked(data.strings("keys")));
     TRY(const auto details, checked(data.object("key_info")));
-    std::erase_if(ids, [&](const std::string& id) {
+    const auto listed_key = [&](const std::string& id) {
         const auto issuer = details.object(id.c_str());
-        return !issuer || issuer->string_or("key_id", "").value_or("").empty();
-    });
+        return issuer ? has_issuer_key(*issuer) : false;
+    };
+    std::erase_if(ids, [&](const std::string& id) { return listed_key(id) == false; });
     // An id becomes part of a request's path.
     if (std::ranges::any_of(ids, [](const std::string& id) {
             return id.empty() || id.find_first_not_of("0123456789abcdef-") != std::string::npos;
@@ -205,12 +211,40 @@ Result<std::vector<std::string>> read_vault_issuers(const Json::Value& answer) {
                                 "that have expired",
                                 ids.size(), kMostIssuers));
     }
-    return ids;
+    std::vector<VaultIssuer> issuers;
+    for (const auto& id : ids) {
+        issuers.push_back({.id = id, .has_key = listed_key(id)});
+    }
+    return issuers;
 }
 
-Result<std::string> read_vault_issuer(const Json::Value& answer) {
+Result<void> read_vault_issuer(const Json::Value& answer, VaultIssuer& issuer) {
     TRY(const auto data, checked(JsonView(answer).object("data")));
-    return checked(data.string("certificate"));
+    TRY(issuer.certificate, checked(data.string("certificate")));
+    TRY(issuer.chain, checked(data.strings("ca_chain")));
+    TRY(issuer.is_revoked, checked(data.boolean_or("revoked", false)));
+    if (const auto has_key = has_issuer_key(data)) {
+        issuer.has_key = has_key;
+    }
+    return {};
+}
+
+std::vector<std::string> trusted_issuers(const std::vector<VaultIssuer>& issuers) {
+    const auto has_signed_another = [&](const VaultIssuer& parent) {
+        return std::ranges::any_of(issuers, [&](const VaultIssuer& child) {
+            return child.id != parent.id &&
+                   std::ranges::any_of(child.chain, [&](const auto& above) {
+                       return trim(above) == trim(parent.certificate);
+                   });
+        });
+    };
+    std::vector<std::string> certificates;
+    for (const auto& issuer : issuers) {
+        if (!issuer.is_revoked && issuer.has_key.value_or(!has_signed_another(issuer))) {
+            certificates.push_back(issuer.certificate);
+        }
+    }
+    return certificates;
 }
 
 std::optional<RoleKey> next_role_key(const RoleKey& tried, const Error& refusal) {

@@ -49,11 +49,24 @@ Result<SecretFiles> read_vault_secret(const Json::Value& answer, VaultEngine eng
 // `own_key`: of the request that was signed; empty: Vault made it. Errors: invalid.
 Result<SecretFiles> read_vault_certificate(const Json::Value& answer, std::string_view own_key);
 
-// The ids of the issuers that can sign in a PKI mount. An issuer without a key is left out: it only
-// completes a chain, and it may also sign for other mounts. Errors: invalid.
-Result<std::vector<std::string>> read_vault_issuers(const Json::Value& answer);
-// The certificate of one issuer, in PEM. Errors: invalid.
-Result<std::string> read_vault_issuer(const Json::Value& answer);
+// An issuer without a key is not trusted: it only completes a chain, and it may also sign for other
+// mounts. Vault lists the keys from 1.14 on, and only an authenticated read shows a revocation.
+struct VaultIssuer {
+    std::string id;
+    std::optional<bool> has_key = {};
+    bool is_revoked = false;
+    std::string certificate = {};         // in PEM
+    std::vector<std::string> chain = {};  // its own certificate, and those above it
+};
+
+// Returns the issuers of a PKI mount, apart from those that are listed without a key. Errors:
+// invalid.
+Result<std::vector<VaultIssuer>> read_vault_issuers(const Json::Value& answer);
+// Adds what a read of the issuer says. Errors: invalid.
+Result<void> read_vault_issuer(const Json::Value& answer, VaultIssuer& issuer);
+// Returns the certificates for the truststore. Where Vault has not said whether an issuer has a
+// key, one that has signed another issuer counts as having none.
+std::vector<std::string> trusted_issuers(const std::vector<VaultIssuer>& issuers);
 
 struct RoleKey {
     tls::KeyKind kind = tls::KeyKind::ec;

@@ -206,23 +206,31 @@ VaultStore::Awaitable<SecretFiles> VaultStore::read(http::KeptClient& client,
 // During a CA rotation, clients hold certificates of the old issuer and of the new one.
 VaultStore::Awaitable<std::vector<std::string>> VaultStore::issuers(http::KeptClient& client,
                                                                     const std::string& mount) {
-    std::vector<std::string> certificates;
     const auto listed = co_await ask(client, "GET", mount + "issuers?list=true");
     if (!listed) {
         // Vault before 1.11 has one issuer in a mount, and no such path.
         const auto kind = listed.error().kind;
         if (kind == ErrorKind::not_found || kind == ErrorKind::refused) {
-            co_return certificates;
+            co_return std::vector<std::string>();
         }
         co_return std::unexpected(listed.error());
     }
-    CO_TRY(const auto ids, read_vault_issuers(*listed));
-    for (const auto& id : ids) {
-        CO_TRY(const auto issuer,
-               co_await ask(client, "GET", fmt::format("{}issuer/{}/json", mount, id)));
-        CO_TRY(certificates.emplace_back(), read_vault_issuer(issuer));
+    CO_TRY(auto all, read_vault_issuers(*listed));
+    bool may_read_details = true;
+    for (auto& issuer : all) {
+        const auto path = fmt::format("{}issuer/{}", mount, issuer.id);
+        Result<Json::Value> answer;
+        if (may_read_details) {
+            answer = co_await ask(client, "GET", path);
+            may_read_details = answer || answer.error().code != kVaultDenied;
+        }
+        if (!may_read_details) {  // This path needs no policy.
+            answer = co_await ask(client, "GET", path + "/json");
+        }
+        CO_TRY(const auto described, std::move(answer));
+        CO_TRY_VOID(read_vault_issuer(described, issuer));
     }
-    co_return certificates;
+    co_return trusted_issuers(all);
 }
 
 VaultStore::Awaitable<SecretFiles> VaultStore::certificate(http::KeptClient& client,

@@ -2,11 +2,38 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <ctime>
+#include <optional>
 
 #include "common/base/text.hpp"
 
 namespace ballast {
+namespace {
+
+// Reads Z or +HH:MM as in RFC 3339, and +HHMM or +HH as in ISO 8601.
+std::optional<std::chrono::minutes> parse_utc_offset(std::string_view zone) {
+    if (zone == "Z" || zone == "z") {
+        return std::chrono::minutes{0};
+    }
+    std::string digits(zone.substr(1));
+    if (digits.size() == 5 && digits[2] == ':') {
+        digits.erase(2, 1);
+    } else if (digits.size() == 2) {
+        digits += "00";
+    }
+    if ((zone[0] != '+' && zone[0] != '-') || digits.size() != 4 ||
+        !std::ranges::all_of(digits, is_digit)) {
+        return std::nullopt;
+    }
+    const auto number = parse_integer(digits).value_or(0);
+    if (number / 100 > 23 || number % 100 > 59) {
+        return std::nullopt;
+    }
+    return std::chrono::minutes{(number / 100 * 60 + number % 100) * (zone[0] == '-' ? -1 : 1)};
+}
+
+}  // namespace
 
 SteadyTime SystemClock::steady() const {
     return std::chrono::steady_clock::now();
@@ -29,15 +56,22 @@ std::string to_rfc3339(WallTime time, bool millis) {
 
 Result<WallTime> parse_rfc3339(std::string_view text) {
     const auto bad = [&] {
-        return fail(ErrorKind::invalid,
-                    fmt::format("'{}' is not a UTC time like 2026-01-31T09:00:00Z", text));
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("'{}' is not a time like 2026-01-31T09:00:00Z or 2026-01-31T10:00:00+01:00",
+                        text));
     };
     constexpr std::string_view kPattern = "dddd-dd-ddTdd:dd:dd";
-    if (text.size() <= kPattern.size() || text.size() > 40 || text.back() != 'Z') {
+    const auto zone = text.find_first_of("Zz+-", kPattern.size());
+    const auto offset = zone == text.npos ? std::nullopt : parse_utc_offset(text.substr(zone));
+    if (!offset) {
         return bad();
     }
     for (std::size_t i = 0; i < kPattern.size(); ++i) {
-        if (kPattern[i] == 'd' ? !is_digit(text[i]) : text[i] != kPattern[i]) {
+        const bool fits = kPattern[i] == 'd'   ? is_digit(text[i])
+                          : kPattern[i] == 'T' ? std::string_view("Tt ").contains(text[i])
+                                               : text[i] == kPattern[i];
+        if (!fits) {
             return bad();
         }
     }
@@ -57,9 +91,9 @@ Result<WallTime> parse_rfc3339(std::string_view text) {
         return bad();
     }
     std::chrono::nanoseconds fraction{0};
-    const auto rest = text.substr(kPattern.size(), text.size() - kPattern.size() - 1);
+    const auto rest = text.substr(kPattern.size(), zone - kPattern.size());
     if (!rest.empty()) {
-        if (rest.front() != '.' || rest.size() < 2 || rest.size() > 10) {
+        if ((rest.front() != '.' && rest.front() != ',') || rest.size() < 2 || rest.size() > 10) {
             return bad();
         }
         std::int64_t scale = 100'000'000;
@@ -73,7 +107,7 @@ Result<WallTime> parse_rfc3339(std::string_view text) {
     }
     return std::chrono::sys_days{date} + std::chrono::hours{number(11, 2)} +
            std::chrono::minutes{number(14, 2)} + std::chrono::seconds{number(17, 2)} +
-           std::chrono::duration_cast<WallTime::duration>(fraction);
+           std::chrono::duration_cast<WallTime::duration>(fraction) - *offset;
 }
 
 }  // namespace ballast

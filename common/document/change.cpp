@@ -135,8 +135,9 @@ std::vector<Change> changes(const Document& from, const Document& to) {
 std::string to_string(const Change& change) {
     const auto& [key, before, after] = change;
     if (key == "authorization.superUsers" && (before == kNoAcls || after == kNoAcls)) {
-        return fmt::format("{}: {} -> {} ({} the authorizer)", key, before, after,
-                           before == kNoAcls ? "enables" : "disables");
+        return before == kNoAcls
+                   ? fmt::format("{}: set to {}, which enables the authorizer", key, after)
+                   : fmt::format("{}: {} is removed, which disables the authorizer", key, before);
     }
     return before == after || before == kSecretShown || after == kSecretShown
                ? fmt::format("{}: {} changed", key, kSecretShown)

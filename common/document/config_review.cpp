@@ -6,8 +6,10 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/document/brokers_listeners.hpp"
 #include "common/document/config_keys.hpp"
 #include "common/document/config_values.hpp"
+#include "common/document/listeners.hpp"
 #include "common/document/owned_keys.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/document/secrets.hpp"
@@ -202,14 +204,17 @@ class Review {
     }
 };
 
+// Returns an empty string for a key that is not set.
+std::string trimmed_setting(const Document& document, const std::string& key) {
+    const auto at = document.kafka.config.find(key);
+    return at == document.kafka.config.end() ? "" : std::string(trim(at->second));
+}
+
 // Each of Kafka's two authorizers works with one kind of metadata quorum.
 void review_authorizer(const Document& document, const Document* accepted, Findings& refused,
                        Findings& warnings) {
     constexpr const char* kKey = "authorizer.class.name";
-    const auto class_of = [&](const Document& one) {
-        const auto at = one.kafka.config.find(kKey);
-        return at == one.kafka.config.end() ? std::string_view() : trim(at->second);
-    };
+    const auto class_of = [&](const Document& one) { return trimmed_setting(one, kKey); };
     const bool uses_zookeeper = has_zookeeper(document);
     if (class_of(document) != (uses_zookeeper
                                    ? "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
@@ -226,6 +231,49 @@ void review_authorizer(const Document& document, const Document* accepted, Findi
                             : "AclAuthorizer needs ZooKeeper, and this cluster uses KRaft",
              "use `authorization:` in place of this key and super.users; it selects the right "
              "class");
+}
+
+bool sets_acls_without_login(const Document& document) {
+    return to_lower(trimmed_setting(document, "zookeeper.set.acl")) == "true" &&
+           has_zookeeper(document) && !document.security.zookeeper_tls;
+}
+
+std::vector<std::string> listener_names(const Document& document) {
+    std::vector<std::string> names{to_upper(kClients)};
+    for (const auto& listener : further_listeners(document.kafka)) {
+        names.push_back(to_upper(listener.name));
+    }
+    for (const auto& listener : brokers_listeners(document.security)) {
+        names.emplace_back(listener.name);
+    }
+    return names;
+}
+
+bool names_missing_listener(const Document& document) {
+    const auto name = to_upper(trimmed_setting(document, kRemoteLogListenerKey));
+    return !name.empty() && !name.contains("${") &&
+           std::ranges::count(listener_names(document), name) == 0;
+}
+
+// Settings that are valid by themselves, but with which no broker of this cluster starts.
+void review_references(const Document& document, const Document* accepted, Findings& refused,
+                       Findings& warnings) {
+    const auto findings_for = [&](bool (*is_wrong)(const Document&)) -> Findings& {
+        return accepted != nullptr && is_wrong(*accepted) ? warnings : refused;
+    };
+    if (sets_acls_without_login(document)) {
+        findings_for(sets_acls_without_login)
+            .add("kafka.config.zookeeper.set.acl",
+                 "a broker does not start with it unless it authenticates to ZooKeeper",
+                 "remove it, or set tls.zookeeper: true");
+    }
+    if (names_missing_listener(document)) {
+        findings_for(names_missing_listener)
+            .add(fmt::format("kafka.config.{}", kRemoteLogListenerKey),
+                 fmt::format("the cluster has no listener {}",
+                             trimmed_setting(document, kRemoteLogListenerKey)),
+                 "use one of " + join(listener_names(document), ", "));
+    }
 }
 
 void warn_of_min_isr(const Document& document, Findings& warnings) {
@@ -251,6 +299,7 @@ void review_config(const Document& document, const Document* accepted, Findings&
         Review(role, document, accepted, refused, warnings).run();
     }
     review_authorizer(document, accepted, refused, warnings);
+    review_references(document, accepted, refused, warnings);
     warn_of_min_isr(document, warnings);
 }
 

@@ -117,6 +117,11 @@ Document with_members_of(const Document& current, Document document) {
     return document;
 }
 
+std::string rack_of_broker(const Document& document, int id) {
+    const auto& racks = document.kafka.racks;
+    return racks.empty() ? "" : racks[static_cast<std::size_t>(id) % racks.size()];
+}
+
 std::vector<std::string> nodes_only_in(const Document& one, const Document& other, Role role) {
     const auto others = ids_of(other, role);
     std::vector<std::string> names;

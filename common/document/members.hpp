@@ -23,6 +23,9 @@ Document with_replicas(Document document, Role role, int count,
 // scaled must not bring back the earlier members when it ends.
 Document with_members_of(const Document& current, Document document);
 
+// Racks are assigned round-robin by broker ID. Returns an empty string if there are none.
+std::string rack_of_broker(const Document& document, int id);
+
 // Their names.
 std::vector<std::string> nodes_only_in(const Document& one, const Document& other, Role role);
 

@@ -64,7 +64,7 @@ Response envelope(int status, std::string_view code, const std::string& message,
 }
 
 // code, message and blockers; an error where it is no envelope.
-Result<Error> read_envelope(const Response& response) {
+Result<Error> read_envelope(const Response& response, std::string_view blocker_separator) {
     TRY(const auto root, parse_json(response.body));
     TRY(const auto error, JsonView(root).object("error"));
     Error result;
@@ -73,7 +73,7 @@ Result<Error> read_envelope(const Response& response) {
     if (error.has("blockers")) {
         TRY(const auto blockers, error.strings("blockers"));
         for (const auto& blocker : blockers) {
-            result.message += "; " + blocker;
+            result.message.append(blocker_separator).append(blocker);
         }
     }
     result.kind = kind_of(response.status, result.code);
@@ -101,8 +101,8 @@ Response json_response(const Json::Value& value, int status) {
     return {.status = status, .body = to_json(value) + "\n"};
 }
 
-Error to_error(const Response& response) {
-    if (auto error = read_envelope(response)) {
+Error to_error(const Response& response, std::string_view blocker_separator) {
+    if (auto error = read_envelope(response, blocker_separator)) {
         return *std::move(error);
     }
     return {kind_of(response.status, ""),

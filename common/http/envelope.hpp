@@ -25,6 +25,6 @@ Response json_response(const Json::Value& value, int status = 200);
 
 // What a response with status 400 or above says, blockers appended to the message; for an answer
 // that is no envelope the message tells its status.
-Error to_error(const Response& response);
+Error to_error(const Response& response, std::string_view blocker_separator = "; ");
 
 }  // namespace ballast::http

@@ -7,7 +7,7 @@ ballast_library(kafka
     list_partition_reassignments.cpp metadata.cpp offset_commit.cpp offset_fetch.cpp partition_epochs.cpp producer.cpp raft_voters.cpp rdkafka.cpp sasl.cpp scram_users.cpp
     topic_admin.cpp topic_partitions.cpp topic_visibility.cpp uuid.cpp wire_reader.cpp
     wire_writer.cpp
-    broker_registrations.cpp
+    broker_registrations.cpp find_coordinator.cpp replication_factors.cpp
     missing_replicas.cpp
     describe_new_groups.cpp share_group_offsets.cpp
     metadata_log.cpp stored_metadata.cpp

@@ -10,11 +10,12 @@ namespace ballast::kafka {
 
 namespace {
 
-constexpr std::array<Api, 39> kApis{{
+constexpr std::array<Api, 41> kApis{{
     {ApiKey::list_offsets, "ListOffsets", 6, 6, 6},
     {ApiKey::metadata, "Metadata", 9, 12, 9},
     {ApiKey::offset_commit, "OffsetCommit", 8, 8, 8},
     {ApiKey::offset_fetch, "OffsetFetch", 8, 8, 6},
+    {ApiKey::find_coordinator, "FindCoordinator", 3, 3, 3},
     {ApiKey::describe_groups, "DescribeGroups", 5, 5, 5},
     {ApiKey::list_groups, "ListGroups", 4, 4, 3},
     {ApiKey::sasl_handshake, "SaslHandshake", 1, 1, 2},  // never flexible
@@ -26,7 +27,7 @@ constexpr std::array<Api, 39> kApis{{
     {ApiKey::delete_acls, "DeleteAcls", 2, 3, 2},
     {ApiKey::describe_configs, "DescribeConfigs", 4, 4, 4},
     {ApiKey::alter_replica_log_dirs, "AlterReplicaLogDirs", 2, 2, 2},
-    {ApiKey::describe_log_dirs, "DescribeLogDirs", 2, 4, 2},
+    {ApiKey::describe_log_dirs, "DescribeLogDirs", 2, 5, 2},
     {ApiKey::sasl_authenticate, "SaslAuthenticate", 2, 2, 2},
     {ApiKey::create_partitions, "CreatePartitions", 2, 3, 2},
     {ApiKey::delete_groups, "DeleteGroups", 2, 2, 2},
@@ -50,6 +51,7 @@ constexpr std::array<Api, 39> kApis{{
     {ApiKey::streams_group_describe, "StreamsGroupDescribe", 0, 0, 0},
     {ApiKey::describe_share_group_offsets, "DescribeShareGroupOffsets", 0, 1, 0},
     {ApiKey::alter_share_group_offsets, "AlterShareGroupOffsets", 0, 0, 0},
+    {ApiKey::unregister_controller, "UnregisterController", 0, 0, 0},
 }};
 
 }  // namespace

@@ -18,6 +18,7 @@ enum class ApiKey : std::int16_t {
     metadata = 3,
     offset_commit = 8,
     offset_fetch = 9,
+    find_coordinator = 10,
     describe_groups = 15,
     list_groups = 16,
     sasl_handshake = 17,
@@ -53,6 +54,7 @@ enum class ApiKey : std::int16_t {
     streams_group_describe = 89,
     describe_share_group_offsets = 90,
     alter_share_group_offsets = 91,
+    unregister_controller = 94,
 };
 
 // One row for each API that this module encodes.

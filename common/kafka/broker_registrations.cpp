@@ -8,6 +8,24 @@
 #include "common/kafka/api.hpp"
 
 namespace ballast::kafka {
+namespace {
+
+Result<bool> decode_unregistration(std::string_view body, std::string_view request,
+                                   std::int16_t not_registered) {
+    Reader reader(body);
+    reader.int32();  // throttle time
+    const auto error = reader.int16();
+    const auto message = reader.compact_nullable_string().value_or("");
+    reader.skip_tags();
+    TRY_VOID(reader.finish(request));
+    if (error == not_registered) {
+        return false;
+    }
+    TRY_VOID(check_error(error, message));
+    return true;
+}
+
+}  // namespace
 
 std::string encode_describe_fenced_brokers() {
     constexpr std::int8_t kBrokerEndpoints = 1;
@@ -54,17 +72,12 @@ std::string encode_unregister_broker(std::int32_t broker) {
 
 Result<bool> decode_unregister_broker(std::string_view body) {
     constexpr std::int16_t kBrokerIdNotRegistered = 102;
-    Reader reader(body);
-    reader.int32();  // throttle time
-    const auto error = reader.int16();
-    const auto message = reader.compact_nullable_string().value_or("");
-    reader.skip_tags();
-    TRY_VOID(reader.finish("UnregisterBroker"));
-    if (error == kBrokerIdNotRegistered) {
-        return false;
-    }
-    TRY_VOID(check_error(error, message));
-    return true;
+    return decode_unregistration(body, "UnregisterBroker", kBrokerIdNotRegistered);
+}
+
+Result<bool> decode_unregister_controller(std::string_view body) {
+    constexpr std::int16_t kControllerIdNotRegistered = 136;
+    return decode_unregistration(body, "UnregisterController", kControllerIdNotRegistered);
 }
 
 boost::asio::awaitable<Result<std::optional<std::vector<std::int32_t>>>> ask_fenced_brokers(
@@ -87,6 +100,14 @@ boost::asio::awaitable<Result<bool>> unregister_broker(Exchange& exchange, std::
                                                        CallLimit limit) {
     return exchange.ask(ApiKey::unregister_broker, encode_unregister_broker(broker),
                         decode_unregister_broker, limit);
+}
+
+// The two requests have the same layout.
+boost::asio::awaitable<Result<bool>> unregister_controller(Exchange& exchange,
+                                                           std::int32_t controller,
+                                                           CallLimit limit) {
+    return exchange.ask(ApiKey::unregister_controller, encode_unregister_broker(controller),
+                        decode_unregister_controller, limit);
 }
 
 }  // namespace ballast::kafka

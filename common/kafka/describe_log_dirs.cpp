@@ -1,4 +1,4 @@
-// Source: DescribeLogDirsRequest.json and DescribeLogDirsResponse.json of Kafka 3.9.
+// Source: DescribeLogDirsRequest.json and DescribeLogDirsResponse.json of Kafka 4.4.
 #include "common/kafka/describe_log_dirs.hpp"
 
 namespace ballast::kafka {
@@ -31,6 +31,9 @@ LogDir read_log_dir(Reader& reader, std::int16_t version) {
     if (version >= 4) {
         directory.total_bytes = reader.int64();
         directory.usable_bytes = reader.int64();
+    }
+    if (version >= 5) {
+        directory.is_cordoned = reader.boolean();
     }
     reader.skip_tags();
     return directory;

@@ -22,6 +22,12 @@ struct FeatureLevel {
 // It changes who may be elected, and where min.insync.replicas is kept.
 inline constexpr std::string_view kEligibleLeaders = "eligible.leader.replicas.version";
 
+inline constexpr std::string_view kMetadataVersion = "metadata.version";
+// The lowest metadata.version with each ability. A ZooKeeper cluster has the level 0.
+inline constexpr std::int16_t kCordonsLogDirs = 30;
+inline constexpr std::int16_t kMatchesAddressRanges = 32;
+inline constexpr std::int16_t kUnregistersControllers = 33;
+
 // Of a new cluster of this minor version ("4.2"); first metadata.version, which others depend on.
 std::vector<FeatureLevel> release_levels(std::string_view minor);
 // 0 where it is not among them.

@@ -35,7 +35,7 @@ constexpr std::array<NextStep, 14> kNextSteps{{
     {RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED, ErrorKind::refused,
      "check the ACLs; unauthenticated clients have the principal User:ANONYMOUS"},
     {RD_KAFKA_RESP_ERR_INVALID_REPLICATION_FACTOR, ErrorKind::refused,
-     "the replication factor cannot exceed the number of running brokers"},
+     "the replication factor cannot exceed the number of registered brokers"},
     {RD_KAFKA_RESP_ERR_INVALID_PARTITIONS, ErrorKind::invalid,
      "a topic needs at least 1 partition"},
     {RD_KAFKA_RESP_ERR_TOPIC_EXCEPTION, ErrorKind::invalid,

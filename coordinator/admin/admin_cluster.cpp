@@ -1,6 +1,14 @@
 #include "coordinator/admin/admin_cluster.hpp"
 
 namespace ballast {
+namespace {
+
+boost::asio::awaitable<Result<std::int16_t>> metadata_version_of(kafka::Exchange& exchange,
+                                                                 kafka::CallLimit /*limit*/) {
+    co_return kafka::level_of(exchange.api_versions().features, kafka::kMetadataVersion);
+}
+
+}  // namespace
 
 std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster) {
     std::vector<BrokerAgent> agents;
@@ -13,6 +21,10 @@ std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster) {
         }
     }
     return agents;
+}
+
+Result<std::int16_t> read_metadata_version(const AdminCluster& cluster) {
+    return ask_any_broker<std::int16_t>(broker_agents(cluster), metadata_version_of);
 }
 
 Result<FileLock> lock_state(const ClusterFolder& folder) {

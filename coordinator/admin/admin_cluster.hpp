@@ -34,6 +34,10 @@ struct AdminCluster {
 
 std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster);
 
+// Returns the finalized level of metadata.version, or 0 with ZooKeeper. Errors: as
+// ask_any_broker().
+Result<std::int16_t> read_metadata_version(const AdminCluster& cluster);
+
 // Waits until no other thread or process changes the keys, credentials, tokens or members.
 Result<FileLock> lock_state(const ClusterFolder& folder);
 

@@ -75,21 +75,26 @@ std::expected<http::Peer, http::Response> Access::identify(std::string_view meth
                         "login; run `ballast dashboard` and log in again with the new link",
                         method)));
     }
-    if (!cookie_of(headers, options_.cookie)) {
+    const auto cookie = cookie_of(headers, options_.cookie);
+    if (!cookie) {
         return connection;
     }
     const auto session = session_of(headers);
-    return session ? http::Peer{connection.address, session->name, session->role} : nobody;
+    if (!session) {
+        return nobody;
+    }
+    const auto page = headers.find("x-ballast");
+    const bool is_page = page != headers.end() && Sessions::is_from_page(*cookie, page->second);
+    return http::Peer{connection.address, session->name,
+                      is_page ? session->role : std::min(session->role, http::Role::viewer)};
 }
 
-Result<std::string> Access::make_link(const http::Request& request) {
+bool Access::is_session(const HeaderMap& headers) const {
+    return !headers.contains("authorization") && cookie_of(headers, options_.cookie);
+}
+
+std::string Access::make_link(const http::Request& request) {
     const bool by_token = request.headers.contains("authorization");
-    if (!by_token && cookie_of(request.headers, options_.cookie)) {
-        return fail(
-            ErrorKind::refused,
-            "a browser session cannot create login links; use a token or a client certificate",
-            "SESSION_MAKES_NO_LINK");
-    }
     const auto token = by_token ? token_of(request.headers) : std::nullopt;
     return sessions_.make_link({.name = request.peer.name,
                                 .role = std::min(request.peer.role, http::Role::operator_),

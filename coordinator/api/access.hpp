@@ -39,13 +39,15 @@ class Access {
     // certificate; what is wrong gives no role, it is not passed over for the next. Refuses a wrong
     // Host (421), and with 403 what is not a GET or HEAD of a browser without the header X-Ballast,
     // which no foreign page can add (CSRF); of a session it has the login's second secret.
+    // Without that secret, a session has at most the role of a viewer.
     std::expected<http::Peer, http::Response> identify(std::string_view method,
                                                        const HeaderMap& headers,
                                                        const http::Peer& connection);
 
-    // A link for who asked, with at most an operator's role. Errors: refused (by a session, which
-    // would never end that way).
-    Result<std::string> make_link(const http::Request& request);
+    bool is_session(const HeaderMap& headers) const;
+
+    // A link for who asked, with at most an operator's role. A session must not call this.
+    std::string make_link(const http::Request& request);
     // Its cookie is the whole value of Set-Cookie; empty where the link is of no use (any more).
     std::optional<Login> log_in(std::string_view link);
     const std::string& cookie() const { return options_.cookie; }

@@ -43,7 +43,12 @@ struct ApiOperation {
     bool needs_view = false;           // 503 while there is none
     std::vector<int> refusals;         // statuses of its own, besides those that every route has
     std::vector<Parameter> path = {};  // descriptions of the names in braces
+    // A route that returns or issues a key, password or token refuses browser sessions with this
+    // error code, because such a credential would outlive the session.
+    std::string_view session_refusal = {};
 };
+
+inline constexpr std::string_view kSessionGetsNoCredential = "SESSION_GETS_NO_CREDENTIAL";
 
 // That the query has what the operation's parameters say, and nothing else. Errors: invalid, with
 // the parameter's name.

@@ -171,13 +171,16 @@ Json::Value responses_of(const ApiOperation& operation, bool open) {
     return out;
 }
 
-// Any of the three is enough.
-Json::Value security(bool open) {
+// Any one of the schemes is enough.
+Json::Value security(bool open, bool takes_sessions) {
     Json::Value out(Json::arrayValue);
     if (open) {
         return out;
     }
     for (const auto* scheme : {"bearer", "session", "certificate"}) {
+        if (!takes_sessions && std::string_view(scheme) == "session") {
+            continue;
+        }
         Json::Value entry;
         entry[scheme] = Json::Value(Json::arrayValue);
         out.append(entry);
@@ -191,7 +194,7 @@ Json::Value operation_value(const ApiOperation& operation) {
     out["operationId"] = operation.id;
     out["summary"] = operation.summary;
     out["x-ballast-role"] = std::string(tls::role_name(operation.route.least));
-    out["security"] = security(open);
+    out["security"] = security(open, operation.session_refusal.empty());
     out["parameters"] = parameters_of(operation);
     out["responses"] = responses_of(operation, open);
     if (!operation.body.empty()) {
@@ -211,7 +214,8 @@ Json::Value security_schemes(const std::string& cookie) {
     out["session"]["in"] = "cookie";
     out["session"]["name"] = cookie;
     out["session"]["description"] =
-        "A browser session created by a login link. Requests other than GET and HEAD also need the "
+        "A browser session created by a login link. Routes for operators, and requests other than "
+        "GET and HEAD, also need the "
         "X-Ballast header with the secret issued at login";
     out["certificate"]["type"] = "mutualTLS";
     out["certificate"]["description"] =

@@ -130,6 +130,7 @@ Json::Value to_answer(const RebalancePlan& plan, const ClusterView& view, Moment
     out["after"] = spread_value(plan.after);
     out["nodes"] = text_array(plan.nodes);
     out["held"] = text_array(plan.held.names);
+    out["cordoned"] = text_array(plan.cordoned);
     out["refused"] = blockers_value(plan.refused);
     out["warnings"] = blockers_value(plan.warnings);
     put_age(view, moment, out);

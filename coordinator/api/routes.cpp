@@ -15,6 +15,7 @@
 #include "coordinator/api/operation_routes.hpp"
 #include "coordinator/api/page_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
+#include "coordinator/api/route_guards.hpp"
 #include "coordinator/api/setting_routes.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 #include "coordinator/operations/stalls.hpp"
@@ -38,10 +39,6 @@ Moment now_of(const ApiParts& parts) {
 }
 
 using OfView = Response (*)(const ClusterView&, Moment, const Request&);
-
-net::awaitable<Response> answer_now(Response response) {
-    co_return response;
-}
 
 Response no_view() {
     auto refused =
@@ -174,12 +171,8 @@ Response post_plan(const ClusterView& view, Moment moment, const Request& reques
 }
 
 net::awaitable<Response> post_login_link(ApiParts& parts, Request request) {
-    const auto secret = parts.access.make_link(request);
-    if (!secret) {
-        co_return http::error_response(secret.error());
-    }
     Json::Value out;
-    out["path"] = "/login?once=" + *secret;
+    out["path"] = "/login?once=" + parts.access.make_link(request);
     out["expires_in_seconds"] = Json::Int64{std::chrono::seconds(Sessions::kLinkLife).count()};
     co_return http::json_response(out, 201);
 }
@@ -341,6 +334,7 @@ ApiOperation login_links(ApiParts& parts) {
     operation.route.only_reads = true;  // of the cluster: who may look may also look by a browser
     operation.status = 201;
     operation.refusals = {409};
+    operation.session_refusal = "SESSION_MAKES_NO_LINK";
     return operation;
 }
 
@@ -373,35 +367,6 @@ ApiOperation healthz(ApiParts& parts) {
         "Alive");
     operation.route.least = Role::none;
     return operation;
-}
-
-net::awaitable<Result<void>> refuse_stream(Error error) {
-    co_return std::unexpected(std::move(error));
-}
-
-// Refuses a query that is not as the operation says, before its handler sees it.
-void check_queries(ApiOperation& operation) {
-    for (const auto& parameter : operation.query) {
-        if (parameter.type == ParameterType::names) {
-            operation.route.repeats.push_back(parameter.name);
-        }
-    }
-    auto& handler = operation.route.handler;
-    if (auto* whole = std::get_if<http::Handler>(&handler)) {
-        handler = http::Handler(
-            [parameters = operation.query, inner = std::move(*whole)](Request request) {
-                const auto checked = check_query(parameters, request);
-                return checked ? inner(std::move(request))
-                               : answer_now(http::error_response(checked.error()));
-            });
-    } else {
-        handler = http::StreamHandler([parameters = operation.query,
-                                       inner = std::move(std::get<http::StreamHandler>(handler))](
-                                          Request request, http::BodyWriter& body) {
-            const auto checked = check_query(parameters, request);
-            return checked ? inner(std::move(request), body) : refuse_stream(checked.error());
-        });
-    }
 }
 
 }  // namespace
@@ -447,7 +412,7 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
     operations.back().route.handler =
         http::Handler([document](const Request& /*request*/) { return answer_now(document); });
     for (auto& operation : operations) {
-        check_queries(operation);
+        guard_route(operation, parts.access);
     }
     return operations;
 }

@@ -5,11 +5,22 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/base/plural.hpp"
+
 namespace ballast::coordinator {
 namespace {
 
 using kafka::ConfigOperation;
 using Settings = std::map<std::string, std::string>;
+
+constexpr const char* kMinIsr = "min.insync.replicas";
+
+void note_kept(InventoryChanges& changes, std::size_t count, std::string_view noun) {
+    if (count > 0) {
+        changes.left.push_back(fmt::format("{0} that {1} not in the file {1} kept",
+                                           counted(count, noun), count == 1 ? "is" : "are"));
+    }
+}
 
 Settings other_than(const Settings& present, const Settings& wanted) {
     Settings changed;
@@ -33,11 +44,51 @@ std::vector<typename Map::key_type> only_in(const Map& present, const Map& wante
     return keys;
 }
 
+// Exports of earlier releases can have them.
+Settings without_throttles(Settings settings) {
+    std::erase_if(settings, [](const auto& setting) { return is_throttle(setting.first); });
+    return settings;
+}
+
+InventoryTopic without_throttles(InventoryTopic topic) {
+    topic.config = without_throttles(std::move(topic.config));
+    return topic;
+}
+
+// `owner` is "topic orders", or "all brokers".
+TopicRestoration compare_settings(InventoryChanges& changes, const std::string& owner,
+                                  const Settings& present, const Settings& wanted, bool prune) {
+    TopicRestoration found{.config = other_than(present, without_throttles(wanted))};
+    auto others = only_in(without_throttles(present), wanted);
+    if (prune) {
+        found.unset = std::move(others);
+        return found;
+    }
+    for (const auto& name : others) {
+        changes.left.push_back(fmt::format("{}: {} is not in the file and is kept", owner, name));
+    }
+    return found;
+}
+
+void postpone_min_isr(InventoryChanges& changes, const std::string& owner,
+                      TopicRestoration& found) {
+    if (found.config.erase(kMinIsr) + std::erase(found.unset, kMinIsr) > 0) {
+        changes.postponed.push_back(
+            fmt::format("{}: {} is not changed, because that would clear the eligible leader "
+                        "replicas of offline "
+                        "partitions; import the file again when they have leaders",
+                        owner, kMinIsr));
+    }
+}
+
 void compare_topic(InventoryChanges& changes, const std::string& name,
-                   const InventoryTopic& present, const InventoryTopic& wanted) {
-    TopicRestoration restoration{.partitions = {},
-                                 .config = other_than(present.config, wanted.config),
-                                 .unset = only_in(present.config, wanted.config)};
+                   const InventoryTopic& present, const InventoryTopic& wanted, bool prune,
+                   const ElrState& elr) {
+    const auto owner = "topic " + name;
+    auto restoration = compare_settings(changes, owner, present.config, wanted.config, prune);
+    if (elr.is_enabled && elr.offline_topics.contains(name)) {
+        postpone_min_isr(changes, owner, restoration);
+    }
     if (present.partitions < wanted.partitions) {
         restoration.partitions = wanted.partitions;
     } else if (present.partitions > wanted.partitions) {
@@ -55,19 +106,24 @@ void compare_topic(InventoryChanges& changes, const std::string& name,
 }
 
 void compare_brokers(InventoryChanges& changes, const Settings& present, const Settings& wanted,
-                     bool prune) {
-    for (const auto& [name, value] : other_than(present, wanted)) {
+                     bool prune, const ElrState& elr) {
+    const std::string owner = "all brokers";
+    auto found = compare_settings(changes, owner, present, wanted, prune);
+    if (elr.is_enabled && std::erase(found.unset, kMinIsr) > 0) {
+        changes.left.push_back(
+            fmt::format("{}: {} is kept, because Kafka requires it with eligible leader replicas",
+                        owner, kMinIsr));
+    }
+    if (elr.is_enabled && !elr.offline_topics.empty()) {
+        postpone_min_isr(changes, owner, found);
+    }
+    for (const auto& [name, value] : found.config) {
         changes.brokers.push_back(
             {.name = name, .operation = ConfigOperation::set, .value = value});
     }
-    for (const auto& name : only_in(present, wanted)) {
-        if (prune) {
-            changes.brokers.push_back(
-                {.name = name, .operation = ConfigOperation::remove, .value = {}});
-        } else {
-            changes.left.push_back(
-                fmt::format("the cluster-wide setting {} is not in the file and is kept", name));
-        }
+    for (const auto& name : found.unset) {
+        changes.brokers.push_back(
+            {.name = name, .operation = ConfigOperation::remove, .value = {}});
     }
 }
 
@@ -80,11 +136,8 @@ void compare_quotas(InventoryChanges& changes, const Quotas& present, const Quot
     };
     auto all = wanted;
     all.insert(present.begin(), present.end());
+    std::size_t kept = 0;
     for (const auto& [entity, ignored] : all) {
-        if (!wanted.contains(entity) && !prune) {
-            changes.left.push_back("a quota that is not in the file is kept");
-            continue;
-        }
         kafka::AlterClientQuotas request{.entity = entity, .changes = {}};
         const auto before = values_of(present, entity);
         const auto after = values_of(wanted, entity);
@@ -95,12 +148,17 @@ void compare_quotas(InventoryChanges& changes, const Quotas& present, const Quot
             }
         }
         for (const auto& name : only_in(before, after)) {
-            request.changes.push_back({.name = name, .value = std::nullopt});
+            if (prune) {
+                request.changes.push_back({.name = name, .value = std::nullopt});
+            } else {
+                ++kept;
+            }
         }
         if (!request.changes.empty()) {
             changes.quotas.push_back(std::move(request));
         }
     }
+    note_kept(changes, kept, "quota");
 }
 
 void compare_acls(InventoryChanges& changes, const Inventory& present, const Inventory& wanted,
@@ -120,24 +178,29 @@ void compare_acls(InventoryChanges& changes, const Inventory& present, const Inv
     std::ranges::set_difference(*present.acls, *wanted.acls, std::back_inserter(others));
     if (prune) {
         changes.old_acls = std::move(others);
-    } else if (!others.empty()) {
-        changes.left.push_back(
-            fmt::format("{} ACLs that are not in the file are kept", others.size()));
+    } else {
+        note_kept(changes, others.size(), "ACL");
     }
 }
 
 }  // namespace
 
-InventoryChanges compare(const Inventory& present, const Inventory& wanted, bool prune) {
+bool is_throttle(std::string_view setting) {
+    return setting.contains(".replication.throttled.") ||
+           setting == "replica.alter.log.dirs.io.max.bytes.per.second";
+}
+
+InventoryChanges compare(const Inventory& present, const Inventory& wanted, bool prune,
+                         const ElrState& elr) {
     InventoryChanges changes;
     for (const auto& [name, topic] : wanted.topics) {
         if (const auto found = present.topics.find(name); found == present.topics.end()) {
-            changes.new_topics[name] = topic;
+            changes.new_topics[name] = without_throttles(topic);
         } else {
-            compare_topic(changes, name, found->second, topic);
+            compare_topic(changes, name, found->second, topic, prune, elr);
         }
     }
-    compare_brokers(changes, present.brokers, wanted.brokers, prune);
+    compare_brokers(changes, present.brokers, wanted.brokers, prune, elr);
     compare_quotas(changes, present.quotas, wanted.quotas, prune);
     compare_acls(changes, present, wanted, prune);
     return changes;
@@ -146,7 +209,7 @@ InventoryChanges compare(const Inventory& present, const Inventory& wanted, bool
 std::vector<std::string> lost_since(const Inventory& before, const Inventory& present) {
     std::vector<std::string> lost;
     for (const auto& [name, topic] : before.topics) {
-        if (!present.topics.contains(name) || present.topics.at(name) != topic) {
+        if (!present.topics.contains(name) || present.topics.at(name) != without_throttles(topic)) {
             lost.push_back("topic " + name);
         }
     }

@@ -4,7 +4,9 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/kafka/incremental_alter_configs.hpp"
@@ -26,8 +28,9 @@ struct InventoryChanges {
     std::vector<kafka::ConfigChange> brokers;
     std::vector<kafka::AlterClientQuotas> quotas;
     std::vector<kafka::Acl> new_acls;
-    std::vector<kafka::Acl> old_acls;  // to delete
-    std::vector<std::string> left;     // what stays another, in words
+    std::vector<kafka::Acl> old_acls;    // to delete
+    std::vector<std::string> left;       // what stays another, in words
+    std::vector<std::string> postponed;  // The changes that are not safe now, in words.
 
     bool is_empty() const {
         return new_topics.empty() && topics.empty() && brokers.empty() && quotas.empty() &&
@@ -35,9 +38,21 @@ struct InventoryChanges {
     }
 };
 
-// What only `present` has stays, but for the settings of a topic that both have; with `prune`
-// quotas, ACLs and settings of all brokers go, and never a topic.
-InventoryChanges compare(const Inventory& present, const Inventory& wanted, bool prune);
+// With eligible leader replicas (ELR), Kafka refuses to remove the cluster-wide
+// min.insync.replicas. A change of that setting clears the ELR, which offline partitions need for a
+// safe election.
+struct ElrState {
+    bool is_enabled = false;
+    std::set<std::string> offline_topics = {};
+};
+
+// Whether this topic or broker setting throttles reassignments. It belongs to the reassignment that
+// set it, so an inventory neither saves nor restores it.
+bool is_throttle(std::string_view setting);
+
+// Only `prune` removes the settings, quotas and ACLs that `wanted` lacks. A topic is never removed.
+InventoryChanges compare(const Inventory& present, const Inventory& wanted, bool prune,
+                         const ElrState& elr = {});
 
 // What `before` had, and `present` has not or has otherwise: "topic orders", "login alice ...".
 std::vector<std::string> lost_since(const Inventory& before, const Inventory& present);

@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "common/kafka/broker_questions.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/describe_configs.hpp"
+#include "common/kafka/replication_factors.hpp"
 #include "common/kafka/scram_users.hpp"
 
 namespace ballast::coordinator {
@@ -20,14 +22,14 @@ namespace {
 constexpr std::size_t kTopicsAtOnce = 500;
 constexpr std::int16_t kUnknownTopic = 3;
 
-std::map<std::string, InventoryTopic> topics_in(const kafka::Metadata& metadata) {
+std::map<std::string, InventoryTopic> topics_in(const kafka::Metadata& metadata,
+                                                const kafka::ReplicationFactors& targets) {
     std::map<std::string, InventoryTopic> topics;
     for (const auto& topic : metadata.topics) {
         if (!kafka::is_internal(topic) && !topic.partitions.empty()) {
-            topics[topic.name] = {
-                .partitions = static_cast<std::int32_t>(topic.partitions.size()),
-                .replicas = static_cast<std::int32_t>(topic.partitions.front().replicas.size()),
-                .config = {}};
+            topics[topic.name] = {.partitions = static_cast<std::int32_t>(topic.partitions.size()),
+                                  .replicas = kafka::replication_factor(topic, targets),
+                                  .config = {}};
         }
     }
     return topics;
@@ -38,7 +40,7 @@ std::map<std::string, std::string> settings_from(const kafka::ResourceConfig& re
                                                  kafka::ConfigSource source) {
     std::map<std::string, std::string> settings;
     for (const auto& entry : resource.entries) {
-        if (entry.source == source && entry.value) {
+        if (entry.source == source && entry.value && !is_throttle(entry.name)) {
             settings[entry.name] = *entry.value;
         }
     }
@@ -85,7 +87,9 @@ net::awaitable<Result<Inventory>> read_inventory(kafka::Exchange& exchange,
     Inventory inventory;
     CO_TRY(const auto metadata,
            co_await kafka::ask_metadata(exchange, {.all = true, .names = {}}, limit));
-    inventory.topics = topics_in(metadata);
+    CO_TRY(const auto targets,
+           co_await kafka::ask_target_factors(exchange, metadata.topics, limit));
+    inventory.topics = topics_in(metadata, targets);
     CO_TRY_VOID(co_await read_topic_configs(exchange, limit, inventory.topics));
     CO_TRY(
         const auto brokers,
@@ -119,6 +123,24 @@ net::awaitable<Result<Inventory>> read_inventory(kafka::Exchange& exchange,
         }
     }
     co_return inventory;
+}
+
+net::awaitable<Result<ElrState>> read_elr_state(kafka::Exchange& exchange, kafka::CallLimit limit) {
+    ElrState state{.is_enabled = kafka::level_of(exchange.api_versions().features,
+                                                 kafka::kEligibleLeaders) > 0};
+    if (!state.is_enabled) {
+        co_return state;
+    }
+    CO_TRY(const auto metadata,
+           co_await kafka::ask_metadata(exchange, {.all = true, .names = {}}, limit));
+    for (const auto& topic : metadata.topics) {
+        // The canary's records are disposable, and its replicas may be on removed brokers.
+        if (topic.name != kafka::kCanaryTopic &&
+            std::ranges::any_of(topic.partitions, [](const auto& one) { return one.leader < 0; })) {
+            state.offline_topics.insert(topic.name);
+        }
+    }
+    co_return state;
 }
 
 }  // namespace ballast::coordinator

@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "common/base/plural.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -110,10 +111,9 @@ LeadersReturn return_leaders(const std::vector<std::size_t>& away, Attention& at
     if (now.now - std::max(attention.leaders_moved, attention.leaders_excused) >= kPatience) {
         return LeadersReturn::given_up;
     }
-    step.waits.push_back(
-        {.code = "LEADERS_AWAY",
-         .message =
-             fmt::format("waiting for preferred leader election of {} partitions", away.size())});
+    step.waits.push_back({.code = "LEADERS_AWAY",
+                          .message = fmt::format("waiting for preferred leader election of {}",
+                                                 counted(away.size(), "partition"))});
     if (blocker) {
         step.waits.push_back(*std::move(blocker));
     } else {
@@ -127,9 +127,8 @@ bool leaders_are_back(Operation& operation, Attention& attention, const Situatio
     const auto away = leaders_away(operation, now.view);
     const auto result = return_leaders(away, attention, now, step);
     if (result == LeadersReturn::given_up) {
-        operation.tell(
-            now.wall,
-            fmt::format("{} partitions did not return to their preferred leader", away.size()));
+        operation.tell(now.wall, fmt::format("{} did not return to the preferred leader",
+                                             counted(away.size(), "partition")));
     }
     return result != LeadersReturn::under_way;
 }

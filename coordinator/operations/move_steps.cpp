@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "common/base/plural.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/stalls.hpp"
@@ -135,9 +136,9 @@ bool end_moves(Operation& operation, Attention& attention, const Situation& now,
         return false;
     }
     if (waiting == 0 && left_to_others > 0) {
-        operation.tell(now.wall, fmt::format("{} partitions were skipped because someone else "
-                                             "reassigned them during the operation",
-                                             left_to_others));
+        operation.tell(now.wall,
+                       fmt::format("skipped {} that someone else reassigned during the operation",
+                                   counted(left_to_others, "partition")));
     }
     for (auto& node : operation.nodes) {
         if (node.turn == Turn::in_hand) {

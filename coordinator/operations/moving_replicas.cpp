@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "common/base/plural.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/operations/move_cancel.hpp"
@@ -208,7 +209,7 @@ std::optional<Batch> next_moves(Operation& operation, Attention& /*attention*/,
                                 const Situation& /*now*/, Step& /*step*/) {
     const auto bytes = operation.moves.bytes();
     Batch batch{.nodes = {},
-                .why = fmt::format("{} partitions, {}", operation.moves.count(),
+                .why = fmt::format("{}, {}", counted(operation.moves.count(), "partition"),
                                    bytes == 0 ? "no data to copy" : rounded_size(bytes))};
     for (const auto& node : operation.nodes) {
         batch.nodes.push_back(node.name);

@@ -208,6 +208,12 @@ struct OperationRunner::State {
         }
     }
 
+    std::chrono::milliseconds limit_for(const Order& order) const {
+        const bool is_throttle =
+            order.kind == OrderKind::limit || order.kind == OrderKind::limit_topics;
+        return is_throttle ? times.throttle : times.answer;
+    }
+
     BrokerQuestions brokers() const {
         return {.agent = parts.agent, .view = parts.view, .limit = times.answer};
     }
@@ -267,7 +273,7 @@ struct OperationRunner::State {
                 co_return OrderState::accepted;
             }
         }
-        co_return co_await send_order(agent, order, epoch, decided, times.answer);
+        co_return co_await send_order(agent, order, epoch, decided, limit_for(order));
     }
 
     // What its history has since it was as `known`.
@@ -311,7 +317,7 @@ struct OperationRunner::State {
         for (const auto& [id, order] : left) {
             auto* const agent = parts.agent(order.node);
             if (agent == nullptr ||
-                !co_await send_order(*agent, order, epoch, parts.clock.wall(), times.answer)) {
+                !co_await send_order(*agent, order, epoch, parts.clock.wall(), limit_for(order))) {
                 continue;
             }
             if (auto* const operation = book.find_to_change(id); operation != nullptr) {

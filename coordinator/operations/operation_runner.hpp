@@ -45,8 +45,10 @@ struct RunnerParts {
 };
 
 struct RunnerTimes {
-    std::chrono::milliseconds step{250};         // between two steps
-    std::chrono::milliseconds answer{2000};      // of an agent, at most
+    std::chrono::milliseconds step{250};     // between two steps
+    std::chrono::milliseconds answer{2000};  // of an agent, at most
+    // A change of a throttle waits for the controller, which is busiest during a reassignment.
+    std::chrono::milliseconds throttle{10'000};
     std::chrono::milliseconds first_look{5000};  // at agents that do not answer, for their epoch
     // Until a new operation is judged without some: a broker that did not tell its settings is
     // asked again after 5 s.

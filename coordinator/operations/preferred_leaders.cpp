@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "common/base/plural.hpp"
 #include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/settled.hpp"
@@ -84,9 +85,9 @@ LeaderStep look_after_leaders(LeaderWatch& watch, const Situation& now) {
     if (!names.empty() && watch.returning.empty()) {
         watch.returning = fmt::format("{}", fmt::join(names, ", "));
         out.events.push_back(
-            fmt::format("electing the preferred leaders of {} partitions on {}, which started "
+            fmt::format("electing the preferred leaders of {} on {}, which started "
                         "outside an operation",
-                        away.size(), watch.returning));
+                        counted(away.size(), "partition"), watch.returning));
     }
     Step step;
     const auto result = return_leaders(away, watch.attention, now, step);
@@ -98,8 +99,8 @@ LeaderStep look_after_leaders(LeaderWatch& watch, const Situation& now) {
         out.events.push_back(
             result == LeadersReturn::done
                 ? fmt::format("preferred leaders are restored on {}", watch.returning)
-                : fmt::format("{} partitions did not return to their preferred leader on {}",
-                              away.size(), fmt::join(names, ", ")));
+                : fmt::format("{} did not return to the preferred leader on {}",
+                              counted(away.size(), "partition"), fmt::join(names, ", ")));
     }
     for (const auto& name : names) {
         watch.brokers[name].is_settled = true;  // given up

@@ -52,6 +52,7 @@ Result<Goal> read_goal(const Json::Value& operation) {
     TRY(goal.also_lost, view.strings("also_lost"));
     TRY(goal.accepted_loss, view.strings("accepted_loss"));
     TRY(goal.eligible_leaders, view.boolean_or("eligible_leaders", false));
+    TRY(goal.cordoned, view.strings("cordoned"));
     return goal;
 }
 
@@ -111,6 +112,7 @@ Json::Value to_json_value(const Goal& goal) {
     out["also_lost"] = text_array(goal.also_lost);
     out["accepted_loss"] = text_array(goal.accepted_loss);
     out["eligible_leaders"] = goal.eligible_leaders;
+    out["cordoned"] = text_array(goal.cordoned);
     return out;
 }
 

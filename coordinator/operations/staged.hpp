@@ -35,6 +35,9 @@ struct Goal {
     std::vector<std::string> also_lost = {};      // brokers whose offline replicas will not return
     std::vector<std::string> accepted_loss = {};  // partitions that may lose records
     bool eligible_leaders = false;                // enable that feature when finalizing
+    // The leaving brokers that this operation cordons. Each stays listed until its cordon is
+    // lifted.
+    std::vector<std::string> cordoned = {};
 
     bool operator==(const Goal&) const = default;
 };

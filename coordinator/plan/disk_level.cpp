@@ -117,7 +117,7 @@ std::vector<DiskMove> level_disks(const kafka::LogDirs& disks, std::string_view 
     std::vector<Directory> leaving;
     for (const auto& disk : disks.directories) {
         const bool leaves = is_called(disk, leave);
-        if (disk.error == 0) {
+        if (disk.error == 0 && (leaves || !disk.is_cordoned)) {
             (leaves ? leaving : directories).push_back(read_directory(disk, exclude));
         }
     }

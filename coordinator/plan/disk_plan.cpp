@@ -52,8 +52,9 @@ void plan_broker(const NodeView& node, const kafka::LogDirs& directories,
                    emptied->path + " is offline, so its replicas cannot be read");
         } else if (const auto left = left_behind(*emptied, moves); left.count > 0) {
             refuse("NO_PLACE",
-                   fmt::format("{} would stay in {}, because no other log directory has enough "
-                               "space or --exclude names the topic",
+                   fmt::format("{} would stay in {}, because no other log directory is uncordoned "
+                               "and has enough "
+                               "space, or --exclude names the topic",
                                words(left), emptied->path),
                    left);
         }

@@ -54,9 +54,10 @@ TopicCounts count_topic(const PartitionTable& table, const TopicEntry& topic, co
     TopicCounts counts{.partitions = {}, .min_isr = 0};
     for (std::size_t place = topic.first; place < std::size_t{topic.first} + topic.count; ++place) {
         const auto partition = table.at(place);
-        counts.replication_factor = std::max(
-            counts.replication_factor,
-            partition.replicas.size() - static_cast<std::size_t>(std::popcount(partition.adding)));
+        counts.replication_factor =
+            std::max(counts.replication_factor,
+                     partition.replicas.size() -
+                         static_cast<std::size_t>(std::popcount(partition.removing)));
         const auto most = min_isr.most(partition);
         counts.min_isr = most && counts.min_isr ? std::max(most, counts.min_isr) : std::nullopt;
         count(troubles_of(partition, min_isr, registered), counts.partitions);

@@ -16,6 +16,8 @@ struct BrokerSpace {
     std::uint16_t rack = 0;         // equal ones share it
     bool takes = true;              // false: all that it has goes elsewhere
     std::int64_t room = INT64_MAX;  // on its disks, for replicas that come
+    // It takes none, but keeps those of the partitions that need no other change.
+    bool keeps = false;
 };
 
 class RackRule {

@@ -98,6 +98,9 @@ class ReplicaMover {
         for (std::size_t broker = 0; broker < in_.brokers.size(); ++broker) {
             const std::size_t rack = are_apart ? in_.brokers[broker].rack : 0;
             const auto even = bytes.even[broker];
+            if (in_.brokers[broker].keeps) {
+                continue;
+            }
             leaves[rack] += std::max(0.0, bytes.has[broker] - even * (1 + in_.tolerance));
             lacks[rack] += std::max(0.0, even * (1 - in_.tolerance) - bytes.has[broker]);
         }
@@ -160,7 +163,8 @@ class ReplicaMover {
     std::vector<ReplicaStock::Replica> what_may_move() const {
         std::vector<ReplicaStock::Replica> all;
         for (std::uint32_t place = 0; place < now_.partitions(); ++place) {
-            if (in_.stays.empty() || !in_.stays[in_.table.at(place).topic]) {
+            if (!now_.is_pinned(place) &&
+                (in_.stays.empty() || !in_.stays[in_.table.at(place).topic])) {
                 for (const auto broker : now_.replicas(place)) {
                     all.push_back({.broker = broker, .partition = place});
                 }
@@ -279,7 +283,8 @@ class ReplicaMover {
                 now_.replicas(place), {}, [&](BrokerIndex broker) { return leads[broker]; });
             const bool is_off =
                 leads[leader] > 1 + in_.tolerance || leads[next] + one < 1 - in_.tolerance;
-            if ((of_all ? is_off : is_moved(place)) && leads[next] + one < leads[leader]) {
+            if ((of_all ? is_off && !now_.is_pinned(place) : is_moved(place)) &&
+                leads[next] + one < leads[leader]) {
                 leads[leader] -= one;
                 leads[next] += one;
                 now_.prefer(place, next);

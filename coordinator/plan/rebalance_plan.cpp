@@ -51,6 +51,7 @@ class Maker {
             take_given(input);
         }
         look_at_leavers();
+        refuse_cordoned_targets();
         std::ranges::move(check_leaders(view_.kafka, plan_.moves, options_.exclude),
                           std::back_inserter(plan_.refused));
         std::ranges::move(check_stray_targets(view_, plan_.moves),
@@ -72,6 +73,32 @@ class Maker {
     bool leaves(std::int32_t id) const {
         return std::ranges::any_of(options_.leave,
                                    [id](const std::string& name) { return names(name, id); });
+    }
+
+    bool is_cordoned(std::int32_t id) const {
+        const auto use = disks_.find(id);
+        return use != disks_.end() && kafka::is_cordoned(use->second.directories);
+    }
+
+    void refuse_cordoned_targets() {
+        std::map<std::int32_t, NamedPartitions> by_broker;
+        for (const auto& move : plan_.moves) {
+            for (const auto id : move.to) {
+                if (is_cordoned(id)) {
+                    by_broker[id].add(fmt::format("{}-{}", move.topic, move.partition));
+                }
+            }
+        }
+        for (auto& [id, partitions] : by_broker) {
+            auto why = blocker(
+                "BROKER_CORDONED",
+                fmt::format("kafka-{} is cordoned, so Kafka refuses the new replica lists of {}; "
+                            "remove its cordoned.log.dirs, or leave it out of these lists",
+                            id, words(partitions)),
+                fmt::format("kafka-{}", id));
+            why.partitions = std::move(partitions);
+            plan_.refused.push_back(std::move(why));
+        }
     }
 
     RebalancePlan on_disks() const {
@@ -165,9 +192,14 @@ class Maker {
             const auto broker = std::ranges::find(view_.kafka.brokers, id, &KafkaView::Broker::id);
             const bool is_there = broker != view_.kafka.brokers.end();
             const auto rack = is_there ? broker->rack : std::string();
+            const bool keeps = is_cordoned(id) && !leaves(id);
+            if (keeps) {
+                plan_.cordoned.push_back(fmt::format("kafka-{}", id));
+            }
             out.push_back({.rack = racks.try_emplace(rack, racks.size()).first->second,
-                           .takes = !leaves(id),
-                           .room = room_of(id)});
+                           .takes = !leaves(id) && !keeps,
+                           .room = room_of(id),
+                           .keeps = keeps});
             if (!is_there && !leaves(id)) {
                 plan_.refused.push_back(
                     blocker("BROKER_DOWN",
@@ -226,10 +258,11 @@ class Maker {
             for (const auto place : result.stuck) {
                 stuck.add(table_.name(place));
             }
-            auto why = blocker("NO_PLACE",
-                               fmt::format("no remaining broker can take a replica of {}: each one "
-                                           "already has a replica or has too little disk space",
-                                           words(stuck)));
+            auto why = blocker(
+                "NO_PLACE",
+                fmt::format("no remaining broker can take a replica of {}: each one "
+                            "already has a replica, is cordoned or has too little disk space",
+                            words(stuck)));
             why.partitions = std::move(stuck);
             plan_.refused.push_back(std::move(why));
             return;

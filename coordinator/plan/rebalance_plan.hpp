@@ -41,6 +41,8 @@ struct RebalancePlan {
     std::vector<std::string> nodes;  // of which replicas come or go
     // What brokers that shall leave still have, by metadata and on their disks; or a directory.
     NamedPartitions held;
+    std::vector<std::string>
+        cordoned;  // These brokers get no replica, and keep what need not move.
     std::vector<Blocker> refused;
     std::vector<Blocker> warnings;  // FEWER_REPLICAS: it begins only if that is accepted
 };

@@ -14,6 +14,16 @@ std::size_t wished(const ReassignmentInput& input, const PartitionView& partitio
     return wish == 0 ? partition.replicas.size() : wish;
 }
 
+bool stays_pinned(const ReassignmentInput& input, const PartitionView& partition) {
+    const auto has = [&](auto is_such) {
+        return std::ranges::any_of(
+            partition.replicas, [&](BrokerIndex broker) { return is_such(input.brokers[broker]); });
+    };
+    return has([](const BrokerSpace& broker) { return broker.keeps; }) &&
+           !has([](const BrokerSpace& broker) { return !broker.takes && !broker.keeps; }) &&
+           wished(input, partition) == partition.replicas.size();
+}
+
 }  // namespace
 
 WorkingAssignment::WorkingAssignment(const ReassignmentInput& input)
@@ -41,12 +51,16 @@ WorkingAssignment::WorkingAssignment(const ReassignmentInput& input)
         of_bytes.at(size) += static_cast<double>(in_.sizes[place]);
         of_number.at(size) += 1;
         take_in(place);
+        pinned_.push_back(stays_pinned(in_, partition));
         replicas_.resize(std::max<std::size_t>(replicas_.size(), first_.back() + size), kNobody);
         count_.back() = static_cast<std::uint8_t>(std::max<std::size_t>(count_.back(), size));
     }
     weight_.even = rule_.shares(of_weight);
     bytes_.even = rule_.shares(of_bytes);
     number_.even = rule_.shares(of_number);
+    for (auto* loads : {&weight_, &bytes_, &number_}) {
+        leave_out_kept(*loads);
+    }
     for (std::uint32_t place = 0; place < partitions; ++place) {
         drop_the_many(place, wished(in_, in_.table.at(place)));
     }
@@ -58,6 +72,22 @@ WorkingAssignment::WorkingAssignment(const ReassignmentInput& input)
         settled_[broker] = !space.takes;
         if (space.takes) {
             racks_[space.rack].emplace(weight_.part(broker), broker);
+        }
+    }
+}
+
+// The other brokers share only what the cordoned ones do not keep.
+void WorkingAssignment::leave_out_kept(Loads& loads) const {
+    double all = 0;
+    double kept = 0;
+    for (std::size_t broker = 0; broker < loads.has.size(); ++broker) {
+        all += loads.has[broker];
+        kept += in_.brokers[broker].keeps ? loads.has[broker] : 0;
+    }
+    const auto shared = std::accumulate(loads.even.begin(), loads.even.end(), 0.0);
+    if (kept > 0 && shared > all - kept) {
+        for (auto& even : loads.even) {
+            even *= (all - kept) / shared;
         }
     }
 }
@@ -127,6 +157,9 @@ bool WorkingAssignment::racks_are_apart() const {
 }
 
 bool WorkingAssignment::has_to_go(std::uint32_t partition, BrokerIndex broker) const {
+    if (is_pinned(partition)) {
+        return false;
+    }
     if (broker == kNobody || !in_.brokers[broker].takes) {
         return true;
     }

@@ -53,6 +53,9 @@ class WorkingAssignment {
     bool may_have(BrokerIndex broker, std::uint32_t partition, BrokerIndex from) const;
     // It breaks the rule of racks, or is on a broker that takes none, or on none.
     bool has_to_go(std::uint32_t partition, BrokerIndex broker) const;
+    // It has a replica on a broker that only keeps, and needs no change. Kafka would refuse every
+    // new replica list for it that has that broker.
+    bool is_pinned(std::uint32_t partition) const { return pinned_[partition]; }
     void move(std::uint32_t partition, BrokerIndex from, BrokerIndex to);
     // Nothing that is to come finds a place.
     void give_up_new(std::uint32_t partition);
@@ -73,8 +76,10 @@ class WorkingAssignment {
     Loads number_;
     std::vector<Order> racks_;
     std::vector<bool> settled_;
+    std::vector<bool> pinned_;
 
     void add(BrokerIndex broker, std::uint32_t partition, double times);
+    void leave_out_kept(Loads& loads) const;
     void take_in(std::uint32_t partition);
     void drop_the_many(std::uint32_t partition, std::size_t wish);
 };

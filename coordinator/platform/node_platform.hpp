@@ -34,6 +34,10 @@ class NodePlatform {
 
     // Changes nothing. Errors: refused or invalid, with what the operator must change.
     virtual Result<void> check_members(const MemberChange& change) = 0;
+    // Returns the configuration that set_members() would store. Errors: as check_members().
+    virtual Result<document::Document> planned_document(const MemberChange& change) {
+        return change.document;
+    }
     // Makes the configuration the cluster's, gives new nodes their identities and certificates, and
     // rewrites coordinator.json last. It starts and stops nothing. Durable when it returns.
     virtual Result<void> set_members(const MemberChange& change) = 0;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
@@ -135,11 +136,10 @@ Result<Goal> scale_goal(Goal asked, const document::Document& present, const Clu
     }
     const auto named = asked.leaving;
     const auto wanted = with_goal(present, asked);
-    // The reassignment plan judges a lower number of brokers.
-    if (role != Role::kafka || asked.replicas > present.kafka.replicas) {
-        if (const auto problems = document::check(wanted); !problems.empty()) {
-            return fail(ErrorKind::invalid, document::to_lines(problems));
-        }
+    const bool removes_brokers = role == Role::kafka && asked.replicas < present.kafka.replicas;
+    const auto problems = document::check(wanted);
+    if (!problems.empty() && !removes_brokers) {
+        return fail(ErrorKind::invalid, document::to_lines(problems));
     }
     auto goal = std::move(asked);
     goal.replicas_before = replicas_of(present, role);
@@ -147,6 +147,14 @@ Result<Goal> scale_goal(Goal asked, const document::Document& present, const Clu
     goal.leaving = nodes_only_in(present, wanted, role);
     TRY_VOID(check_named_nodes(named, goal));
     TRY_VOID(check_voters_stay(goal, present, view));
+    if (!problems.empty()) {
+        return fail(ErrorKind::refused,
+                    fmt::format("nothing was changed, because the cluster configuration would be "
+                                "invalid with {}; change "
+                                "it with `ballast apply` first:\n{}",
+                                counted(goal.replicas, "broker"), document::to_lines(problems)),
+                    "NOT_SAFE");
+    }
     if (role != Role::kafka && goal.replicas == goal.replicas_before && instances.can_scale()) {
         goal.joining = all_of_role(role, present, {});
         std::erase_if(goal.joining,

@@ -13,7 +13,8 @@
 namespace ballast::coordinator {
 
 // `asked` has the role, the number of replicas and the options; its `leaving` names the brokers
-// that go before those with the highest IDs. Errors: invalid, refused (also NOTHING_TO_DO).
+// that go before those with the highest IDs, and its `joining` may name new brokers. Errors:
+// invalid, refused (also NOTHING_TO_DO).
 Result<Goal> scale_goal(Goal asked, const document::Document& present, const ClusterView& view,
                         const Instances& instances);
 

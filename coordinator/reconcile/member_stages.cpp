@@ -176,7 +176,18 @@ Decision restart_leaving_nodes(const StageInput& input) {
 }  // namespace
 
 document::Document with_goal(const document::Document& present, const Goal& goal) {
-    return with_replicas(present, goal.role, goal.replicas, goal.leaving);
+    auto gaps = goal.leaving;
+    if (goal.role == Role::kafka && !goal.joining.empty()) {  // New brokers may have skipped IDs.
+        const auto members = ids_of(present, Role::kafka);
+        const auto highest = parse_integer(split(goal.joining.back(), '-').back()).value_or(0);
+        for (int id = members.empty() ? 0 : members.back() + 1; id < highest; ++id) {
+            if (auto name = fmt::format("kafka-{}", id);
+                std::ranges::count(goal.joining, name) == 0) {
+                gaps.push_back(std::move(name));
+            }
+        }
+    }
+    return with_replicas(present, goal.role, goal.replicas, gaps);
 }
 
 bool all_serve(const ClusterView& view, const Names& names) {

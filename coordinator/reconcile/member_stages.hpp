@@ -14,6 +14,7 @@ inline constexpr std::string_view kStopNodes = "stop-nodes";
 inline constexpr std::string_view kRemoveNodes = "remove-nodes";
 inline constexpr std::string_view kOfferConfiguration = "offer-configuration";
 inline constexpr std::string_view kUnregisterBrokers = "unregister-brokers";
+inline constexpr std::string_view kUnregisterControllers = "unregister-controllers";
 inline constexpr std::string_view kFindHeldReplicas = "find-held-replicas";
 inline constexpr std::string_view kFindReturnedBrokers = "find-returned-brokers";
 inline constexpr std::string_view kFindOutdatedDefaults = "find-outdated-defaults";

@@ -238,6 +238,28 @@ std::optional<Action> reconcile(Operation& operation, StageMemory& memory, const
     return action;
 }
 
+void note_unobservable(Operation& operation, StageMemory& memory, const Error& error,
+                       const OperationBook& book, SteadyTime now, WallTime wall) {
+    constexpr const char* kUnobservable = "unobservable";
+    const auto message = "the coordinator cannot read the state of the nodes: " + error.message;
+    const bool has_child = book.child_of(operation.id) != nullptr;
+    if (operation.state == OperationState::cancelling && !has_child) {
+        apply(operation, OperationEvent::idle, wall, "the cancel could not finish: " + message);
+        return;
+    }
+    if (auto* const stage = operation.staged->current()) {
+        stage->code = "STAGE_FAILED";
+        stage->message = message;
+    }
+    if (has_child || !acts(operation.state)) {
+        memory = {};
+    } else if (memory.attempt.empty()) {
+        memory = {.attempt = kUnobservable, .began = now, .progressed = now};
+    } else if (now - memory.progressed >= operation.progress_deadline) {
+        stop_with(operation, OperationEvent::lost, kNoProgress, message, wall);
+    }
+}
+
 void note_outcome(StageMemory& memory, const Action& action, Result<ActionReport> report,
                   SteadyTime now) {
     if (report && !report->notes.empty()) {

@@ -20,4 +20,9 @@ std::optional<Action> reconcile(Operation& operation, StageMemory& memory, const
 void note_outcome(StageMemory& memory, const Action& action, Result<ActionReport> report,
                   SteadyTime now);
 
+// Takes the place of reconcile() while the platform's state cannot be read. No stage can run then,
+// but a cancel still ends, and the operation halts at its progress deadline.
+void note_unobservable(Operation& operation, StageMemory& memory, const Error& error,
+                       const OperationBook& book, SteadyTime now, WallTime wall);
+
 }  // namespace ballast::coordinator

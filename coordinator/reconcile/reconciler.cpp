@@ -14,6 +14,7 @@
 #include "coordinator/api/rebalance_routes.hpp"
 #include "coordinator/api/staged_routes.hpp"
 #include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 
@@ -29,6 +30,7 @@ class Reconciler {
 
     // True if an operation has advanced, so that its next step is due soon.
     net::awaitable<bool> step_all() {
+        co_await lift_cordons();
         std::vector<std::string> ids;
         for (const auto& operation : book().all()) {
             if (operation.staged && !is_over(operation.state)) {
@@ -53,6 +55,7 @@ class Reconciler {
     ApiParts& parts_;
     std::function<net::awaitable<void>()> refresh_notices_;
     std::map<std::string, StageMemory> memories_;
+    SteadyTime next_uncordon_;
 
     const OperationBook& book() const { return parts_.operations.book(); }
 
@@ -74,7 +77,8 @@ class Reconciler {
         Operation decided;
         const auto changed = co_await parts_.operations.change(id, [&](Operation& operation) {
             if (!state) {
-                report_unobservable(operation, state.error(), parts_.clock.wall());
+                note_unobservable(operation, memory, state.error(), book(), parts_.clock.steady(),
+                                  parts_.clock.wall());
                 return;
             }
             action = reconcile(operation, memory,
@@ -102,15 +106,22 @@ class Reconciler {
         co_return succeeded;
     }
 
-    // No stage can run without the platform's state, but a cancel must still end.
-    void report_unobservable(Operation& operation, const Error& error, WallTime at) const {
-        const auto message = "the coordinator cannot read the state of the nodes: " + error.message;
-        if (operation.state == OperationState::cancelling &&
-            book().child_of(operation.id) == nullptr) {
-            apply(operation, OperationEvent::idle, at, "the cancel could not finish: " + message);
-        } else if (auto* const stage = operation.staged->current()) {
-            stage->code = "STAGE_FAILED";
-            stage->message = message;
+    net::awaitable<void> lift_cordons() {
+        constexpr std::chrono::seconds kAfterFailure{5};
+        for (const auto& operation : book().all()) {
+            const auto view = parts_.view();
+            auto action = view ? cordons_to_lift(operation, *view) : std::nullopt;
+            if (!action || parts_.clock.steady() < next_uncordon_) {
+                continue;
+            }
+            const auto decided = operation;  // The book may change while this waits.
+            const auto report = co_await act(decided, *action);
+            if (!report || !co_await parts_.operations.change(decided.id, [&](Operation& stored) {
+                    note_uncordoned(stored, *report);
+                })) {
+                next_uncordon_ = parts_.clock.steady() + kAfterFailure;
+            }
+            co_return;
         }
     }
 

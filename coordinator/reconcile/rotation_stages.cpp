@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "common/document/migration.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
 namespace ballast::coordinator {
@@ -50,6 +51,14 @@ Decision replace_pods(const StageInput& input) {
     return run_child(input, std::move(roll), kBecomesSafe);
 }
 
+// Kafka never reloads the truststore of its Raft client. In Kubernetes, the pods were replaced.
+bool still_trusts_old_ca(const StageInput& input) {
+    const auto& document = input.seen.document;
+    return input.goal.step == "forget" && document.security.replication_tls &&
+           input.seen.instances.control != NodeControl::chart &&
+           (!has_zookeeper(document) || is_migrating(document));
+}
+
 Decision await_certificates(const StageInput& input) {
     constexpr std::chrono::seconds kAnswersAgain{30};
     const auto* const all = input.memory.outcome_of(kAwaitAllPorts);
@@ -57,9 +66,15 @@ Decision await_certificates(const StageInput& input) {
                           all->last - all->first >= kAnswersAgain;
     const auto action = gives_up ? kAwaitAnsweringPorts : kAwaitAllPorts;
     auto loaded = perform(input, {.name = action}, "waiting for the nodes");
-    return loaded.is_done() && !input.goal.step.empty()
-               ? await_reload(input, input.memory.outcome_of(action)->last)
-               : loaded;
+    if (!loaded.is_done() || input.goal.step.empty()) {
+        return loaded;
+    }
+    auto reloaded = await_reload(input, input.memory.outcome_of(action)->last);
+    return reloaded.is_done() && still_trusts_old_ca(input)
+               ? Decision::done(
+                     "action needed: running nodes trust the old CA on their connections to the "
+                     "KRaft controllers until they restart; run `ballast roll`")
+               : reloaded;
 }
 
 std::vector<Stage> rotation_stages(std::string_view change) {

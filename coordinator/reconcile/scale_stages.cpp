@@ -5,8 +5,11 @@
 
 #include "common/base/text.hpp"
 #include "common/document/migration.hpp"
+#include "common/document/protocol_version.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/rack_coverage.hpp"
+#include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
@@ -24,12 +27,25 @@ OperationRequest reassignment(const Goal& goal) {
     return request;
 }
 
+// Kafka keeps the cordon of a removed broker for the next one with that ID.
+Decision start_uncordoned(const StageInput& input) {
+    auto added = add_joining_nodes(input);
+    const auto& document = input.seen.document;
+    if (!added.is_done() || input.goal.replicas == input.goal.replicas_before ||
+        has_zookeeper(document) || document::minor_version(document.kafka.version) < "4.3") {
+        return added;
+    }
+    auto lifted = perform(input, {.name = kUncordonBrokers, .nodes = input.goal.joining},
+                          "removing the cordons of earlier brokers");
+    return lifted.is_done() ? added : lifted;
+}
+
 // Kubernetes keeps the volume of a removed broker, and with it the configuration of that time.
 Decision add_brokers(const StageInput& input) {
     OperationRequest update;
     update.work.kind = OperationKind::apply;
     if (input.child == nullptr) {
-        auto added = add_joining_nodes(input);
+        auto added = start_uncordoned(input);
         if (!added.is_done() || input.seen.instances.control != NodeControl::chart) {
             return added;
         }
@@ -71,11 +87,23 @@ Decision restart_stopped_brokers(const StageInput& input) {
                : Decision::wait("NODES_START", doing);
 }
 
+Decision change_cordons(const StageInput& input, std::string_view action, std::string doing) {
+    const auto& brokers = input.goal.cordoned;
+    return brokers.empty() ? Decision::done()
+                           : perform(input, {.name = action, .nodes = brokers}, std::move(doing));
+}
+
 // Kafka deletes a replica's files a moment after it has moved, and new partitions may arrive.
 Decision drain_brokers(const StageInput& input) {
     constexpr std::chrono::seconds kDeleted{5};
     if (auto restarted = restart_stopped_brokers(input); !restarted.is_done()) {
         return restarted;
+    }
+    if (input.child == nullptr) {
+        if (auto cordoned = change_cordons(input, kCordonBrokers, "cordoning the brokers");
+            !cordoned.is_done()) {
+            return cordoned;
+        }
     }
     if (auto moved = run_child(input, reassignment(input.goal)); !moved.is_done()) {
         return moved;
@@ -85,8 +113,27 @@ Decision drain_brokers(const StageInput& input) {
         held->last - held->first >= kDeleted) {
         return Decision::repeat(kDrainStage, held->report->pending);
     }
-    return perform(input, {.name = kFindHeldReplicas, .nodes = input.goal.leaving},
-                   "checking that the brokers are empty");
+    if (auto empty = perform(input, {.name = kFindHeldReplicas, .nodes = input.goal.leaving},
+                             "checking that the brokers are empty");
+        !empty.is_done()) {
+        return empty;
+    }
+    // Only a running broker can lose its cordon.
+    if (auto lifted = change_cordons(input, kUncordonBrokers, "removing the cordons");
+        !lifted.is_done()) {
+        return lifted;
+    }
+    const auto warning =
+        emptied_racks_warning(input.seen.document, input.seen.view, input.goal.leaving);
+    return Decision::done(warning.empty() ? "" : "warning: " + warning);
+}
+
+Decision unregister_controllers(const StageInput& input) {
+    if (!input.seen.instances.can_scale()) {
+        return Decision::skip();
+    }
+    return perform(input, {.name = kUnregisterControllers, .nodes = input.goal.leaving},
+                   "unregistering the controllers");
 }
 
 Decision unregister_brokers(const StageInput& input) {
@@ -173,11 +220,17 @@ constexpr Stage kAnnounce{"announce", "tell the agents the new ensemble", announ
 constexpr Stage kVoters{"voters", "add the missing voters, one at a time", add_missing_voters};
 constexpr Stage kFewerVoters{"remove-voters", "remove the voters, one at a time",
                              remove_leaving_voters};
+constexpr Stage kUnregister{"unregister", "unregister the controllers, where Kafka supports that",
+                            unregister_controllers, true};
 
 std::vector<Stage> broker_stages(const Goal& goal) {
     std::vector<Stage> stages{{kAddNodes.name, kAddNodes.summary, add_brokers, true}};
     if (!goal.leaving.empty()) {
-        stages = {{kDrainStage, "reassign the replicas to the remaining brokers", drain_brokers},
+        stages = {{kDrainStage,
+                   goal.cordoned.empty()
+                       ? "reassign the replicas to the remaining brokers"
+                       : "cordon the brokers and reassign their replicas to the remaining brokers",
+                   drain_brokers},
                   kStopLeaving,
                   {"verify", "check again that the brokers are empty", verify_brokers_empty, true},
                   {"unregister", "unregister the brokers", unregister_brokers, true},
@@ -202,8 +255,9 @@ std::vector<Stage> scale_stages(const Goal& goal) {
         return broker_stages(goal);
     }
     if (goal.role == Role::controller) {
-        return shrinks ? std::vector{kVoters, kFewerVoters, kStopLeaving, kRemoveLeaving}
-                       : std::vector{kAddNodes, kVoters};
+        return shrinks
+                   ? std::vector{kVoters, kFewerVoters, kStopLeaving, kUnregister, kRemoveLeaving}
+                   : std::vector{kAddNodes, kVoters};
     }
     if (shrinks) {
         return {kEnsemble, kStopLeaving, kRemoveLeaving, kAnnounce};

@@ -77,10 +77,21 @@ Result<document::Document> read_cluster_document(const ClusterFolder& folder) {
     return fail(ErrorKind::invalid, document::to_lines(document.error()));
 }
 
+Result<std::string> storable_text(const document::Document& document) {
+    auto text = document::to_yaml(document);
+    if (const auto read = document::read_accepted(text, ""); !read) {
+        return fail(ErrorKind::refused,
+                    "the new cluster configuration was not stored, because it is invalid:\n" +
+                        document::to_lines(read.error()));
+    }
+    return text;
+}
+
 Result<void> write_cluster_document(const ClusterFolder& folder, const document::Document& document,
                                     FileCalls& calls) {
+    TRY(const auto text, storable_text(document));
     TRY([[maybe_unused]] const bool written,
-        update_file_durably(folder.document(), document::to_yaml(document), kPrivateFile, calls));
+        update_file_durably(folder.document(), text, kPrivateFile, calls));
     return {};
 }
 

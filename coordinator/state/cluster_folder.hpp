@@ -68,7 +68,9 @@ Result<void> write_record(const ClusterFolder& folder, const ClusterRecord& reco
 
 // The document that the cluster runs by. Errors: not_found, invalid (all problems), io.
 Result<document::Document> read_cluster_document(const ClusterFolder& folder);
-// Durable when it returns. Errors: io.
+// Errors: refused, if the text could not be read back.
+Result<std::string> storable_text(const document::Document& document);
+// Durable when it returns. Errors: those of storable_text(), io.
 Result<void> write_cluster_document(const ClusterFolder& folder, const document::Document& document,
                                     FileCalls& calls = system_files());
 

@@ -16,6 +16,7 @@
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/rack_coverage.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 
 namespace ballast::coordinator {
@@ -261,6 +262,9 @@ net::awaitable<Result<bool>> SettingsKeeper::look() {
     undeletable_ = reading.eligible_leaders
                        ? std::optional(BrokerSetting{.name = kMinIsrKey, .value = min_isr})
                        : std::nullopt;
+    if (auto notice = empty_racks_notice(document, view)) {
+        plan.notices.push_back(*std::move(notice));
+    }
     publish(std::move(plan.notices));
     if (plan.record != record_) {
         CO_TRY_VOID(co_await run_blocking(

@@ -18,16 +18,11 @@ using document::Document;
 
 constexpr std::string_view kConfigPrefix = "kafka.config.";
 
-std::string configured_rack(const Document& document, const NodeView& node) {
-    const auto& racks = document.kafka.racks;
-    return racks.empty() ? "" : racks[static_cast<std::size_t>(node.id) % racks.size()];
-}
-
 // Removes the differences that scaling and migration leave without a restart.
 Document as_member_of(const Document& cluster, Document runs, const NodeView& node) {
     runs = document::with_members_of(cluster, std::move(runs));
     runs.controllers.migration = cluster.controllers.migration;
-    if (configured_rack(runs, node) == configured_rack(cluster, node)) {
+    if (rack_of_broker(runs, node.id) == rack_of_broker(cluster, node.id)) {
         runs.kafka.racks = cluster.kafka.racks;
     }
     return runs;

@@ -182,8 +182,9 @@ function showFindings(findings) {
 const cards = new Map(); // by node, so that what is open or has the focus stays so
 
 // An error that has `refused` says that nothing was done; with any other that is not known.
-async function ask(path, options) {
-  const response = await fetch(path, { ...options, signal: AbortSignal.timeout(ANSWER_MS) });
+async function ask(path, options = {}) {
+  const headers = { "X-Ballast": pageSecret(), ...options.headers };
+  const response = await fetch(path, { ...options, headers, signal: AbortSignal.timeout(ANSWER_MS) });
   const body = await response.json();
   if (response.ok) return body;
   const error = new Error(body.error ? [body.error.message, ...body.error.blockers].join("; ") : `HTTP status ${response.status}`);

@@ -14,7 +14,7 @@ const PLAN_FRESH_SECONDS = 60; // long enough to read the plan; the coordinator 
 
 const order = (path, body, headers = {}) => ask(path, {
   method: "POST",
-  headers: { "Content-Type": "application/json", "X-Ballast": pageSecret(), ...headers },
+  headers: { "Content-Type": "application/json", ...headers },
   body: JSON.stringify(body),
 });
 const when = (time) => element("time", { class: "quiet", datetime: time }, new Date(time).toLocaleString());

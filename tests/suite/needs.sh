@@ -43,6 +43,10 @@ fetch_for() {
       fetch_kafka_with_tools "$KAFKA_DEFAULT"
       fetch_kafka_with_tools "$KAFKA_WITHOUT_ZOOKEEPER"
       ;;
+    streams)
+      fetch_jars "$BALLAST_CACHE/kafka/$KAFKA_WITHOUT_ZOOKEEPER/streams-libs" \
+        "org.apache.kafka:kafka-streams:$KAFKA_WITHOUT_ZOOKEEPER"
+      ;;
     kafka-*) fetch_kafka_with_tools "${1#kafka-}" ;;
     zookeeper-*) fetch_zookeeper "${1#zookeeper-}" ;;
     linters) fetch_python_linters ;;

@@ -52,14 +52,14 @@ Result<std::vector<Acl>> requested_acls(const AdminRequest& request) {
 }
 
 // Kafka accepts or rejects each ACL of a request separately, so these are checked beforehand.
-Result<void> check_new_acl(const Acl& acl, std::string_view kafka_version) {
+Result<void> check_new_acl(const Acl& acl, int metadata_version) {
     if (acl.name.empty()) {
         return fail(ErrorKind::invalid, "an ACL needs the name of a resource, or '*' for all");
     }
     if (acl_word(AclPart::resource, acl.resource) == "CLUSTER" && acl.name != "kafka-cluster") {
         return fail(ErrorKind::invalid, "the name of the cluster resource must be kafka-cluster");
     }
-    if (auto why = why_acl_never_matches(acl, kafka_version); !why.empty()) {
+    if (auto why = why_acl_never_matches(acl, metadata_version); !why.empty()) {
         return fail(ErrorKind::invalid, std::move(why));
     }
     return {};
@@ -120,9 +120,12 @@ Result<AdminAnswer> get_acls(const AdminCluster& cluster, const AdminRequest& re
 Result<AdminAnswer> create_acls(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(auto acls, requested_acls(request));
     const auto document = cluster.document();
+    const bool has_range =
+        std::ranges::any_of(acls, [](const Acl& acl) { return acl.host.contains('/'); });
+    TRY(const auto level, has_range ? read_metadata_version(cluster) : Result<std::int16_t>(0));
     for (auto& acl : acls) {
         acl.host = acl_host(acl.host);
-        TRY_VOID(check_new_acl(acl, document ? document->kafka.version : ""));
+        TRY_VOID(check_new_acl(acl, level));
     }
     TRY(const auto present, present_acls(cluster));
     TRY_VOID(ask_kafka(cluster, ApiKey::create_acls, kafka::encode_create_acls(acls),
@@ -157,10 +160,13 @@ Result<AdminAnswer> remove_acls(const AdminCluster& cluster, const AdminRequest&
     return changed_acls("removed", acls);
 }
 
+auto present_quotas(const AdminCluster& cluster) {
+    return ask_kafka(cluster, ApiKey::describe_client_quotas,
+                     kafka::encode_describe_client_quotas(), kafka::decode_describe_client_quotas);
+}
+
 Result<AdminAnswer> get_quotas(const AdminCluster& cluster, const AdminRequest& /*request*/) {
-    TRY(const auto quotas,
-        ask_kafka(cluster, ApiKey::describe_client_quotas, kafka::encode_describe_client_quotas(),
-                  kafka::decode_describe_client_quotas));
+    TRY(const auto quotas, present_quotas(cluster));
     AdminAnswer answer;
     answer.body["quotas"] = Json::arrayValue;
     for (const auto& quota : quotas) {
@@ -201,8 +207,25 @@ Result<kafka::AlterClientQuotas> requested_quotas(const Json::Value& body) {
     return quota_request(options);
 }
 
+// Whatever Kafka has can be removed as it is listed, also a quota whose name begins with User:.
+Result<kafka::QuotaEntity> entity_meant(const AdminCluster& cluster,
+                                        const kafka::AlterClientQuotas& change) {
+    auto plain = without_principal_type(change.entity);
+    if (plain == change.entity || std::ranges::any_of(change.changes, [](const auto& one) {
+            return one.value.has_value();
+        })) {
+        return plain;
+    }
+    TRY(const auto present, present_quotas(cluster));
+    return std::ranges::any_of(present,
+                               [&](const auto& quota) { return quota.entity == change.entity; })
+               ? change.entity
+               : plain;
+}
+
 Result<AdminAnswer> set_quotas(const AdminCluster& cluster, const AdminRequest& request) {
-    TRY(const auto change, requested_quotas(request.body));
+    TRY(auto change, requested_quotas(request.body));
+    TRY(change.entity, entity_meant(cluster, change));
     auto done =
         ask_kafka(cluster, ApiKey::alter_client_quotas, kafka::encode_alter_client_quotas(change),
                   kafka::decode_alter_client_quotas);
@@ -215,6 +238,7 @@ Result<AdminAnswer> set_quotas(const AdminCluster& cluster, const AdminRequest& 
     TRY_VOID(std::move(done));
     AdminAnswer answer{.body = quota_change_json(change)};
     answer.body["dry_run"] = change.validate_only;
+    answer.body["warnings"] = text_array(quota_warnings(change));
     if (!change.validate_only) {
         answer.event = "changed the quota for " + describe_quota_change(change);
     }
@@ -256,7 +280,7 @@ std::vector<AdminRoute> access_routes() {
                         "Quotas"),
             admin_route("POST", "/v1/quotas", set_quotas, "setQuotas",
                         "Sets or removes quotas of a user, a client ID or an IP address",
-                        "QuotaChange", "QuotaChange")};
+                        "QuotaResult", "QuotaChange")};
 }
 
 }  // namespace ballast

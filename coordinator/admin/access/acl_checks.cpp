@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/document/listeners.hpp"
+#include "common/kafka/features.hpp"
 #include "common/net/address.hpp"
 
 namespace ballast {
@@ -32,15 +33,7 @@ std::string kind_of(const Acl& acl) {
     return kind;
 }
 
-// Kafka 4.4 is the first to match an address range.
-bool knows_address_ranges(std::string_view version) {
-    const auto parts = split(version, '.');
-    return parts.size() >= 2 &&
-           std::pair(parse_integer(parts[0]).value_or(0), parse_integer(parts[1]).value_or(0)) >=
-               std::pair<std::int64_t, std::int64_t>(4, 4);
-}
-
-std::string why_host_never_matches(const std::string& host, std::string_view kafka_version) {
+std::string why_host_never_matches(const std::string& host, int metadata_version) {
     if (host == "*") {
         return {};
     }
@@ -58,10 +51,11 @@ std::string why_host_never_matches(const std::string& host, std::string_view kaf
             "use the client's IP address",
             host);
     }
-    return knows_address_ranges(kafka_version)
+    return metadata_version >= kafka::kMatchesAddressRanges
                ? ""
                : fmt::format(
-                     "the host '{}' is an address range, which needs Kafka 4.4; add one ACL "
+                     "the host '{}' is an address range, which needs Kafka 4.4 and, after an "
+                     "upgrade, `ballast upgrade finalize`; until then, add one ACL "
                      "for each IP address",
                      host);
 }
@@ -98,12 +92,20 @@ bool has_unlisted_users(const document::Document& document) {
            });
 }
 
+// Kafka's own principal builders and authorizers know only the type User.
+bool may_have_other_types(const document::Document& document) {
+    return std::ranges::any_of(document.kafka.config, [](const auto& entry) {
+        const auto value = trim(entry.second);
+        return (entry.first.ends_with("principal.builder.class") ||
+                entry.first == "authorizer.class.name") &&
+               !value.starts_with("org.apache.kafka.") && !value.starts_with("kafka.");
+    });
+}
+
 std::string unknown_user_warning(const std::string& principal, const document::Document& document,
                                  const std::set<std::string>& users) {
     if (!principal.starts_with(kUserType)) {
-        return to_lower(principal).starts_with("user:")
-                   ? fmt::format("{} matches no client: Kafka spells the type User:", principal)
-                   : "";
+        return {};
     }
     const auto name = principal.substr(kUserType.size());
     if (name == "*" || name == "ANONYMOUS" || users.contains(name)) {
@@ -145,7 +147,7 @@ std::string acl_host(const std::string& host) {
                : text;
 }
 
-std::string why_acl_never_matches(const Acl& acl, std::string_view kafka_version) {
+std::string why_acl_never_matches(const Acl& acl, int metadata_version) {
     if (acl.principal.ends_with(':') || acl.principal.starts_with(':')) {
         return fmt::format("'{}' is not a principal; write one like User:alice", acl.principal);
     }
@@ -162,7 +164,23 @@ std::string why_acl_never_matches(const Acl& acl, std::string_view kafka_version
             "beginning of their names",
             acl.name);
     }
-    return why_host_never_matches(acl.host, kafka_version);
+    return why_host_never_matches(acl.host, metadata_version);
+}
+
+std::string principal_type_warning(const std::string& principal,
+                                   const document::Document& document) {
+    if (principal.starts_with(kUserType)) {
+        return {};
+    }
+    if (to_lower(principal).starts_with("user:")) {
+        return fmt::format("{} matches no client: Kafka spells the type User:", principal);
+    }
+    return may_have_other_types(document)
+               ? ""
+               : fmt::format(
+                     "{0} matches no client: Kafka takes '{1}' for the principal type, and all "
+                     "clients have the type User; for a user with this name, write User:{0}",
+                     principal, principal.substr(0, principal.find(':')));
 }
 
 std::vector<std::string> acl_warnings(const std::vector<Acl>& added,
@@ -176,6 +194,7 @@ std::vector<std::string> acl_warnings(const std::vector<Acl>& added,
         }
     };
     for (const auto& acl : added) {
+        warn(principal_type_warning(acl.principal, document));
         if (users) {
             warn(unknown_user_warning(acl.principal, document, *users));
         }

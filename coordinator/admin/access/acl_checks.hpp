@@ -4,7 +4,6 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "common/document/document.hpp"
@@ -20,7 +19,11 @@ std::string acl_host(const std::string& host);
 bool covers(const kafka::Acl& present, const kafka::Acl& added);
 
 // Why the ACL can never match a request; empty where it can.
-std::string why_acl_never_matches(const kafka::Acl& acl, std::string_view kafka_version);
+std::string why_acl_never_matches(const kafka::Acl& acl, int metadata_version);
+
+// Returns a warning if no client can have the type of this principal, or else an empty string.
+std::string principal_type_warning(const std::string& principal,
+                                   const document::Document& document);
 
 // Warnings about ACLs that are about to be added to `present`. `users` are the names in Kafka and
 // in the cluster's folder; none where they could not be listed.

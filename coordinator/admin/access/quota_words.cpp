@@ -52,8 +52,43 @@ Result<kafka::AlterClientQuotas> quota_request(const QuotaSetOptions& options) {
     return request;
 }
 
+kafka::QuotaEntity without_principal_type(kafka::QuotaEntity entity) {
+    constexpr std::string_view kType = "User:";
+    if (const auto user = entity.find("user"); user != entity.end()) {
+        if (const auto name = user->second.value_or(""); name.starts_with(kType) && name != kType) {
+            user->second = name.substr(kType.size());
+        }
+    }
+    return entity;
+}
+
+std::vector<std::string> quota_warnings(const kafka::AlterClientQuotas& change) {
+    std::vector<std::string> warnings;
+    if (std::ranges::none_of(change.changes,
+                             [](const auto& one) { return one.value.has_value(); })) {
+        return warnings;
+    }
+    for (const auto& [type, name] : change.entity) {
+        const auto text = name.value_or("");
+        if (text.contains('*')) {
+            warnings.push_back(
+                fmt::format("the '*' in the quota for the {} '{}' is not a wildcard; '{}' applies "
+                            "to all that have no quota of their own",
+                            type, text, kEveryOther));
+        } else if (type == "user" && to_lower(text).starts_with("user:")) {
+            warnings.push_back(fmt::format(
+                "the quota for the user '{}' limits nobody: a quota takes the name without User:",
+                text));
+        }
+    }
+    return warnings;
+}
+
 std::string describe_quota_change(const kafka::AlterClientQuotas& change) {
-    const auto json = quota_change_json(change);
+    return describe_quota_change(quota_change_json(change));
+}
+
+std::string describe_quota_change(const Json::Value& json) {
     std::vector<std::string> entity;
     for (const auto& type : kQuotaTypes) {
         if (const auto& name = json[std::string(type.option)]; !name.isNull()) {
@@ -61,8 +96,10 @@ std::string describe_quota_change(const kafka::AlterClientQuotas& change) {
         }
     }
     std::vector<std::string> quotas;
-    for (const auto& [name, value] : change.changes) {
-        quotas.push_back(value ? fmt::format("set {}={}", name, *value) : "remove " + name);
+    for (const auto& name : json["quotas"].getMemberNames()) {
+        const auto& value = json["quotas"][name];
+        quotas.push_back(value.isNull() ? "remove " + name
+                                        : fmt::format("set {}={}", name, value.asDouble()));
     }
     return join(entity, ", ") + ": " + join(quotas, ", ");
 }

@@ -27,5 +27,12 @@ std::string describe_quota_change(const kafka::AlterClientQuotas& change);
 
 // Like an entry of `ballast quota list -o json`; a removed quota is null.
 Json::Value quota_change_json(const kafka::AlterClientQuotas& change);
+// The same text, from the result of quota_change_json().
+std::string describe_quota_change(const Json::Value& json);
+
+// ACLs name a user as User:alice, but Kafka would take that for the whole name of a quota's user.
+kafka::QuotaEntity without_principal_type(kafka::QuotaEntity entity);
+// Returns warnings about names that probably match no client.
+std::vector<std::string> quota_warnings(const kafka::AlterClientQuotas& change);
 
 }  // namespace ballast

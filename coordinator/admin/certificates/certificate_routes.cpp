@@ -65,6 +65,7 @@ std::vector<AdminRoute> certificate_routes() {
                             "Issues an operator certificate for a certificate signing request",
                             "OperatorCertificate", "OperatorCertificateRequest");
     sign.needs_coordinator_state = true;
+    sign.api.session_refusal = coordinator::kSessionGetsNoCredential;
     return {admin_route("GET", "/v1/certificates", list_certificates, "listCertificates",
                         "Lists the certificates, their expiry, and the ports that present them",
                         "Certificates"),

@@ -110,6 +110,7 @@ void plan_quota(const document::DeclaredQuota& quota, const Inventory& present,
         report.add_failure("a quota", request.error());
         return;
     }
+    request->entity = without_principal_type(std::move(request->entity));
     const auto limits_in = [&](const Inventory& inventory) {
         const auto found = inventory.quotas.find(request->entity);
         return found == inventory.quotas.end() ? std::map<std::string, double>() : found->second;

@@ -67,6 +67,7 @@ std::vector<AdminRoute> declaration_routes() {
     auto put = admin_route("PUT", "/v1/declarations", put_declarations, "putDeclarations",
                            "Replaces the declared topics, users, ACLs and quotas, and applies them",
                            "DeclarationReport", "Declarations");
+    put.api.session_refusal = coordinator::kSessionGetsNoCredential;  // It can create users.
     put.api.route.body_limit = std::size_t{2} << 20U;
     put.api.route.deadline = std::chrono::minutes{5};
     get.needs_coordinator_state = put.needs_coordinator_state = true;

@@ -140,8 +140,7 @@ class TopicPlanner {
             plan_setting({.partitions = {}, .config = {}, .unset = {key}});
         }
         for (const auto& [key, value] : present_.config) {
-            if (!declared_.config.contains(key) && !has_setting(applied_.config, key, value) &&
-                !key.ends_with(".replication.throttled.replicas")) {
+            if (!declared_.config.contains(key) && !has_setting(applied_.config, key, value)) {
                 report_.drift.push_back(fmt::format("topic {}: {} is set to {} but is not declared",
                                                     declared_.name, key, value));
             }

@@ -33,6 +33,26 @@ Names topics_of(const std::vector<Group>& groups) {
     return topics;
 }
 
+void add_listed(const std::vector<kafka::ListedOffset>& answer, Offsets& found) {
+    for (const auto& listed : answer) {
+        found.emplace(std::pair(listed.topic, listed.partition),
+                      listed.error == 0
+                          ? Result<std::int64_t>(listed.offset)
+                          : fail(ErrorKind::unreachable, kafka::error_name(listed.error)));
+    }
+}
+
+void add_starts(const Offsets& starts, std::vector<Group>& groups) {
+    for (auto& group : groups) {
+        for (auto& partition : group.partitions) {
+            if (const auto start = starts.find({partition.topic, partition.partition});
+                start != starts.end() && start->second) {
+                partition.start = *start->second;
+            }
+        }
+    }
+}
+
 }  // namespace
 
 Result<kafka::Metadata> read_topics(AskedBrokers& brokers, const std::vector<std::string>& names) {
@@ -99,35 +119,39 @@ void add_ends(const Offsets& ends, std::vector<Group>& groups) {
     }
 }
 
-Offsets find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups, std::int64_t which,
-                     std::vector<std::string>& gaps) {
-    Offsets found;
+std::vector<Offsets> find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups,
+                                  const std::vector<std::int64_t>& which,
+                                  std::vector<std::string>& gaps) {
     const auto metadata = read_topics(brokers, topics_of(groups));
     if (!metadata) {
         gaps.push_back("cannot read any log end offsets: " + metadata.error().message);
-        return found;
+        return std::vector<Offsets>(which.size());
     }
-    const auto by_leader = partitions_by_leader(groups, *metadata, found);
+    Offsets leaderless;
+    const auto by_leader = partitions_by_leader(groups, *metadata, leaderless);
     auto leaders = brokers.all();
     std::erase_if(leaders,
                   [&](const auto* broker) { return !by_leader.contains(broker->agent.id); });
-    const auto answers =
-        brokers.ask_each<std::vector<kafka::ListedOffset>>(leaders, [&](auto& broker, auto limit) {
-            return ask_offsets(broker.exchange, by_leader.at(broker.agent.id), which, limit);
-        });
-    for (std::size_t i = 0; i < leaders.size(); ++i) {
-        if (!answers[i]) {
+    std::vector<Offsets> found(which.size(), leaderless);
+    for (std::size_t round = 0; round < which.size(); ++round) {
+        const auto answers = brokers.ask_each<std::vector<kafka::ListedOffset>>(
+            leaders, [&](auto& broker, auto limit) {
+                return ask_offsets(broker.exchange, by_leader.at(broker.agent.id), which[round],
+                                   limit);
+            });
+        AskedBrokers::List answering;
+        for (std::size_t i = 0; i < leaders.size(); ++i) {
+            if (answers[i]) {
+                add_listed(*answers[i], found[round]);
+                answering.push_back(leaders[i]);
+                continue;
+            }
             gaps.push_back(
-                fmt::format("cannot read the log end offsets of the partitions that {} leads: {}",
+                fmt::format("cannot read the log {} offsets of the partitions that {} leads: {}",
+                            which[round] == kafka::kLatestOffset ? "end" : "start",
                             leaders[i]->agent.name, answers[i].error().message));
-            continue;
         }
-        for (const auto& listed : *answers[i]) {
-            found.emplace(std::pair(listed.topic, listed.partition),
-                          listed.error == 0
-                              ? Result<std::int64_t>(listed.offset)
-                              : fail(ErrorKind::unreachable, kafka::error_name(listed.error)));
-        }
+        leaders = std::move(answering);
     }
     return found;
 }
@@ -136,7 +160,9 @@ void find_ends(AskedBrokers& brokers, std::vector<Group>& groups, std::vector<st
     if (partitions_of(groups).empty()) {
         return;
     }
-    const auto ends = find_offsets(brokers, groups, kafka::kLatestOffset, gaps);
+    const auto found =
+        find_offsets(brokers, groups, {kafka::kLatestOffset, kafka::kEarliestOffset}, gaps);
+    const auto& ends = found.front();
     // A topic that is gone is no gap: its commits stay for days.
     const auto lacking = std::ranges::find_if(ends, [](const auto& end) {
         return !end.second && end.second.error().kind != ErrorKind::not_found;
@@ -147,6 +173,7 @@ void find_ends(AskedBrokers& brokers, std::vector<Group>& groups, std::vector<st
                                    lacking->second.error().message));
     }
     add_ends(ends, groups);
+    add_starts(found.back(), groups);
 }
 
 }  // namespace ballast

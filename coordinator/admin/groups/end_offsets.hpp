@@ -24,10 +24,13 @@ std::map<std::int32_t, std::vector<kafka::TopicPartitions>> partitions_by_leader
 // Pure.
 void add_ends(const Offsets& ends, std::vector<Group>& groups);
 
-// These block. Each leader is asked once, for all of its partitions; who did not answer is told in
-// `gaps`. `which` as in list_offsets.hpp.
-Offsets find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups, std::int64_t which,
-                     std::vector<std::string>& gaps);
+// These block. Returns the offsets for each entry of `which`, a timestamp as in list_offsets.hpp.
+// For each entry, a leader gets one request for all its partitions. `gaps` names the silent
+// leaders.
+std::vector<Offsets> find_offsets(AskedBrokers& brokers, const std::vector<Group>& groups,
+                                  const std::vector<std::int64_t>& which,
+                                  std::vector<std::string>& gaps);
+// Adds the log end and log start offsets.
 void find_ends(AskedBrokers& brokers, std::vector<Group>& groups, std::vector<std::string>& gaps);
 // From the first broker that answers.
 Result<kafka::Metadata> read_topics(AskedBrokers& brokers, const std::vector<std::string>& names);

@@ -55,6 +55,12 @@ Lag lag_of(const GroupPartition& partition) {
     if (!partition.committed || !partition.end) {
         return {};
     }
+    // The log start is read after the log end, and may have passed it.
+    const auto start = std::min(partition.start.value_or(0), *partition.end);
+    if (*partition.committed < start) {
+        const auto left = *partition.end - start;
+        return {.records = std::min(partition.share_lag.value_or(left), left)};
+    }
     return {.records = partition.share_lag.value_or(*partition.end - *partition.committed)};
 }
 

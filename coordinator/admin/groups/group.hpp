@@ -21,6 +21,7 @@ struct GroupPartition {
     // In a share group several members read a partition, and acknowledge records out of order.
     std::vector<std::string> other_members = {};
     std::optional<std::int64_t> share_lag = {};  // as Kafka counts it; none: not reported
+    std::optional<std::int64_t> start = {};      // The log start offset, if it is known.
 };
 
 struct Group {
@@ -44,6 +45,7 @@ struct Lag {
     bool more = false;  // perhaps: somebody reads a partition with records, and commits none
     bool operator==(const Lag&) const = default;
 };
+// Records that were deleted before the group read them do not count.
 // Below 0: committed is more than there is, since the log lost its end or the topic is another one.
 Lag lag_of(const GroupPartition& partition);
 // Of all partitions together; one that is not known makes the sum unknown.

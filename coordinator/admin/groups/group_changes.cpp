@@ -107,13 +107,18 @@ Result<std::vector<LogRange>> read_log_ranges(AskedBrokers& brokers,
                                               std::optional<std::int64_t> moment) {
     const std::vector<Group> asked{Group{.partitions = partitions}};
     std::vector<std::string> gaps;
-    const auto begins = find_offsets(brokers, asked, kafka::kEarliestOffset, gaps);
-    const auto ends = find_offsets(brokers, asked, kafka::kLatestOffset, gaps);
-    const auto times = moment ? find_offsets(brokers, asked, *moment, gaps) : Offsets();
+    std::vector<std::int64_t> which{kafka::kEarliestOffset, kafka::kLatestOffset};
+    if (moment) {
+        which.push_back(*moment);
+    }
+    const auto found = find_offsets(brokers, asked, which, gaps);
+    const auto& begins = found.at(0);
+    const auto& ends = found.at(1);
+    const auto& times = found.back();
     std::vector<LogRange> ranges;
     for (const auto& partition : partitions) {
         const std::pair where(partition.topic, partition.partition);
-        for (const auto* known : {&begins, &ends, moment ? &times : &ends}) {
+        for (const auto* known : {&begins, &ends, &times}) {
             const auto offset = known->find(where);
             if (offset == known->end() || !offset->second) {
                 const auto why =

@@ -42,6 +42,7 @@ Json::Value group_partition_json(const GroupPartition& partition) {
     out["topic"] = partition.topic;
     out["partition"] = partition.partition;
     out["current_offset"] = offset_or_null(partition.committed);
+    out["log_start_offset"] = offset_or_null(partition.start);
     out["log_end_offset"] = offset_or_null(partition.end);
     out["lag"] = offset_or_null(lag_of(partition).records);
     out["member"] = partition.member;
@@ -110,6 +111,9 @@ Json::Value reset_json(const std::string& group, const std::vector<OffsetMove>& 
         entry["partition"] = move.partition;
         entry["from"] = offset_or_null(move.from);
         entry["to"] = Json::Int64{move.to};
+        if (move.from_in_log) {
+            entry["from_in_log"] = Json::Int64{*move.from_in_log};
+        }
         out["partitions"].append(std::move(entry));
     }
     return out;
@@ -119,13 +123,16 @@ Result<std::vector<OffsetMove>> read_offset_moves(const JsonView& reset) {
     TRY(const auto entries, reset.objects("partitions"));
     std::vector<OffsetMove> moves;
     for (const auto& entry : entries) {
-        TRY_VOID(entry.only({"topic", "partition", "from", "to"}));
+        TRY_VOID(entry.only({"topic", "partition", "from", "from_in_log", "to"}));
         OffsetMove move;
         TRY(move.topic, entry.string("topic"));
         TRY(const auto partition, entry.integer("partition"));
         TRY(move.to, entry.integer("to"));
         if (entry.has("from")) {
             TRY(move.from, entry.integer("from"));
+        }
+        if (entry.has("from_in_log")) {
+            TRY(move.from_in_log, entry.integer("from_in_log"));
         }
         if (partition < 0 || partition > std::numeric_limits<std::int32_t>::max() || move.to < 0) {
             return fail(ErrorKind::invalid,

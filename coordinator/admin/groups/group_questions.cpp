@@ -11,6 +11,7 @@
 
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/describe_new_groups.hpp"
+#include "common/kafka/find_coordinator.hpp"
 #include "common/kafka/list_groups.hpp"
 #include "common/kafka/share_group_offsets.hpp"
 
@@ -114,6 +115,28 @@ net::awaitable<Result<void>> describe_new_types(kafka::Exchange& exchange, Group
     co_return Result<void>{};
 }
 
+// A broker answers in an order of its own. Returns its entries in the order of `names`, with an
+// error for each group that it left out.
+template <class Entry>
+std::vector<Entry> in_order_of(const Names& names, std::vector<Entry> answer,
+                               std::string Entry::* name_of) {
+    std::map<std::string, Entry> by_name;
+    for (auto& entry : answer) {
+        auto name = entry.*name_of;
+        by_name.try_emplace(std::move(name), std::move(entry));
+    }
+    std::vector<Entry> ordered(names.size());
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        if (auto found = by_name.extract(names[i])) {
+            ordered[i] = std::move(found.mapped());
+        } else {
+            ordered[i].*name_of = names[i];
+            ordered[i].error = kUnknownError;
+        }
+    }
+    return ordered;
+}
+
 // Replaces what OffsetFetch said about share groups.
 net::awaitable<Result<void>> ask_share_offsets(kafka::Exchange& exchange, const Groups& groups,
                                                std::vector<kafka::GroupOffsets>& offsets,
@@ -130,11 +153,9 @@ net::awaitable<Result<void>> ask_share_offsets(kafka::Exchange& exchange, const 
     CO_TRY(const auto answer, co_await exchange.ask(ApiKey::describe_share_group_offsets,
                                                     kafka::encode_describe_share_offsets(names),
                                                     kafka::decode_describe_share_offsets, limit));
-    for (const auto& name : names) {
-        const auto found = std::ranges::find(answer, name, &kafka::GroupOffsets::group);
-        *std::ranges::find(offsets, name, &kafka::GroupOffsets::group) =
-            found != answer.end() ? *found
-                                  : kafka::GroupOffsets{.group = name, .error = kUnknownError};
+    for (auto& found : in_order_of(names, answer, &kafka::GroupOffsets::group)) {
+        auto& replaced = *std::ranges::find(offsets, found.group, &kafka::GroupOffsets::group);
+        replaced = std::move(found);
     }
     co_return Result<void>{};
 }
@@ -145,6 +166,12 @@ net::awaitable<Result<kafka::Metadata>> ask_offsets_topic(kafka::Exchange& excha
                                                           kafka::CallLimit limit) {
     CO_TRY_VOID(co_await exchange.negotiate(limit));
     co_return co_await ask_metadata(exchange, {.all = false, .names = {kOffsetsTopic}}, limit);
+}
+
+net::awaitable<Result<std::int32_t>> ask_coordinator_id(kafka::Exchange& exchange,
+                                                        std::string group, kafka::CallLimit limit) {
+    co_return co_await exchange.ask(ApiKey::find_coordinator, kafka::encode_find_coordinator(group),
+                                    kafka::decode_find_coordinator, limit);
 }
 
 net::awaitable<Result<Names>> ask_group_names(kafka::Exchange& exchange, Names states,
@@ -169,14 +196,8 @@ net::awaitable<Result<ToldGroups>> ask_groups(kafka::Exchange& exchange, Names n
         CO_TRY(auto offsets,
                co_await exchange.ask(ApiKey::offset_fetch, kafka::encode_offset_fetch(asked),
                                      kafka::decode_offset_fetch, limit));
-        const auto same = [](const auto& group, const auto& committed) {
-            return group.name == committed.group;
-        };
-        if (groups.size() != asked.size() || !std::ranges::equal(groups, offsets, same)) {
-            co_return fail(ErrorKind::invalid,
-                           "the broker's response does not match the requested groups",
-                           "BAD_FRAME");
-        }
+        groups = in_order_of(asked, std::move(groups), &kafka::DescribedGroup::name);
+        offsets = in_order_of(asked, std::move(offsets), &kafka::GroupOffsets::group);
         CO_TRY_VOID(co_await describe_new_types(exchange, groups, limit));
         CO_TRY_VOID(co_await ask_share_offsets(exchange, groups, offsets, limit));
         for (std::size_t i = 0; i < groups.size(); ++i) {

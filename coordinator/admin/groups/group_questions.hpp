@@ -26,6 +26,10 @@ constexpr const char* kDead = "Dead";
 // The first question to a broker, of which the others need the answer: negotiates versions.
 boost::asio::awaitable<Result<kafka::Metadata>> ask_offsets_topic(kafka::Exchange& exchange,
                                                                   kafka::CallLimit limit);
+// This creates the offsets topic if there is none, so it counts as a change.
+boost::asio::awaitable<Result<std::int32_t>> ask_coordinator_id(kafka::Exchange& exchange,
+                                                                std::string group,
+                                                                kafka::CallLimit limit);
 // The groups that it coordinates and that are in one of these states; none: all.
 // Errors also: refused (code COORDINATOR_LOAD_IN_PROGRESS and the like).
 boost::asio::awaitable<Result<Names>> ask_group_names(kafka::Exchange& exchange, Names states,

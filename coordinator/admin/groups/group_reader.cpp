@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "common/base/clock.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
 #include "coordinator/admin/groups/group_questions.hpp"
@@ -20,12 +21,6 @@ constexpr std::int16_t kNotCoordinator = 16;
 
 std::string problem_of(const kafka::DescribedGroup& group) {
     return group.message.empty() ? kafka::error_name(group.error) : group.message;
-}
-
-Result<Group> not_found(const std::string& name) {
-    return fail(
-        ErrorKind::not_found,
-        fmt::format("there is no group '{}'; run `ballast group list` to see all groups", name));
 }
 
 }  // namespace
@@ -143,6 +138,59 @@ Result<std::vector<Group>> GroupReader::list(const std::vector<std::string>& sta
 }
 
 Result<Group> GroupReader::describe(const std::string& name) {
+    TRY(auto group, locate(name));
+    if (group.state == kDead) {
+        return fail(
+            ErrorKind::not_found,
+            fmt::format("there is no group '{}'; run `ballast group list` to see all groups",
+                        name));
+    }
+    return group;
+}
+
+Result<void> GroupReader::create_offsets_topic(const std::string& group) {
+    const auto brokers = brokers_.all();
+    auto* const broker =
+        *std::ranges::find_if(brokers, [](const auto* one) { return !one->silence; });
+    broker->channel.set_changes(true);
+    const auto found =
+        brokers_
+            .ask_each<std::int32_t>({broker},
+                                    [&](auto& one, auto limit) {
+                                        return ask_coordinator_id(one.exchange, group, limit);
+                                    })
+            .front();
+    broker->channel.set_changes(false);
+    if (found || found.error().code == "COORDINATOR_NOT_AVAILABLE") {
+        return {};
+    }
+    return std::unexpected(
+        in_context(found.error(), fmt::format("cannot create {}", kOffsetsTopic)));
+}
+
+Result<Group> GroupReader::locate_for_commit(const std::string& name) {
+    constexpr std::chrono::seconds kCreated{30};
+    constexpr std::chrono::milliseconds kPause{250};
+    TRY(auto known, locate(name));
+    if (!known.coordinator.empty()) {
+        return known;
+    }
+    TRY_VOID(create_offsets_topic(name));
+    const SystemClock clock;
+    for (const auto until = clock.steady() + kCreated; clock.steady() < until;) {
+        brokers_.pause(kPause);
+        if (auto group = locate(name); group && !group->coordinator.empty()) {
+            return group;
+        }
+    }
+    return fail(
+        ErrorKind::unreachable,
+        fmt::format("nothing was reset, because Kafka has not created {} yet; it needs as many "
+                    "running brokers as offsets.topic.replication.factor says",
+                    kOffsetsTopic));
+}
+
+Result<Group> GroupReader::locate(const std::string& name) {
     TRY(const auto coordinators, find_coordinators());
     auto answers = brokers_.ask_each<ToldGroups>(coordinators, [&](auto& broker, auto limit) {
         return ask_groups(broker.exchange, {name}, limit);
@@ -161,9 +209,6 @@ Result<Group> GroupReader::describe(const std::string& name) {
             }
             continue;
         }
-        if (group.state == kDead) {
-            return not_found(name);
-        }
         gaps_.clear();  // they are about others
         std::vector<Group> found;
         found.push_back(
@@ -172,7 +217,7 @@ Result<Group> GroupReader::describe(const std::string& name) {
         return std::move(found.front());
     }
     if (coordinators.empty() && gaps_.empty()) {
-        return not_found(name);
+        return Group{.name = name, .state = kDead};
     }
     return fail(ErrorKind::unreachable,
                 fmt::format("cannot read the group '{}': {}", name,

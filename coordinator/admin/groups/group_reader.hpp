@@ -17,7 +17,7 @@ namespace ballast {
 // Used on one thread; its calls block. Errors of all: unreachable (no broker answered).
 class GroupReader {
   public:
-    // `limit` is that of each request to a broker; there are at most eleven rounds of them, and
+    // `limit` is that of each request to a broker; there are at most twelve rounds of them, and
     // seven more for each 1,000 groups.
     GroupReader(std::vector<BrokerAgent> agents, std::chrono::milliseconds limit)
         : brokers_(std::move(agents), limit) {}
@@ -32,6 +32,12 @@ class GroupReader {
     const std::optional<std::string>& next() const { return next_; }
     // Errors also: not_found; unreachable where its coordinator does not answer, or there is none.
     Result<Group> describe(const std::string& name);
+    // As describe(), but a group that does not exist is returned with the state Dead. It has no
+    // coordinator while the cluster has no offsets topic.
+    Result<Group> locate(const std::string& name);
+    // As locate(), but it makes Kafka create the offsets topic if necessary, and waits for the
+    // group's coordinator.
+    Result<Group> locate_for_commit(const std::string& name);
 
     // To change a group that was described.
     AskedBrokers& brokers() { return brokers_; }
@@ -45,6 +51,8 @@ class GroupReader {
     std::optional<std::string> next_;
 
     Result<AskedBrokers::List> find_coordinators();
+    // A broker must have answered before.
+    Result<void> create_offsets_topic(const std::string& group);
     void add_gap(const char* what, const AskedBroker& broker, const Error& error);
 };
 

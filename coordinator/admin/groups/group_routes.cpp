@@ -6,10 +6,12 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/groups/group_changes.hpp"
 #include "coordinator/admin/groups/group_json.hpp"
+#include "coordinator/admin/groups/group_questions.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 
 namespace ballast {
@@ -82,9 +84,29 @@ Result<AdminAnswer> get_group(const AdminCluster& cluster, const AdminRequest& r
 }
 
 // Errors: also refused, while it has members.
-Result<Group> idle_group(GroupReader& reader, const std::string& name, std::string_view deed) {
+Result<Group> group_to_delete(GroupReader& reader, const std::string& name) {
     TRY(auto group, reader.describe(name));
-    TRY_VOID(check_without_members(group, deed));
+    TRY_VOID(check_without_members(group, "deleted"));
+    return group;
+}
+
+// A misspelled group ID must not create a group, so that needs the member `create`.
+Result<Group> group_to_reset(GroupReader& reader, const JsonView& body, bool commits) {
+    TRY(const auto name, body.string("group"));
+    TRY(const bool may_create, body.boolean_or("create", false));
+    if (may_create && name.empty()) {
+        return fail(ErrorKind::invalid, "/group: must not be empty");
+    }
+    TRY(auto group, may_create&& commits ? reader.locate_for_commit(name) : reader.locate(name));
+    if (group.state == kDead && !may_create) {
+        return fail(
+            ErrorKind::not_found,
+            fmt::format(
+                "there is no group '{}'; run `ballast group list` to see all groups, or add "
+                "--create (`create` in a request) to set the offsets of a new group",
+                name));
+    }
+    TRY_VOID(check_without_members(group, "reset"));
     return group;
 }
 
@@ -116,7 +138,7 @@ Result<ResetTarget> requested_target(const JsonView& body) {
 
 Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
-    TRY_VOID(body.only({"group", "topics", "to", "value"}));
+    TRY_VOID(body.only({"group", "topics", "to", "value", "create"}));
     TRY(const auto name, body.string("group"));
     TRY(const auto target, requested_target(body));
     TRY(const auto texts, body.strings("topics"));
@@ -126,7 +148,7 @@ Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminReq
         topics.push_back(std::move(topic));
     }
     GroupReader reader(broker_agents(cluster), kGroupLimit);
-    TRY(const auto group, idle_group(reader, name, "reset"));
+    TRY(const auto group, group_to_reset(reader, body, false));
     TRY(const auto moves, plan_reset(reader.brokers(), group, topics, target));
     return AdminAnswer{.body = reset_json(name, moves, false)};
 }
@@ -135,17 +157,18 @@ Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminReq
 // the log has grown since.
 Result<AdminAnswer> post_group_reset(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
-    TRY_VOID(body.only({"group", "partitions"}));
+    TRY_VOID(body.only({"group", "partitions", "create"}));
     TRY(const auto name, body.string("group"));
     TRY(auto planned, read_offset_moves(body));
     GroupReader reader(broker_agents(cluster), kGroupLimit);
-    TRY(const auto group, idle_group(reader, name, "reset"));
+    TRY(const auto group, group_to_reset(reader, body, true));
     TRY(const auto moves, recheck_reset(reader.brokers(), group, std::move(planned)));
     TRY_VOID(commit_offsets(reader.brokers(), group, moves));
     const auto costs = consequences(moves, false);
     return AdminAnswer{.body = reset_json(name, moves, true),
-                       .event = fmt::format("reset the offsets of group {} in {} partition(s){}",
-                                            name, moves.size(), costs.empty() ? "" : ": " + costs)};
+                       .event = fmt::format("reset the offsets of group {} in {}{}", name,
+                                            counted(moves.size(), "partition"),
+                                            costs.empty() ? "" : ": " + costs)};
 }
 
 Json::Value deletion_json(const Group& group, bool done) {
@@ -161,7 +184,7 @@ Result<AdminAnswer> plan_group_deletion(const AdminCluster& cluster, const Admin
     TRY_VOID(body.only({"group"}));
     TRY(const auto name, body.string("group"));
     GroupReader reader(broker_agents(cluster), kGroupLimit);
-    TRY(const auto group, idle_group(reader, name, "deleted"));
+    TRY(const auto group, group_to_delete(reader, name));
     return AdminAnswer{.body = deletion_json(group, false)};
 }
 
@@ -175,7 +198,7 @@ Result<AdminAnswer> remove_group(const AdminCluster& cluster, const AdminRequest
                     "NOT_CONFIRMED");
     }
     GroupReader reader(broker_agents(cluster), kGroupLimit);
-    TRY(const auto group, idle_group(reader, name, "deleted"));
+    TRY(const auto group, group_to_delete(reader, name));
     TRY_VOID(delete_group(reader.brokers(), group));
     return AdminAnswer{.body = deletion_json(group, true), .event = "deleted group " + name};
 }

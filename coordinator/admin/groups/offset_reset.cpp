@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 
 namespace ballast {
@@ -60,7 +61,13 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
             move.to = *move.from + std::min(target.number, std::max(range.begin, range.end));
             break;
     }
-    move.to = std::clamp(move.to, range.begin, std::max(range.begin, range.end));
+    const auto within_log = [&](std::int64_t offset) {
+        return std::clamp(offset, range.begin, std::max(range.begin, range.end));
+    };
+    move.to = within_log(move.to);
+    if (move.from && within_log(*move.from) != *move.from) {
+        move.from_in_log = within_log(*move.from);
+    }
     return move;
 }
 
@@ -77,15 +84,15 @@ std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run) {
     std::int64_t again = 0;
     std::int64_t skipped = 0;
     for (const auto& move : moves) {
-        const auto by = move.to - move.from.value_or(move.to);
+        const auto by = move.to - move.from_in_log.value_or(move.from.value_or(move.to));
         (by < 0 ? again : skipped) += std::abs(by);
     }
     std::vector<std::string> parts;
     if (again > 0) {
-        parts.push_back(fmt::format("{} records {} be read again", again, verb));
+        parts.push_back(fmt::format("{} {} be read again", counted(again, "record"), verb));
     }
     if (skipped > 0) {
-        parts.push_back(fmt::format("{} records {} be skipped", skipped, verb));
+        parts.push_back(fmt::format("{} {} be skipped", counted(skipped, "record"), verb));
     }
     return join(parts, ", ");
 }

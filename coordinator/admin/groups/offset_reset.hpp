@@ -42,6 +42,8 @@ struct OffsetMove {
     std::int32_t partition = 0;
     std::optional<std::int64_t> from;  // none: nothing was committed
     std::int64_t to = 0;
+    // If `from` is outside the log, this is the nearest offset within it.
+    std::optional<std::int64_t> from_in_log = {};
     bool operator==(const OffsetMove&) const = default;
 };
 

@@ -8,6 +8,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
+#include "common/document/members.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"

@@ -131,6 +131,10 @@ std::vector<AdminRoute> host_routes() {
                                   "Signs a key of a host or of its node; needs its certificate",
                                   "HostCertificate", "HostCertificateRequest"))};
     for (auto& route : routes) {
+        if (route.api.route.method ==
+            "POST") {  // Each returns a token, a certificate or a password.
+            route.api.session_refusal = coordinator::kSessionGetsNoCredential;
+        }
         route.needs_coordinator_state = true;
     }
     return routes;

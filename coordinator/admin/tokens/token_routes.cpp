@@ -59,13 +59,6 @@ Result<void> check_room_for(const std::string& name, const std::vector<NamedToke
 
 Result<AdminAnswer> create_token(const AdminCluster& cluster, const AdminRequest& request) {
     constexpr std::size_t kSecretBytes = 32;
-    // A session expires, so it must not be exchanged for a credential that does not.
-    if (request.http.headers.contains("cookie") &&
-        !request.http.headers.contains("authorization")) {
-        return fail(ErrorKind::refused,
-                    "a browser session cannot create tokens; run `ballast token create`",
-                    "SESSION_MAKES_NO_TOKEN");
-    }
     const JsonView body(request.body);
     TRY_VOID(body.only({"name", "role"}));
     const auto secret = "ballast_" + random_hex(kSecretBytes);
@@ -152,6 +145,7 @@ std::vector<AdminRoute> token_routes() {
                               "Creates a named API token. Only this response contains its secret",
                               "NewToken", "TokenRequest");
     create.api.status = 201;
+    create.api.session_refusal = "SESSION_MAKES_NO_TOKEN";
     auto revoke =
         admin_route("DELETE", "/v1/tokens/{name}", revoke_token, "revokeToken",
                     "Revokes a named API token and ends its browser sessions", "NamedToken");

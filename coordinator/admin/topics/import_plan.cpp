@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/plural.hpp"
 #include "common/document/secrets.hpp"
 #include "coordinator/admin/access/acl_words.hpp"
 #include "coordinator/admin/access/quota_words.hpp"
@@ -40,9 +41,9 @@ std::vector<std::string> describe_import(const coordinator::InventoryChanges& ch
                                          const std::vector<TopicPlan>& plans) {
     std::vector<std::string> lines;
     for (const auto& [name, topic] : changes.new_topics) {
-        lines.push_back(fmt::format(
-            "create topic {} (without its records): {} partitions, replication factor {}", name,
-            topic.partitions, topic.replicas));
+        lines.push_back(
+            fmt::format("create topic {} (without its records): {}, replication factor {}", name,
+                        counted(topic.partitions, "partition"), topic.replicas));
     }
     for (const auto& plan : plans) {
         lines.push_back("alter topic " + plan.name);

@@ -2,14 +2,19 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <boost/asio/awaitable.hpp>
+#include <iterator>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "common/base/json.hpp"
 #include "coordinator/admin/access/acl_checks.hpp"
 #include "coordinator/admin/access/acl_words.hpp"
+#include "coordinator/admin/access/quota_words.hpp"
 #include "coordinator/admin/topics/import_plan.hpp"
+#include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
 
@@ -57,6 +62,19 @@ net::awaitable<Result<void>> restore_settings(kafka::Exchange& exchange, kafka::
     co_return Result<void>{};
 }
 
+// A KRaft controller refuses a request for more than 10,000 records, and an agent relays at most 1
+// MiB.
+std::vector<std::vector<kafka::Acl>> acl_batches(std::span<const kafka::Acl> acls) {
+    constexpr std::size_t kAclsPerRequest = 500;
+    std::vector<std::vector<kafka::Acl>> batches;
+    while (!acls.empty()) {
+        const auto batch = acls.first(std::min(kAclsPerRequest, acls.size()));
+        batches.emplace_back(batch.begin(), batch.end());
+        acls = acls.subspan(batch.size());
+    }
+    return batches;
+}
+
 // What any broker takes.
 net::awaitable<Result<void>> restore_others(kafka::Exchange& exchange, kafka::CallLimit limit,
                                             const InventoryChanges& changes) {
@@ -68,14 +86,12 @@ net::awaitable<Result<void>> restore_others(kafka::Exchange& exchange, kafka::Ca
                                           kafka::encode_alter_client_quotas(quota),
                                           kafka::decode_alter_client_quotas, limit));
     }
-    if (!changes.new_acls.empty()) {
-        CO_TRY_VOID(co_await exchange.ask(ApiKey::create_acls,
-                                          kafka::encode_create_acls(changes.new_acls),
+    for (const auto& batch : acl_batches(changes.new_acls)) {
+        CO_TRY_VOID(co_await exchange.ask(ApiKey::create_acls, kafka::encode_create_acls(batch),
                                           kafka::decode_create_acls, limit));
     }
-    if (!changes.old_acls.empty()) {
-        CO_TRY_VOID(co_await exchange.ask(ApiKey::delete_acls,
-                                          kafka::encode_delete_acls(changes.old_acls),
+    for (const auto& batch : acl_batches(changes.old_acls)) {
+        CO_TRY_VOID(co_await exchange.ask(ApiKey::delete_acls, kafka::encode_delete_acls(batch),
                                           kafka::decode_delete_acls, limit));
     }
     co_return Result<void>{};
@@ -107,16 +123,39 @@ Result<void> restore(const AdminCluster& cluster, TopicClient& client,
     return counted(change_access(cluster, changes));
 }
 
-// They are imported all the same, since an export has to restore what the cluster had.
-std::vector<std::string> ineffective_acls(const AdminCluster& cluster,
-                                          const std::vector<kafka::Acl>& acls) {
-    std::vector<std::string> warnings;
-    if (acls.empty()) {
+// Kafka creates its internal topics itself, with the partition count that its state depends on.
+std::vector<std::string> drop_internal_topics(Inventory& wanted, const Inventory& present) {
+    std::vector<std::string> notes;
+    std::erase_if(wanted.topics, [&](const auto& entry) {
+        const auto& [name, topic] = entry;
+        const auto same = present.topics.find(name);
+        const bool drops = !internal_topic_harm({.name = name}, Deed::alter).empty() &&
+                           (same == present.topics.end() || same->second != topic);
+        if (drops) {
+            notes.push_back(name + " is an internal topic and is not imported");
+        }
+        return drops;
+    });
+    return notes;
+}
+
+// ACLs and quotas without effect are imported, since an export has to restore what the cluster had.
+std::vector<std::string> import_warnings(const AdminCluster& cluster,
+                                         const InventoryChanges& changes) {
+    auto warnings = changes.postponed;
+    for (const auto& quota : changes.quotas) {
+        std::ranges::move(quota_warnings(quota), std::back_inserter(warnings));
+    }
+    if (changes.new_acls.empty()) {
         return warnings;
     }
     const auto in_force = cluster.document();
-    for (const auto& acl : acls) {
-        const auto why = why_acl_never_matches(acl, in_force ? in_force->kafka.version : "");
+    const auto level = read_metadata_version(cluster).value_or(0);
+    for (const auto& acl : changes.new_acls) {
+        auto why = why_acl_never_matches(acl, level);
+        if (why.empty() && in_force) {
+            why = principal_type_warning(acl.principal, *in_force);
+        }
         if (!why.empty()) {
             warnings.push_back(fmt::format("the ACL of {} on {} has no effect: {}", acl.principal,
                                            resource_of(acl), why));
@@ -130,11 +169,15 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     const JsonView body(request.body);
     TRY_VOID(body.only({"inventory", "prune", "accept_loss"}));
     TRY_VOID(body.object("inventory"));
-    TRY(const auto wanted, coordinator::parse_inventory(to_json(request.body["inventory"])));
+    TRY(auto wanted, coordinator::parse_inventory(to_json(request.body["inventory"])));
     TRY(const bool prune, body.boolean_or("prune", false));
     TRY(const bool accepts_loss, body.boolean_or("accept_loss", false));
     TRY(const auto present, read_cluster_inventory(cluster));
-    auto changes = coordinator::compare(present, wanted, prune);
+    TRY(const auto elr, ask_any_broker<coordinator::ElrState>(
+                            broker_agents(cluster), coordinator::read_elr_state, kEachAnswer));
+    auto skipped = drop_internal_topics(wanted, present);
+    auto changes = coordinator::compare(present, wanted, prune, elr);
+    std::ranges::move(skipped, std::back_inserter(changes.left));
     const auto next = keep_import_page(changes, coordinator::text_of(request.http, "after"),
                                        kImportedTopicsPerRequest);
     TopicClient client(broker_agents(cluster), {});
@@ -157,7 +200,7 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     answer.body["changes"] = import_json(changes, plans);
     answer.body["summary"] = text_array(describe_import(changes, plans));
     answer.body["losses"] = text_array(losses);
-    answer.body["warnings"] = text_array(ineffective_acls(cluster, changes.new_acls));
+    answer.body["warnings"] = text_array(import_warnings(cluster, changes));
     answer.body["has_changes"] = !changes.is_empty();
     answer.body["applied"] = does;
     answer.body["next"] = next ? Json::Value(*next) : Json::Value();

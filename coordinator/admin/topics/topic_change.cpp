@@ -2,11 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <limits>
 #include <string_view>
 
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
+#include "coordinator/inventory/inventory_changes.hpp"
 
 namespace ballast {
 namespace {
@@ -49,7 +52,19 @@ constexpr std::array kLosses{
     Loss{"min.insync.replicas", is_lower,
          "records are acknowledged by fewer replicas, and are lost if those replicas fail"}};
 
-void add_setting(TopicChange& change, SettingChange setting) {
+void add_setting(const TopicDescription& topic, TopicChange& change, SettingChange setting) {
+    if (setting.name == "min.insync.replicas" && topic.has_eligible_leaders &&
+        std::ranges::any_of(topic.topic.partitions,
+                            [](const auto& one) { return one.leader < 0; })) {
+        change.losses.push_back(setting.name +
+                                ": Kafka clears the eligible leader replicas of the offline "
+                                "partitions, which may then need an unclean leader election");
+    }
+    if (coordinator::is_throttle(setting.name)) {
+        change.warnings.push_back(
+            setting.name +
+            " throttles reassignments, and a running rebalance does not set it again");
+    }
     for (const auto& loss : kLosses) {
         if (loss.setting != setting.name) {
             continue;
@@ -76,9 +91,9 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
     TopicChange change{.partitions_from = now, .partitions_to = options.partitions.value_or(now)};
     if (change.partitions_to < now) {
         return fail(ErrorKind::invalid,
-                    fmt::format("{} has {} partitions, and Kafka can only add partitions; to get "
+                    fmt::format("{} has {}, and Kafka can only add partitions; to get "
                                 "fewer, create another topic and copy the records to it",
-                                topic.topic.name, now));
+                                topic.topic.name, counted(now, "partition")));
     }
     if (change.adds_partitions()) {
         change.warnings.push_back(
@@ -89,7 +104,7 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
     for (const auto& [name, value] : options.config) {
         const auto own = topic.config.find(name);
         if (own == topic.config.end() || own->second != value) {
-            add_setting(change,
+            add_setting(topic, change,
                         {.name = name, .from = value_or(topic.in_force, name), .to = value});
         }
     }
@@ -101,7 +116,8 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
                             name));
         }
         if (topic.config.contains(name)) {
-            add_setting(change, {.name = name, .from = topic.config.at(name), .to = std::nullopt});
+            add_setting(topic, change,
+                        {.name = name, .from = topic.config.at(name), .to = std::nullopt});
         }
     }
     return change;

@@ -162,8 +162,26 @@ Result<kafka::Topic> TopicClient::read(const std::string& name) {
 Result<TopicDescription> TopicClient::describe(const std::string& name) {
     TRY(auto topic, read(name));
     TopicDescription description{.topic = std::move(topic)};
+    description.has_eligible_leaders =
+        kafka::level_of(reached_.front()->exchange.api_versions().features,
+                        kafka::kEligibleLeaders) > 0;
     add_config(description);
     return description;
+}
+
+Result<kafka::ReplicationFactors> TopicClient::target_factors(
+    std::span<const kafka::Topic> topics) {
+    if (std::ranges::none_of(topics, kafka::may_be_reassigned)) {
+        return {};
+    }
+    TRY(auto* const broker, controller());
+    brokers_.set_limit(limits_.each / 3);  // A list must not hang for long without a quorum.
+    auto answers = brokers_.ask_each<kafka::ReplicationFactors>(
+        {broker}, [&](AskedBroker& one, kafka::CallLimit limit) {
+            return kafka::ask_target_factors(one.exchange, topics, limit);
+        });
+    brokers_.set_limit(limits_.each);
+    return std::move(answers.front());
 }
 
 void TopicClient::add_config(TopicDescription& description) {

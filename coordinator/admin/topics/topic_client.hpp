@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,7 @@
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/metadata.hpp"
+#include "common/kafka/replication_factors.hpp"
 #include "coordinator/admin/asked_brokers.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
 
@@ -26,7 +28,8 @@ struct TopicDescription {
     std::map<std::string, std::string> in_force;  // all, with the defaults
     // min.insync.replicas in force, by the broker that leads partitions of it and applies it.
     std::map<std::int32_t, int> min_isr;
-    std::string config_failure;  // why not all of these two is known
+    std::string config_failure;         // why not all of these two is known
+    bool has_eligible_leaders = false;  // The cluster has this feature.
 
     // Empty: not known.
     std::optional<int> min_isr_of(const kafka::Partition& partition) const;
@@ -48,6 +51,8 @@ class TopicClient {
     Result<std::vector<kafka::Topic>> list();
     Result<kafka::Topic> read(const std::string& name);
     Result<TopicDescription> describe(const std::string& name);
+    // As kafka::ask_target_factors(), from the controller.
+    Result<kafka::ReplicationFactors> target_factors(std::span<const kafka::Topic> topics);
 
     Result<void> create(const kafka::CreatableTopic& topic);
     // Returns false if the topic already exists. One that is being deleted is still an error.

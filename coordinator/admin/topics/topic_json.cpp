@@ -29,18 +29,19 @@ bool is_wanted(const kafka::Partition& partition, std::optional<int> min_isr,
 
 }  // namespace
 
-Json::Value topic_summary_json(const kafka::Topic& topic) {
+Json::Value topic_summary_json(const kafka::Topic& topic,
+                               const kafka::ReplicationFactors& targets) {
     Json::Value out;
     out["name"] = topic.name;
     out["partitions"] = Json::Int64{std::ssize(topic.partitions)};
-    out["replication_factor"] =
-        Json::Int64{topic.partitions.empty() ? 0 : std::ssize(topic.partitions.front().replicas)};
+    out["replication_factor"] = kafka::replication_factor(topic, targets);
     out["internal"] = kafka::is_internal(topic);
     return out;
 }
 
-Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter) {
-    auto out = topic_summary_json(description.topic);
+Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter,
+                       const kafka::ReplicationFactors& targets) {
+    auto out = topic_summary_json(description.topic, targets);
     out["partition_count"] = Json::Int64{std::ssize(description.topic.partitions)};
     out["partitions"] = Json::arrayValue;
     for (const auto& partition : description.topic.partitions) {

@@ -19,8 +19,10 @@ struct PartitionFilter {
     bool any() const { return under_replicated || at_min_isr || unavailable; }
 };
 
-Json::Value topic_summary_json(const kafka::Topic& topic);
-Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter);
+Json::Value topic_summary_json(const kafka::Topic& topic,
+                               const kafka::ReplicationFactors& targets = {});
+Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter,
+                       const kafka::ReplicationFactors& targets = {});
 Json::Value topic_change_json(const std::string& topic, const TopicChange& change, bool done);
 
 }  // namespace ballast

@@ -7,10 +7,12 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/document/config_values.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/declared/declaration_pass.hpp"
+#include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/inventory_routes.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -79,6 +81,19 @@ Json::Value visibility_warnings(const TopicClient& client) {
     return warnings;
 }
 
+// The topics are worth showing even if no controller answers.
+kafka::ReplicationFactors target_factors(TopicClient& client, std::span<const kafka::Topic> topics,
+                                         Json::Value& warnings) {
+    auto targets = client.target_factors(topics);
+    if (!targets) {
+        warnings.append(
+            "the replication factor of a topic that is being reassigned may be too high, because "
+            "the reassignments cannot be listed: " +
+            targets.error().message);
+    }
+    return std::move(targets).value_or(kafka::ReplicationFactors{});
+}
+
 // Waits so that the next request sees the change at any broker. The change itself was made, so a
 // slow broker is only a warning.
 Json::Value propagation_warnings(TopicClient& client, const std::string& topic, bool exists) {
@@ -93,17 +108,19 @@ Json::Value propagation_warnings(TopicClient& client, const std::string& topic, 
 Result<AdminAnswer> get_topic_list(const AdminCluster& cluster, const AdminRequest& request) {
     TopicClient client(broker_agents(cluster), {});
     TRY(const auto topics, client.list());
-    auto topic = std::ranges::upper_bound(topics, coordinator::text_of(request.http, "after"), {},
-                                          &kafka::Topic::name);
+    const auto first = std::ranges::upper_bound(topics, coordinator::text_of(request.http, "after"),
+                                                {}, &kafka::Topic::name);
+    const auto most = coordinator::integer_or(request.http, "limit", kTopicsPerPage);
+    const std::span page(first, std::ranges::next(first, most, topics.end()));
     AdminAnswer answer;
-    answer.body["topics"] = Json::arrayValue;
-    for (auto left = coordinator::integer_or(request.http, "limit", kTopicsPerPage);
-         left > 0 && topic != topics.end(); --left, ++topic) {
-        answer.body["topics"].append(topic_summary_json(*topic));
-    }
-    answer.body["next"] =
-        topic == topics.end() ? Json::Value() : Json::Value(std::prev(topic)->name);
     answer.body["warnings"] = visibility_warnings(client);
+    const auto targets = target_factors(client, page, answer.body["warnings"]);
+    answer.body["topics"] = Json::arrayValue;
+    for (const auto& topic : page) {
+        answer.body["topics"].append(topic_summary_json(topic, targets));
+    }
+    const bool is_last = std::ssize(page) == topics.end() - first;
+    answer.body["next"] = is_last ? Json::Value() : Json::Value(page.back().name);
     return answer;
 }
 
@@ -118,8 +135,10 @@ Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& r
     if (filter.at_min_isr && !topic.config_failure.empty()) {
         return fail(ErrorKind::unreachable, topic.config_failure);
     }
-    AdminAnswer answer{.body = topic_json(topic, filter)};
-    answer.body["warnings"] = visibility_warnings(client);
+    auto warnings = visibility_warnings(client);
+    AdminAnswer answer{
+        .body = topic_json(topic, filter, target_factors(client, {&topic.topic, 1}, warnings))};
+    answer.body["warnings"] = std::move(warnings);
     return answer;
 }
 
@@ -151,6 +170,12 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
     answer.body["created"] = created;
     answer.body["warnings"] =
         created ? propagation_warnings(client, name, true) : Json::Value(Json::arrayValue);
+    if (created && !internal_topic_harm({.name = name}, Deed::alter).empty()) {
+        answer.body["warnings"].append(
+            name +
+            " is an internal topic, which is normally created on first use. It now has your "
+            "settings instead; with the default retention, the state in it expires");
+    }
     return answer;
 }
 
@@ -158,7 +183,7 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
 std::string alteration_event(const std::string& topic, const TopicChange& change) {
     std::vector<std::string> parts;
     if (change.adds_partitions()) {
-        parts.push_back(fmt::format("{} partitions", change.partitions_to));
+        parts.push_back(counted(change.partitions_to, "partition"));
     }
     for (const auto& setting : change.settings) {
         parts.push_back((setting.to ? "set " : "unset ") + setting.name);
@@ -170,18 +195,24 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
                                   bool applies) {
     TRY(const auto name, checked_topic_name(request.http.parameters.at("topic")));
     const JsonView body(request.body);
-    TRY_VOID(body.only({"partitions", "config", "unset", "accept_loss"}));
+    TRY_VOID(body.only({"partitions", "config", "unset", "accept_loss", "allow_internal"}));
     TopicAlterOptions options;
     TRY(options.partitions, optional_count(body, "partitions", kMostTopicPartitions));
     TRY(options.config, requested_config(request.body));
     TRY(options.unset, body.strings("unset"));
     TRY(const bool accepts_loss, body.boolean_or("accept_loss", false));
+    TRY(const bool allows_internal, body.boolean_or("allow_internal", false));
     TopicClient client(broker_agents(cluster), {});
     TRY(const auto topic, client.describe(name));
     if (topic.in_force.empty()) {  // Without the current settings, a loss cannot be detected.
         return fail(ErrorKind::unreachable, topic.config_failure);
     }
     TRY(auto change, plan_change(topic, options));
+    if (const auto harm = internal_topic_harm(topic.topic, Deed::alter);
+        change.adds_partitions() && !harm.empty()) {
+        TRY_VOID(allows_internal ? Result<void>() : check_not_internal(topic.topic, Deed::alter));
+        change.warnings.push_back("this is an internal topic: " + harm);
+    }
     if (!change.is_empty() && !check_topic_not_declared(cluster.folder, name)) {
         change.warnings.emplace_back(
             "this topic is declared in the cluster configuration: the coordinator sets declared "
@@ -224,7 +255,10 @@ Result<AdminAnswer> remove_topic(const AdminCluster& cluster, const AdminRequest
             "NOT_CONFIRMED");
     }
     TopicClient client(broker_agents(cluster), {});
-    TRY_VOID(client.read(name));
+    TRY(const auto topic, client.read(name));
+    if (!coordinator::flag(request.http, "allow_internal")) {
+        TRY_VOID(check_not_internal(topic, Deed::remove));
+    }
     TRY_VOID(client.remove(name));
     AdminAnswer answer{.body = {}, .event = "deleted topic " + name};
     answer.body["topic"] = name;
@@ -274,7 +308,11 @@ std::vector<AdminRoute> topic_routes() {
                                "Deletes a topic and its records", "TopicDeleted");
     removal.api.query = {
         {.name = "confirm",
-         .description = "The name of the topic again. Without it, the request is refused."}};
+         .description = "The name of the topic again. Without it, the request is refused."},
+        {.name = "allow_internal",
+         .type = ParameterType::boolean,
+         .description =
+             "Also delete an internal topic. Otherwise, that is refused with `INTERNAL_TOPIC`."}};
     for (auto* const row : {&describe, &plan, &alter, &removal}) {
         row->api.path = {{.name = "topic", .description = "The name of the topic."}};
     }

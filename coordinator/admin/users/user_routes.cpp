@@ -143,16 +143,21 @@ std::vector<AdminRoute> user_routes() {
         "Return the CA key, users, tokens and joined hosts, for a backup or a move", "SecretFiles");
     backup.api.route.least = http::Role::operator_;
 
-    std::vector<AdminRoute> routes{
-        admin_route("GET", "/v1/users", serve_user_list, "listUsers",
-                    "List the users that can authenticate", "UserList"),
+    auto create =
         admin_route("POST", "/v1/users", serve_user_create, "createUser",
-                    "Create a user with SCRAM or mTLS credentials", "UserChange", "UserRequest"),
-        std::move(rotate),
-        std::move(remove),
-        std::move(settings),
-        std::move(secrets),
-        std::move(backup)};
+                    "Create a user with SCRAM or mTLS credentials", "UserChange", "UserRequest");
+    for (auto* const route : {&create, &rotate, &settings, &secrets, &backup}) {
+        route->api.session_refusal = coordinator::kSessionGetsNoCredential;
+    }
+
+    std::vector<AdminRoute> routes{admin_route("GET", "/v1/users", serve_user_list, "listUsers",
+                                               "List the users that can authenticate", "UserList"),
+                                   std::move(create),
+                                   std::move(rotate),
+                                   std::move(remove),
+                                   std::move(settings),
+                                   std::move(secrets),
+                                   std::move(backup)};
     for (auto& route : routes) {
         route.needs_coordinator_state = true;
     }

@@ -46,7 +46,7 @@ void prefer_named_token(const ClusterFolder& folder, Coordinator& coordinator) {
 }
 
 Error explain_response(const http::Response& response, const Coordinator& coordinator) {
-    auto error = http::to_error(response);
+    auto error = http::to_error(response, "\n  ");
     if (!coordinator.has_named_token || (response.status != 401 && response.status != 403)) {
         return error;
     }

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "common/document/broker_defaults.hpp"
 #include "common/document/config_keys.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/owned_keys.hpp"
@@ -100,21 +102,85 @@ void import_log_dirs(ImportedProperties& broker, ImportedCluster& out) {
     }
 }
 
-// They name the keystores of another ensemble.
-void drop_zookeeper_tls(ImportedProperties& broker, ImportedCluster& out) {
-    if (to_lower(imported_value(broker, "zookeeper.ssl.client.enable")) == "true") {
+// They name the keystores and logins of another ensemble.
+void drop_zookeeper_security(ImportedProperties& broker, ImportedProperties& server,
+                             ImportedCluster& out) {
+    constexpr std::array<std::string_view, 4> kOfBrokers{
+        "zookeeper.ssl.", "zookeeper.clientCnxnSocket", "zookeeper.set.acl", "zookeeper.sasl."};
+    constexpr std::array<std::string_view, 12> kOfServers{"ssl.",
+                                                          "sslQuorum",
+                                                          "serverCnxnFactory",
+                                                          "portUnification",
+                                                          "client.portUnification",
+                                                          "authProvider.",
+                                                          "requireClientAuthScheme",
+                                                          "sessionRequireClientSASLAuth",
+                                                          "enforce.auth.",
+                                                          "quorum.auth.",
+                                                          "jaasLoginRenew",
+                                                          "kerberos."};
+    bool was_secured = false;
+    const auto drop = [&](ImportedProperties& properties,
+                          std::span<const std::string_view> prefixes) {
+        std::erase_if(properties, [&](const auto& entry) {
+            const bool matches = std::ranges::any_of(
+                prefixes, [&](auto prefix) { return entry.first.starts_with(prefix); });
+            if (matches) {
+                out.left_out.push_back(entry.first + ": Ballast derives it from tls.zookeeper");
+                was_secured = was_secured || to_lower(trim(entry.second)) != "false";
+            }
+            return matches;
+        });
+    };
+    drop(broker, kOfBrokers);
+    drop(server, kOfServers);
+    if (was_secured && has_zookeeper(out.document)) {
         out.warnings.emplace_back(
-            "TLS to ZooKeeper is not imported, so that connection is plaintext; to encrypt it, set "
+            "TLS and authentication to ZooKeeper are not imported, so that connection is plaintext "
+            "and open to anyone; to secure it, set "
             "tls.zookeeper: true and zookeeper.version: 3.8.6");
     }
-    std::erase_if(broker, [&](const auto& entry) {
-        const bool is_tls = entry.first.starts_with("zookeeper.ssl.") ||
-                            entry.first == "zookeeper.clientCnxnSocket";
-        if (is_tls) {
-            out.left_out.push_back(entry.first + ": Ballast derives it from tls.zookeeper");
+}
+
+// A broker does not start without a class that its settings name.
+void warn_of_plugins(ImportedCluster& out) {
+    for (const auto& [key, value] : out.document.kafka.config) {
+        const bool names_classes = key.ends_with(".class") || key.ends_with(".class.name") ||
+                                   key.ends_with(".reporters") || key == "security.providers";
+        for (const auto& name : names_classes ? imported_list(out.document.kafka.config, key)
+                                              : std::vector<std::string>()) {
+            if (!name.starts_with("org.apache.kafka.") && !name.starts_with("kafka.")) {
+                out.warnings.push_back(
+                    fmt::format("{} names the class {}, which is not part of Kafka; list its jar "
+                                "in kafka.plugins, or remove the setting",
+                                key, name));
+            }
         }
-        return is_tls;
-    });
+    }
+}
+
+void list_changed_defaults(ImportedCluster& out) {
+    const auto& kafka = out.document.kafka;
+    for (const auto& setting : document::broker_defaults(kafka)) {
+        if (setting.value != setting.of_kafka && !kafka.config.contains(std::string(setting.key)) &&
+            (!setting.needs_zookeeper || has_zookeeper(out.document))) {
+            out.changed_defaults.push_back(
+                fmt::format("{}: {} instead of {}", setting.key, setting.value, setting.of_kafka));
+        }
+    }
+}
+
+// As in agent/config/zookeeper_config.cpp. ZooKeeper requires initLimit and syncLimit in an
+// ensemble.
+void list_changed_zookeeper_defaults(ImportedCluster& out) {
+    for (const std::string_view change :
+         {"autopurge.purgeInterval: 1 instead of 0", "maxClientCnxns: 0 instead of 60",
+          "tickTime: 2000 instead of 3000"}) {
+        if (!out.document.zookeeper.config.contains(
+                std::string(change.substr(0, change.find(':'))))) {
+            out.changed_defaults.push_back(fmt::format("ZooKeeper's {}", change));
+        }
+    }
 }
 
 ImportedProperties without_owned_keys(Role role, const ImportedProperties& properties,
@@ -179,10 +245,16 @@ ImportedCluster import_cluster(const std::vector<ImportedProperties>& files) {
     import_listeners(broker, out);
     import_authorization(broker, out);
     import_log_dirs(broker, out);
-    drop_zookeeper_tls(broker, out);
+    const bool has_zookeeper_file = !merged[Role::zookeeper].empty();
+    drop_zookeeper_security(broker, merged[Role::zookeeper], out);
     out.document.kafka.config = without_owned_keys(Role::kafka, broker, out.left_out);
     out.document.zookeeper.config =
         without_owned_keys(Role::zookeeper, merged[Role::zookeeper], out.left_out);
+    warn_of_plugins(out);
+    list_changed_defaults(out);
+    if (has_zookeeper_file) {
+        list_changed_zookeeper_defaults(out);
+    }
     return out;
 }
 

@@ -16,6 +16,7 @@ struct ImportedCluster {
     document::Document document;
     std::vector<std::string> left_out;  // settings that Ballast manages, each with the reason
     std::vector<std::string> warnings;  // how the new cluster differs from the one in the files
+    std::vector<std::string> changed_defaults;  // The files relied on Kafka's default for these.
 };
 
 // Each file is the server.properties of a broker or a controller, or a zoo.cfg. Security is carried

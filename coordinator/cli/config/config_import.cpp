@@ -8,12 +8,12 @@
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/marked_text.hpp"
-#include "common/base/properties.hpp"
 #include "common/base/utf8.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/cli/config/broker_import.hpp"
 #include "coordinator/cli/config/declaration_import.hpp"
 #include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/cli/config/properties_file.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -29,27 +29,20 @@ constexpr std::array<std::string_view, 4> kForOneBroker{
 struct ImportedFiles {
     std::vector<ImportedProperties> properties;
     ImportedDeclarations declarations;
+    std::vector<std::string> warnings;
 };
 
 Result<void> import_file(const std::filesystem::path& file, ImportedFiles& into) {
     TRY(const auto content, read_input(file));
     const auto text = without_mark(content);
-    if (!is_valid_utf8(text)) {
-        return fail(ErrorKind::invalid,
-                    shown_name(file) + ": the file is not UTF-8; save it as UTF-8");
-    }
-    if (has_importable_declarations(text)) {
+    if (is_valid_utf8(text) && has_importable_declarations(text)) {
         return import_declarations(text, shown_name(file), into.declarations);
     }
-    auto properties = parse_properties(text);
-    if (properties.empty() || properties.contains("apiVersion")) {
-        return fail(ErrorKind::invalid,
-                    shown_name(file) + (properties.empty()
-                                            ? ": the file has no settings"
-                                            : ": the file is YAML, not a properties file, and has "
-                                              "no KafkaTopic, KafkaUser or provisioning.topics"));
+    auto properties = read_server_properties(text, into.warnings);
+    if (!properties) {
+        return std::unexpected(in_context(properties.error(), shown_name(file)));
     }
-    into.properties.push_back(std::move(properties));
+    into.properties.push_back(*std::move(properties));
     return {};
 }
 
@@ -89,6 +82,7 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
                             {ErrorKind::invalid, "the files have no topic or user to import", {}});
     }
     std::ranges::move(warnings, std::back_inserter(imported.warnings));
+    std::ranges::move(files.warnings, std::back_inserter(imported.warnings));
     const auto text =
         (has_cluster ? to_short_yaml(imported.document) : "") + document::to_yaml(declared);
     if (!terminal.collects_result()) {
@@ -96,6 +90,8 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
     }
     print_list(terminal,
                "These settings were omitted because Ballast manages them:", imported.left_out);
+    print_list(terminal, "The file does not set these, and Ballast's defaults differ from Kafka's:",
+               imported.changed_defaults);
     print_list(terminal, "These objects were not imported:", not_declared);
     std::ranges::move(not_declared, std::back_inserter(imported.left_out));
     std::vector<std::string> to_look_at;
@@ -120,6 +116,7 @@ int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Termi
     terminal.result()["configuration"] = text;
     terminal.result()["valid"] = reading.has_value();
     terminal.result()["omitted"] = text_array(imported.left_out);
+    terminal.result()["changed_defaults"] = text_array(imported.changed_defaults);
     terminal.result()["review"] = text_array(to_look_at);
     terminal.result()["warnings"] = text_array(imported.warnings);
     return reading ? kExitDone
@@ -150,7 +147,8 @@ CommandSpec config_import_spec() {
                      {"ballast config import topics.yaml users.yaml >> values.yaml",
                       "Declare Strimzi's topics and users"}},
         .exit_codes = {{0, "the output was printed"},
-                       {1, "it was printed with invalid values, or a file cannot be read"}},
+                       {1, "it was printed with invalid values, or a file cannot be read"},
+                       {2, "the command line is wrong, or a file has an unknown format"}},
         .ignores_context = true};
 }
 

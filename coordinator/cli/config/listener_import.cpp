@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/document/checks.hpp"
+#include "common/document/config_review.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/owned_keys.hpp"
 
@@ -71,6 +72,7 @@ class ListenerImport {
         close_default_port();
         warn_of_certificates();
         move_keys();
+        rename_listener_reference();
         std::erase_if(listeners_, [](const Listener& one) {
             return one.name == document::kClients && !one.tls && one.authentication.empty();
         });
@@ -280,12 +282,25 @@ class ListenerImport {
         return words;
     }
 
+    // A key with the mechanism's prefix overrides the listener's. All listeners share one provider.
+    void import_oauth(const std::string& listener, const std::string& key, std::string& into) {
+        const auto own = key_of(listener, "oauthbearer." + key);
+        const auto value =
+            broker_.contains(own) ? imported_value(broker_, own) : setting(listener, key);
+        if (into.empty()) {
+            into = value;
+        } else if (value != into) {
+            warn(fmt::format("listener {} had another {} than an earlier listener; both now use {}",
+                             listener, key, into));
+        }
+    }
+
     void import_provider(const std::string& listener, const std::string& authentication) {
         auto& security = out_.document.security;
         if (authentication == "oauthbearer") {
-            security.oauth_keys = setting(listener, "sasl.oauthbearer.jwks.endpoint.url");
-            security.oauth_issuer = setting(listener, "sasl.oauthbearer.expected.issuer");
-            security.oauth_audience = setting(listener, "sasl.oauthbearer.expected.audience");
+            import_oauth(listener, "sasl.oauthbearer.jwks.endpoint.url", security.oauth_keys);
+            import_oauth(listener, "sasl.oauthbearer.expected.issuer", security.oauth_issuer);
+            import_oauth(listener, "sasl.oauthbearer.expected.audience", security.oauth_audience);
         } else if (authentication == "kerberos") {
             const auto jaas = imported_value(broker_, key_of(listener, "gssapi.sasl.jaas.config"));
             const auto principal = jaas_option(jaas, "principal");
@@ -341,10 +356,34 @@ class ListenerImport {
     }
 
     static bool is_derived(std::string_view key) {
+        const auto mechanism_end = key.find(".sasl.");
+        const auto general =
+            mechanism_end == key.find('.') && mechanism_end != std::string_view::npos
+                ? key.substr(mechanism_end + 1)
+                : key;
         return key.ends_with(".sasl.jaas.config") ||
                (key.starts_with("oauthbearer.") && key.ends_with("handler.class")) ||
-               std::ranges::any_of(kDerivedKeys,
-                                   [&](auto begin) { return key.starts_with(begin); });
+               std::ranges::any_of(kDerivedKeys, [&](auto begin) {
+                   return key.starts_with(begin) || general.starts_with(begin);
+               });
+    }
+
+    // A name that has no successor stays, so that the validation reports it.
+    void rename_listener_reference() {
+        const auto reference = broker_.find(document::kRemoteLogListenerKey);
+        if (reference == broker_.end()) {
+            return;
+        }
+        if (new_names_.empty()) {  // The file relies on Kafka's default listener.
+            new_names_.emplace("plaintext", document::kClients);
+        }
+        const auto old_name = to_upper(trim(reference->second));
+        const auto renamed = new_names_.find(to_lower(old_name));
+        if (renamed != new_names_.end() && to_upper(renamed->second) != old_name) {
+            reference->second = to_upper(renamed->second);
+            warn(fmt::format("{} is now {}, because listener {} has that name", reference->first,
+                             reference->second, old_name));
+        }
     }
 
     // Other keys of a listener follow it to its new name.

@@ -93,10 +93,11 @@ std::optional<UsageError> settle(Arguments& arguments) {
 }
 
 std::string describe_missing(std::string_view help) {
-    const bool is_noun =
-        help.starts_with("The ") || help.starts_with("A ") || help.starts_with("An ");
-    return is_noun ? fmt::format("give {}{}", to_lower(help.substr(0, 1)), help.substr(1))
-                   : std::string(help);
+    const auto first_word = help.substr(0, help.find(' '));
+    const bool is_capitalized = to_lower(first_word) != first_word;
+    const bool has_article = first_word == "The" || first_word == "A" || first_word == "An";
+    return fmt::format("give {}{}{}", is_capitalized && !has_article ? "the " : "",
+                       to_lower(first_word), help.substr(first_word.size()));
 }
 
 }  // namespace ballast::cli

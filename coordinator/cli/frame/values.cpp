@@ -89,10 +89,14 @@ bool is_node_word(std::string_view word) {
 }
 
 std::string canonical_value(const ValueSpec& spec, std::string_view value) {
+    // Agents of earlier releases read only UTC.
+    if (const auto time = parse_rfc3339(value); spec.kind == ValueKind::moment && time) {
+        return to_rfc3339(*time, std::chrono::floor<std::chrono::seconds>(*time) != *time);
+    }
     // Kafka's tools take a time without a zone for UTC.
     if (const auto in_utc = std::string(value) + "Z";
         spec.kind == ValueKind::moment && parse_rfc3339(in_utc)) {
-        return in_utc;
+        return canonical_value(spec, in_utc);
     }
     // Each command has one of the two formats for people, and takes both names for it.
     const auto is_for_people = [](const std::string& name) {
@@ -121,7 +125,8 @@ std::optional<std::string> value_problem(const ValueSpec& spec, std::string_view
             return duration_problem(spec, value);
         case ValueKind::moment:
             return unless(is_positive_duration(value) || parse_rfc3339(value).has_value(),
-                          "must be a duration like 5m or a time like 2026-01-31T09:00:00Z");
+                          "must be a duration like 5m or a time like 2026-01-31T09:00:00Z or "
+                          "2026-01-31T10:00:00+01:00");
         case ValueKind::node:
             return unless(is_node_name(value),
                           "must be a node name such as kafka-0 or zookeeper-1");

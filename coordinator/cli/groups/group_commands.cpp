@@ -6,6 +6,7 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/display_width.hpp"
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/admin/groups/group_json.hpp"
@@ -63,9 +64,18 @@ int run_group_describe(const Reader& read, const ClusterChoice& choice, Terminal
     return report_gaps(terminal, *group);
 }
 
-Json::Value reset_plan_request(const Reader& read) {
+// The members that the plan and the reset share. Older coordinators do not know `create`.
+Json::Value reset_request(const Reader& read) {
     Json::Value body;
     body["group"] = read.argument();
+    if (read.flag("create")) {
+        body["create"] = true;
+    }
+    return body;
+}
+
+Json::Value reset_plan_request(const Reader& read) {
+    auto body = reset_request(read);
     body["topics"] = text_array(read.texts("topic"));
     if (const auto moment = read.text("to-datetime")) {
         const auto ago = parse_duration(*moment);
@@ -112,8 +122,7 @@ int run_group_reset(const Reader& read, const ClusterChoice& choice, Terminal& t
         if (!read.flag("yes") && !terminal.confirm(question, name)) {
             return report_unconfirmed(terminal, "reset");
         }
-        AdminCall commit{.method = "POST", .path = "/v1/group/reset"};
-        commit.body["group"] = name;
+        AdminCall commit{.method = "POST", .path = "/v1/group/reset", .body = reset_request(read)};
         commit.body["partitions"] = (*reset)["partitions"];
         reset = call_admin(choice, commit);
         if (!reset) {
@@ -134,9 +143,9 @@ int run_group_delete(const Reader& read, const ClusterChoice& choice, Terminal& 
     check.body["group"] = name;
     auto deletion = call_admin(choice, check);
     if (deletion && !is_dry_run) {
-        const auto question =
-            fmt::format("This deletes the group {} and its committed offsets in {} partitions.",
-                        printable(name), (*deletion)["partition_count"].asInt());
+        const auto question = fmt::format(
+            "This deletes the group {} and its committed offsets in {}.", printable(name),
+            counted((*deletion)["partition_count"].asInt(), "partition"));
         if (!read.flag("yes") && !terminal.confirm(question, name)) {
             return report_unconfirmed(terminal, "deleted");
         }
@@ -170,7 +179,8 @@ CommandSpec group_list_spec() {
         .summary = "List consumer groups and their lag",
         .text =
             "LAG is the consumer lag: the number of records past the group's committed offsets, "
-            "summed over all its partitions. A dash means that the group has no committed offsets. "
+            "summed over all its partitions. Deleted records do not count. A dash means that the "
+            "group has no committed offsets. "
             "A plus sign means that it reads a partition for which it has no committed offset. "
             "'unknown' means that a partition has no leader or that its leader did not respond. "
             "TYPE is the group protocol: classic, consumer, share or streams.",
@@ -212,60 +222,63 @@ constexpr std::string_view kWhich = "the topic selection";
 constexpr std::string_view kWhere = "the target offset";
 
 CommandSpec group_reset_spec() {
-    return {.path = "group reset",
-            .run = run_group_reset,
-            .summary = "Reset the offsets of a consumer group",
-            .text =
-                "The command shows the current and the new offset of each partition and asks for "
-                "confirmation before it commits them. It is refused while the group has active "
-                "members, so stop the consumers first. An offset outside the range of the log is "
-                "replaced by the nearest valid offset.",
-            .arguments = {{.value = value(ValueKind::group, "GROUP"),
-                           .help = "Name of the consumer group"}},
-            .options = {{.name = "topic",
-                         .value = value(ValueKind::text, "TOPIC[:N,N]"),
-                         .help = "Reset this topic, or only the listed partitions; can be repeated",
-                         .repeatable = true,
-                         .one_of = kWhich},
-                        {.name = "all-topics",
-                         .value = flag(),
-                         .help = "Reset every partition for which the group has a committed offset",
-                         .one_of = kWhich},
-                        {.name = "to-earliest",
-                         .value = flag(),
-                         .help = "Reset to the earliest offset, to read all records again",
-                         .one_of = kWhere},
-                        {.name = "to-latest",
-                         .value = flag(),
-                         .help = "Reset to the latest offset, to skip all existing records",
-                         .one_of = kWhere},
-                        {.name = "to-offset",
-                         .value = integer("N", 0, kMaxOffset),
-                         .help = "Reset to this offset",
-                         .one_of = kWhere},
-                        {.name = "to-datetime",
-                         .value = value(ValueKind::moment, "TIME"),
-                         .help = "Reset to the first record at or after this time: "
-                                 "2026-01-31T09:00:00Z, or 2h for two hours ago",
-                         .one_of = kWhere},
-                        {.name = "shift-by",
-                         .value = integer("N", -kMaxOffset, kMaxOffset),
-                         .help = "Move the offsets forward by N, or back if N is negative",
-                         .one_of = kWhere},
-                        dry_run(),
-                        {.letter = 'y',
-                         .name = "yes",
-                         .value = flag(),
-                         .help = "Do not ask for confirmation"},
-                        output({"table", "json", "yaml"})},
-            .examples = {{"ballast group reset billing --all-topics --to-datetime 2h --dry-run",
-                          "Preview a replay of the last two hours"},
-                         {"ballast group reset billing --topic orders:0 --shift-by 1",
-                          "Skip a record that the consumer cannot process"}},
-            .exit_codes = {{0, "the offsets were reset, or the dry run succeeded"},
-                           {1, "the group, topic or partition does not exist"},
-                           {3, "a broker or its agent did not respond"},
-                           {4, "the group has active members, or the change was not confirmed"}}};
+    return {
+        .path = "group reset",
+        .run = run_group_reset,
+        .summary = "Reset the offsets of a consumer group",
+        .text =
+            "The command shows the current and the new offset of each partition and asks for "
+            "confirmation before it commits them. It is refused while the group has active "
+            "members, so stop the consumers first. An offset outside the range of the log is "
+            "replaced by the nearest valid offset.",
+        .arguments = {{.value = value(ValueKind::group, "GROUP"),
+                       .help = "Name of the consumer group"}},
+        .options =
+            {{.name = "topic",
+              .value = value(ValueKind::text, "TOPIC[:N,N]"),
+              .help = "Reset this topic, or only the listed partitions; can be repeated",
+              .repeatable = true,
+              .one_of = kWhich},
+             {.name = "all-topics",
+              .value = flag(),
+              .help = "Reset every partition for which the group has a committed offset",
+              .one_of = kWhich},
+             {.name = "to-earliest",
+              .value = flag(),
+              .help = "Reset to the earliest offset, to read all records again",
+              .one_of = kWhere},
+             {.name = "to-latest",
+              .value = flag(),
+              .help = "Reset to the latest offset, to skip all existing records",
+              .one_of = kWhere},
+             {.name = "to-offset",
+              .value = integer("N", 0, kMaxOffset),
+              .help = "Reset to this offset",
+              .one_of = kWhere},
+             {.name = "to-datetime",
+              .value = value(ValueKind::moment, "TIME"),
+              .help = "Reset to the first record at or after this time: "
+                      "2026-01-31T09:00:00Z, 2026-01-31T10:00:00+01:00, or 2h for two hours ago",
+              .one_of = kWhere},
+             {.name = "shift-by",
+              .value = integer("N", -kMaxOffset, kMaxOffset),
+              .help = "Move the offsets forward by N, or back if N is negative",
+              .one_of = kWhere},
+             {.name = "create",
+              .value = flag(),
+              .help = "Create the group if it does not exist, so that its first consumers start at "
+                      "these offsets"},
+             dry_run(),
+             {.letter = 'y', .name = "yes", .value = flag(), .help = "Do not ask for confirmation"},
+             output({"table", "json", "yaml"})},
+        .examples = {{"ballast group reset billing --all-topics --to-datetime 2h --dry-run",
+                      "Preview a replay of the last two hours"},
+                     {"ballast group reset billing --topic orders:0 --shift-by 1",
+                      "Skip a record that the consumer cannot process"}},
+        .exit_codes = {{0, "the offsets were reset, or the dry run succeeded"},
+                       {1, "the group, topic or partition does not exist"},
+                       {3, "a broker or its agent did not respond"},
+                       {4, "the group has active members, or the change was not confirmed"}}};
 }
 
 CommandSpec group_delete_spec() {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/base/display_width.hpp"
+#include "common/base/plural.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 
@@ -42,6 +43,12 @@ std::string head_line(const Json::Value& group, const Terminal& terminal) {
 }
 
 std::string note_of(const Json::Value& partition) {
+    const auto& committed = partition["current_offset"];
+    const auto deleted = partition["log_start_offset"].asInt64() - committed.asInt64();
+    if (!committed.isNull() && deleted > 0) {
+        return fmt::format("committed offset is below the log start: {} deleted unread",
+                           counted(deleted, "record"));
+    }
     return partition["lag"].asInt64() < 0 ? "committed offset is past the log end"
                                           : partition["problem"].asString();
 }
@@ -95,9 +102,10 @@ std::string render_group(const Json::Value& group, bool idle_members, OutputForm
             "members", pick_from_each(group["members"],
                                       {"id", "instance_id", "client_id", "host", "partitions"}));
         answer.emplace_back(
-            "partitions", pick_from_each(group["partitions"],
-                                         {"topic", "partition", "current_offset", "log_end_offset",
-                                          "lag", "member", "problem", "members"}));
+            "partitions",
+            pick_from_each(group["partitions"],
+                           {"topic", "partition", "current_offset", "log_end_offset", "lag",
+                            "member", "problem", "members", "log_start_offset"}));
         return structured_text(std::move(answer), format);
     }
     std::map<std::string, Json::Value> members;
@@ -158,12 +166,18 @@ std::string render_moves(const Json::Value& reset, OutputFormat format, const Te
     Table table({{.title = "TOPIC"},
                  {.title = "PARTITION", .right = true},
                  {.title = "FROM", .right = true},
-                 {.title = "TO", .right = true}});
+                 {.title = "TO", .right = true},
+                 {.title = "NOTE"}});
     for (const auto& move : reset["partitions"]) {
+        const auto* const note = !move.isMember("from_in_log") ? ""
+                                 : move["from"].asInt64() < move["from_in_log"].asInt64()
+                                     ? "committed offset is below the log start"
+                                     : "committed offset is past the log end";
         table.add({{move["topic"].asString()},
                    {number_cell(move["partition"])},
                    {number_cell(move["from"])},
-                   {number_cell(move["to"])}});
+                   {number_cell(move["to"])},
+                   {note, Colour::yellow}});
     }
     return table.render(terminal);
 }

@@ -6,10 +6,21 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 
 namespace ballast::cli {
+namespace {
+
+// Returns the first command that the message tells the user to run, or an empty string.
+std::string_view command_to_run(std::string_view message) {
+    constexpr std::string_view kRun = "run `";
+    const auto at = message.find("run `ballast ");
+    const auto rest = at == std::string_view::npos ? "" : message.substr(at + kRun.size());
+    return rest.substr(0, rest.find('`'));
+}
+
+}  // namespace
 
 int report_error(Terminal& terminal, const Error& error, std::string_view next) {
     const int exit_code = print_error(terminal, error);
-    terminal.failure().next = next;
+    terminal.failure().next = next.empty() ? command_to_run(error.message) : next;
     if (!next.empty()) {
         terminal.write_error(fmt::format("next: {}\n", next));
     }

@@ -7,6 +7,7 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/json.hpp"
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
@@ -63,8 +64,8 @@ std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
             percent(plan["before"]["least"]), percent(plan["before"]["most"]));
     } else if (plan["refused"].empty()) {
         const auto bytes = plan["bytes"].asInt64();
-        out = fmt::format("would reassign {} partitions and copy {}", plan["partitions"].size(),
-                          rounded_size(bytes));
+        out = fmt::format("would reassign {} and copy {}",
+                          counted(plan["partitions"].size(), "partition"), rounded_size(bytes));
         // A plan that stops short of an even load can copy less than this bound.
         if (const auto least = plan["least_bytes"].asInt64(); least > 0 && least <= bytes) {
             out += fmt::format(" (minimum possible: {})", rounded_size(least));
@@ -80,6 +81,11 @@ std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
                 plan["later"].asInt64());
         }
         out += warning_lines(plan);
+    }
+    for (const auto& broker : plan["cordoned"]) {
+        out += fmt::format(
+            "{} is cordoned: it gets no replica, and its partitions move only if they must\n",
+            broker.asString());
     }
     return out + refusal_lines(plan, terminal);
 }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
@@ -15,6 +16,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/cli/scaling/scale_defaults.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/up/up.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -61,12 +63,10 @@ void describe_scale(const ScaleOptions& options, const Json::Value& plan, Termin
     result["replicas"] = options.count;
     result["joining"] = goal["joining"];
     result["leaving"] = goal["leaving"];
-    if (goal["role"] == "controller" && !goal["leaving"].empty()) {
-        terminal.write(
-            "note: Kafka keeps a removed controller registered with its Kafka version. To run "
-            "`ballast upgrade finalize` after a later upgrade, you must add that controller back "
-            "temporarily\n");
-    }
+    const auto& details = plan["details"];
+    result["racks"] = details.get("racks", Json::objectValue);
+    result["warnings"] = details.get("warnings", Json::arrayValue);
+    print_each_warning(terminal, result["warnings"]);
 }
 
 int print_scale_plan(const ScaleOptions& options, const Json::Value& plan,
@@ -80,6 +80,11 @@ int print_scale_plan(const ScaleOptions& options, const Json::Value& plan,
         terminal.write(fmt::format(
             "the cluster already has {} {} nodes; an unfinished change would be completed\n",
             options.count, plan["goal"]["role"].asString()));
+    } else if (const auto& racks = plan["details"]["racks"]; !racks.empty()) {
+        for (const auto& name : joining) {
+            terminal.write(fmt::format("{} would join the cluster in rack {}\n", name,
+                                       printable(racks[name].asString())));
+        }
     } else {
         terminal.write(fmt::format(
             "{} would join the cluster\n",

@@ -46,7 +46,7 @@ void print_topics_with_few_replicas(const ClusterChoice& choice, Terminal& termi
     std::vector<std::string> names;
     for (const auto& topic : *topics) {
         if (topic.name != kafka::kCanaryTopic && !topic.partitions.empty() &&
-            std::ssize(topic.partitions.front().replicas) < factor) {
+            kafka::replica_count(topic) < factor) {
             names.push_back(topic.name);
         }
     }

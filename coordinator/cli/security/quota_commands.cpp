@@ -9,6 +9,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -78,7 +79,8 @@ int run_quota_set(const Reader& read, const ClusterChoice& choice, Terminal& ter
         return report_error(terminal, done.error());
     }
     terminal.result() = *done;
-    terminal.write(fmt::format("quota for {}\n", printable(describe_quota_change(*request))));
+    terminal.write(fmt::format("quota for {}\n", printable(describe_quota_change(*done))));
+    print_each_warning(terminal, (*done)["warnings"]);
     terminal.write(options.dry_run
                        ? "Kafka would accept this change; nothing was changed (dry run)\n"
                        : "done\n");
@@ -115,7 +117,8 @@ CommandSpec quota_set_spec() {
                        .help = "Quota to set; an empty VALUE removes it",
                        .many = true}},
         .options = {whose("user", "USER",
-                          "Authenticated user; '<default>' means every user without its own quota"),
+                          "Authenticated user, such as alice or User:alice; '<default>' means "
+                          "every user without its own quota"),
                     whose("client", "ID", "Value of client.id, or '<default>'"),
                     whose("ip", "ADDRESS", "IP address of the clients, or '<default>'"), dry_run(),
                     result_output()},

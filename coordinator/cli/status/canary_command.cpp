@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "common/base/plural.hpp"
 #include "common/base/units.hpp"
 #include "common/judge/judge.hpp"
 #include "coordinator/cli/client/broker_access.hpp"
@@ -77,8 +78,8 @@ Result<judge::Report> measure(const Reader& read, const BrokerAccess& access,
                              .records_per_second = rate,
                              .client = access.settings},
                             [&](std::chrono::milliseconds time) { return interrupts.wait(time); }));
-    progress.say(fmt::format("producing {} records a second to {} partitions of {}", rate,
-                             judge->watched_partitions().size(), topic));
+    progress.say(fmt::format("producing {} records a second to {} of {}", rate,
+                             counted(judge->watched_partitions().size(), "partition"), topic));
     bool ended = false;
     if (before.count() > 0) {
         ended = watch(*judge, before, interrupts, progress);

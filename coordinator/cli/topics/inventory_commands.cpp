@@ -66,22 +66,23 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
     for (const auto& line : (*plan)["summary"]) {
         page += printable(line.asString()) + "\n";
     }
-    terminal.write(page.empty() ? "the cluster already matches the file\n" : page);
+    const bool matches = page.empty() && (*plan)["warnings"].empty();
+    terminal.write(matches ? "the cluster already matches the file\n" : page);
     terminal.result()["changes"] = (*plan)["changes"];
     terminal.result()["dry_run"] = is_dry_run;
     terminal.result()["applied"] = false;
+    terminal.result()["warnings"] = (*plan)["warnings"];
+    terminal.result()["losses"] = (*plan)["losses"];
     print_each_warning(terminal, (*plan)["warnings"]);
+    print_each_warning(terminal, (*plan)["losses"]);
     if (is_dry_run || !(*plan)["has_changes"].asBool()) {
         return kExitDone;
     }
     const bool loses = !(*plan)["losses"].empty();
-    if (loses && !read.flag("yes")) {
-        print_each_warning(terminal, (*plan)["losses"]);
-        if (!terminal.confirm("Records may be lost.", "yes")) {
-            return report_error(terminal,
-                                {ErrorKind::refused, "not confirmed: nothing was changed", {}},
-                                "type yes at the prompt, or pass --yes");
-        }
+    if (loses && !read.flag("yes") && !terminal.confirm("Records may be lost.", "yes")) {
+        return report_error(terminal,
+                            {ErrorKind::refused, "not confirmed: nothing was changed", {}},
+                            "type yes at the prompt, or pass --yes");
     }
     call.path = "/v1/import";
     call.body["accept_loss"] = loses || read.flag("yes");
@@ -100,8 +101,9 @@ CommandSpec export_inventory_spec() {
             .run = run_export,
             .summary = "Export topics, configs, quotas and ACLs as JSON",
             .text =
-                "Prints the metadata that Kafka stores, without records, internal topics or "
-                "secrets. The coordinator also saves an export before each operation.",
+                "Prints the metadata that Kafka stores, without records, internal topics, "
+                "replication throttles or secrets. The coordinator also saves an export before "
+                "each operation.",
             .options = {{.name = "before",
                          .value = value(ValueKind::text, "OPERATION"),
                          .help = "Print the export that was saved before this operation"},
@@ -122,7 +124,7 @@ CommandSpec import_inventory_spec() {
         .text =
             "Compares FILE with the cluster, shows the differences and applies them. Missing "
             "topics are recreated empty. Anything that is not in FILE is kept, unless you add "
-            "--prune.",
+            "--prune. Replication throttles are never changed.",
         .arguments = {{.value = value(ValueKind::file, "FILE"),
                        .help = "The output of `ballast export`, or - for standard input"}},
         .options = {{.name = "prune",

@@ -5,6 +5,7 @@
 
 #include "common/base/json.hpp"
 #include "common/http/target.hpp"
+#include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -136,6 +137,9 @@ int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& t
                    .path = fmt::format("/v1/plan/topics/{}/alter", name),
                    .body = topic_request(read)};
     call.body["unset"] = text_array(read.texts("unset"));
+    if (read.flag("allow-internal")) {  // Older coordinators do not know this member.
+        call.body["allow_internal"] = true;
+    }
     auto change = call_admin(choice, call);
     if (!change) {
         return report_error(terminal, change.error());
@@ -170,23 +174,37 @@ int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& t
     return kExitDone;
 }
 
+// Nobody is asked to confirm a deletion that would be refused.
+Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto& name = read.argument();
+    TRY(const auto described, call_admin(choice, {.path = "/v1/topics/" + name}));
+    const kafka::Topic topic{.name = name, .internal = described["internal"].asBool()};
+    if (!read.flag("allow-internal")) {
+        TRY_VOID(check_not_internal(topic, Deed::remove));
+    }
+    const auto harm = internal_topic_harm(topic, Deed::remove);
+    return terminal.confirm(fmt::format("This deletes the topic {} and all its records{}{}.", name,
+                                        harm.empty() ? "" : ": ", harm),
+                            name);
+}
+
 int run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
-    const auto path = "/v1/topics/" + name;
-    if (!read.flag("yes")) {
-        // Asked only about what exists.
-        if (const auto topic = call_admin(choice, {.path = path}); !topic) {
-            return report_error(terminal, topic.error());
-        }
-        if (!terminal.confirm(fmt::format("This deletes the topic {} and all its records.", name),
-                              name)) {
-            return report_error(terminal,
-                                {ErrorKind::refused, "not confirmed: nothing was deleted", {}},
-                                "type the topic's name at the prompt, or pass --yes");
-        }
+    const auto confirmed =
+        read.flag("yes") ? Result<bool>(true) : confirm_deletion(read, choice, terminal);
+    if (!confirmed) {
+        return report_error(terminal, confirmed.error());
     }
-    const auto answer =
-        call_admin(choice, {.method = "DELETE", .path = path, .query = {{"confirm", name}}});
+    if (!*confirmed) {
+        return report_error(terminal,
+                            {ErrorKind::refused, "not confirmed: nothing was deleted", {}},
+                            "type the topic's name at the prompt, or pass --yes");
+    }
+    AdminCall call{.method = "DELETE", .path = "/v1/topics/" + name, .query = {{"confirm", name}}};
+    if (read.flag("allow-internal")) {
+        call.query["allow_internal"] = "true";
+    }
+    const auto answer = call_admin(choice, call);
     if (!answer) {
         return report_error(terminal, answer.error());
     }
@@ -278,15 +296,22 @@ CommandSpec topic_describe_spec() {
                            {3, "no broker responded, or the topic's settings could not be read"}}};
 }
 
+OptionSpec allow_internal(std::string_view help) {
+    return {.name = "allow-internal", .value = flag(), .help = help};
+}
+
 CommandSpec topic_delete_spec() {
     return {
         .path = "topic delete",
         .run = run_topic_delete,
         .summary = "Delete a topic and its records",
-        .text = "The command asks you to confirm by typing the topic's name.",
+        .text =
+            "The command asks you to confirm by typing the topic's name. An internal topic, such "
+            "as __consumer_offsets, also needs --allow-internal.",
         .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
         .options =
             {{.letter = 'y', .name = "yes", .value = flag(), .help = "Do not ask for confirmation"},
+             allow_internal("Delete an internal topic, and the state that Kafka keeps in it"),
              output({"text", "json", "yaml"})},
         .examples = {{"ballast topic delete orders --yes", "Delete a topic without confirmation"}},
         .exit_codes = {{0, "the topic was deleted"},
@@ -324,6 +349,8 @@ CommandSpec topic_alter_spec() {
               .name = "yes",
               .value = flag(),
               .help = "Do not ask for confirmation, even if records may be lost"},
+             allow_internal("Add partitions to an internal topic, although Kafka then no longer "
+                            "finds the state in it"),
              output({"text", "json", "yaml"})},
         .examples = {{"ballast topic alter orders --partitions 12 --dry-run",
                       "Preview an increase to 12 partitions"},

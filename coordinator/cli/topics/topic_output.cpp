@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/base/display_width.hpp"
+#include "common/base/plural.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
@@ -62,7 +63,7 @@ std::string render_topics(const Json::Value& list, OutputFormat format, const Te
 
 std::string render_topic(const Json::Value& topic, OutputFormat format, const Terminal& terminal) {
     if (format != OutputFormat::table) {
-        auto answer = pick_members(topic, {"name", "internal"});
+        auto answer = pick_members(topic, {"name", "internal", "replication_factor"});
         answer.emplace_back(
             "partitions",
             pick_from_each(topic["partitions"], {"id", "leader", "replicas", "isr", "min_isr"}));
@@ -71,11 +72,11 @@ std::string render_topic(const Json::Value& topic, OutputFormat format, const Te
                                           : Answer(nullptr));
         return structured_text(std::move(answer), format);
     }
-    std::string out =
-        fmt::format("{}: {} partitions, replication factor {}{}\n",
-                    terminal.paint(Colour::bold, printable(topic["name"].asString())),
-                    topic["partition_count"].asInt(), topic["replication_factor"].asInt(),
-                    topic["internal"].asBool() ? ", internal" : "");
+    std::string out = fmt::format("{}: {}, replication factor {}{}\n",
+                                  terminal.paint(Colour::bold, printable(topic["name"].asString())),
+                                  counted(topic["partition_count"].asInt(), "partition"),
+                                  topic["replication_factor"].asInt(),
+                                  topic["internal"].asBool() ? ", internal" : "");
     for (const auto& key : topic["config"].getMemberNames()) {
         out += fmt::format("  {}={}\n", printable(key), printable(topic["config"][key].asString()));
     }

@@ -79,6 +79,15 @@ class HostNodes final : public NodePlatform {
         return {};
     }
 
+    Result<document::Document> planned_document(const MemberChange& change) override {
+        TRY(auto present, look());
+        if (!present) {
+            return change.document;
+        }
+        TRY(auto layout, place(*present, change));
+        return std::move(layout.document);
+    }
+
     Result<void> set_members(const MemberChange& change) override {
         TRY(const auto lock, lock_hosts(folder_));
         TRY(auto present, look());

@@ -12,6 +12,7 @@
 #include "common/document/migration.hpp"
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast {
 namespace {
@@ -159,11 +160,6 @@ std::string missing_software(const JoinedHost& host, const std::string& kafka_ve
                              java);
 }
 
-std::string rack_of_broker(const document::Document& document, int id) {
-    const auto& racks = document.kafka.racks;
-    return racks.empty() ? "" : racks[static_cast<std::size_t>(id) % racks.size()];
-}
-
 Result<MachineLayout> place_members(const HostsNow& present,
                                     const coordinator::MemberChange& change) {
     const auto& wanted = change.document;
@@ -193,10 +189,7 @@ Result<MachineLayout> place_members(const HostsNow& present,
         })) {
         layout.document.kafka.racks = wanted.kafka.racks;
     }
-    if (const auto read = document::read_accepted(to_yaml(layout.document), "cluster.yaml");
-        !read) {
-        return fail(ErrorKind::refused, document::to_lines(read.error()));
-    }
+    TRY_VOID(storable_text(layout.document));
     return layout;
 }
 

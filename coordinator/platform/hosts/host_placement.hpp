@@ -26,7 +26,4 @@ Result<MachineLayout> place_members(const HostsNow& present,
 // Empty if the host can run this version of Kafka. Otherwise, it begins with the host's name.
 std::string missing_software(const JoinedHost& host, const std::string& kafka_version);
 
-// Empty if the cluster has no racks.
-std::string rack_of_broker(const document::Document& document, int id);
-
 }  // namespace ballast

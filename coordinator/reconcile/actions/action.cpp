@@ -17,8 +17,8 @@ Result<ActionContext> make_action_context(const AdminCluster& cluster, NodePlatf
 
 Result<ActionReport> run_action(const ActionContext& context, const Operation& operation,
                                 const Action& action) {
-    for (const auto subject :
-         {member_actions, ensemble_actions, finalize_actions, replace_actions, rotation_actions}) {
+    for (const auto subject : {member_actions, cordon_actions, ensemble_actions, finalize_actions,
+                               replace_actions, rotation_actions}) {
         const auto rows = subject();
         if (const auto row = std::ranges::find(rows, action.name, &ActionRow::name);
             row != rows.end()) {

@@ -51,6 +51,12 @@ std::vector<ActionRow> member_actions();
 Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Value& request);
 Result<PreparedGoal> prepare_migration(const ActionContext& context, const Json::Value& request);
 
+std::vector<ActionRow> cordon_actions();
+// Returns those of the brokers that can be cordoned. A cordon that an operator has set stays
+// theirs.
+std::vector<std::string> brokers_to_cordon(const ActionContext& context,
+                                           const std::vector<std::string>& leaving);
+
 std::vector<ActionRow> ensemble_actions();
 
 std::vector<ActionRow> finalize_actions();

@@ -11,6 +11,8 @@
 #include "common/kafka/broker_registrations.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/rack_coverage.hpp"
+#include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
@@ -50,6 +52,7 @@ Result<ActionReport> set_members(const ActionContext& context, const Operation& 
         .at = to_rfc3339(context.view.wall),
         .by = operation.by,
         .reason = operation.reason.empty() ? operation.id : operation.id + ": " + operation.reason};
+    TRY_VOID(storable_text(change.document));  // A platform may write other files before it.
     TRY(const auto lock, lock_state(context.cluster.folder));
     TRY_VOID(context.platform.set_members(change));
     return ActionReport{};
@@ -123,6 +126,70 @@ Result<ActionReport> unregister_brokers(const ActionContext& context,
     return report;
 }
 
+constexpr std::string_view kUnregisterByHand =
+    "`ballast kafka cluster unregister-controller --id ID`";
+
+// A registration that remains blocks only a later upgrade, so a failure does not stop the removal.
+Result<ActionReport> unregister_controllers(const ActionContext& context,
+                                            const Operation& /*operation*/, const Action& action) {
+    TRY(const auto level, read_metadata_version(context.cluster));
+    ActionReport report;
+    for (const auto& name : action.nodes) {
+        const auto* const node = find_node(context.view, name);
+        if (node == nullptr || level < kafka::kUnregistersControllers) {
+            continue;
+        }
+        const auto unregistered =
+            ask_any_broker<bool>(broker_agents(context.cluster),
+                                 [node](kafka::Exchange& exchange, kafka::CallLimit limit) {
+                                     return kafka::unregister_controller(exchange, node->id, limit);
+                                 });
+        if (!unregistered) {
+            report.notes.push_back(fmt::format("{} is still registered in Kafka ({}); run {}", name,
+                                               unregistered.error().message, kUnregisterByHand));
+        }
+    }
+    return report;
+}
+
+std::string controller_removal_warning(const ActionContext& context) {
+    const auto level = read_metadata_version(context.cluster);
+    if (level && *level < kafka::kUnregistersControllers) {
+        return "before Kafka 4.4 is finalized, a removed controller stays registered with its "
+               "Kafka version. To run "
+               "`ballast upgrade finalize` after a later upgrade, you must add that controller "
+               "back temporarily";
+    }
+    return context.instances.can_scale()
+               ? ""
+               : fmt::format("once the controllers have stopped, unregister each with {}",
+                             kUnregisterByHand);
+}
+
+Result<Json::Value> scale_details(const ActionContext& context, const Goal& goal) {
+    Json::Value details;
+    details["warnings"] = Json::arrayValue;
+    details["racks"] = Json::objectValue;
+    const auto warning = goal.leaving.empty() ? ""
+                         : goal.role == Role::controller
+                             ? controller_removal_warning(context)
+                             : emptied_racks_warning(context.document, context.view, goal.leaving);
+    if (!warning.empty()) {
+        details["warnings"].append(warning);
+    }
+    if (goal.role == Role::kafka && !goal.joining.empty() && context.instances.can_scale() &&
+        has_configured_racks(context.document, context.view)) {
+        TRY(const auto planned, context.platform.planned_document(member_change(context, goal)));
+        for (const int id : ids_of(planned, Role::kafka)) {
+            if (const auto name = fmt::format("kafka-{}", id);
+                std::ranges::count(goal.joining, name) > 0) {
+                details["racks"][name] = rack_of_broker(planned, id);
+            }
+        }
+    }
+    return details;
+}
+
 Result<std::map<std::string, std::string>> read_hosts(const Json::Value& request) {
     std::map<std::string, std::string> hosts;
     if (request.isMember("hosts")) {
@@ -160,7 +227,8 @@ std::vector<ActionRow> member_actions() {
             {kStopNodes, stop_nodes},
             {kRemoveNodes, remove_nodes},
             {kOfferConfiguration, offer_configuration},
-            {kUnregisterBrokers, unregister_brokers}};
+            {kUnregisterBrokers, unregister_brokers},
+            {kUnregisterControllers, unregister_controllers}};
 }
 
 Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Value& request) {
@@ -189,8 +257,18 @@ Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Val
     TRY(asked.rebalance, view.boolean_or("rebalance", true));
     TRY(asked.throttle, read_move_limit(request));
     TRY(asked.hosts, read_hosts(request));
+    // A pod's ordinal is its broker ID, and on several hosts a broker has the rack of its host.
+    if (asked.role == Role::kafka && context.instances.is_managed() &&
+        !is_host_installation(context.cluster.folder)) {
+        asked.joining = brokers_to_add(context.document, asked.replicas);
+    }
     TRY(auto goal, scale_goal(std::move(asked), context.document, context.view, context.instances));
-    return checked_by_platform(context, std::move(goal));
+    goal.cordoned = brokers_to_cordon(context, goal.leaving);
+    TRY(auto prepared, checked_by_platform(context, std::move(goal)));
+    if (!prepared.refusal) {
+        TRY(prepared.details, scale_details(context, prepared.goal));
+    }
+    return prepared;
 }
 
 Result<PreparedGoal> prepare_migration(const ActionContext& context, const Json::Value& request) {

@@ -23,6 +23,7 @@
 #include "common/kafka/describe_quorum.hpp"
 #include "common/kafka/describe_topic_partitions.hpp"
 #include "common/kafka/elect_leaders.hpp"
+#include "common/kafka/find_coordinator.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/list_groups.hpp"
 #include "common/kafka/list_offsets.hpp"
@@ -91,6 +92,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             static_cast<void>(decode_describe_cluster(frame));
             static_cast<void>(decode_fenced_brokers(frame));
             static_cast<void>(decode_unregister_broker(frame));
+            static_cast<void>(decode_unregister_controller(frame));
             break;
         case 9:
             static_cast<void>(decode_describe_configs(frame));
@@ -112,6 +114,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         case 16:
             static_cast<void>(
                 decode_describe_log_dirs(static_cast<std::int16_t>(choice - 12), frame));
+            static_cast<void>(decode_describe_log_dirs(5, frame));
             break;
         case 17:
             static_cast<void>(decode_describe_topic_partitions(frame));
@@ -124,6 +127,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             break;
         case 20:
             static_cast<void>(decode_list_groups(frame));
+            static_cast<void>(decode_find_coordinator(frame));
             break;
         case 21:
             static_cast<void>(decode_describe_groups(frame));

@@ -39,7 +39,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     check(read_vault_token(*answer));
     check(read_vault_mount(*answer));
     check(read_vault_issuers(*answer));
-    check(read_vault_issuer(*answer));
+    VaultIssuer issuer;
+    check(read_vault_issuer(*answer, issuer));
     check(read_vault_certificate(*answer, {}));
     for (const auto engine : {VaultEngine::kv1, VaultEngine::kv2}) {
         check(read_vault_secret(*answer, engine, {}));

@@ -3,6 +3,7 @@
 #include <stdexcept>
 
 #include "common/zookeeper/membership.hpp"
+#include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/rotation_stages.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"
@@ -54,6 +55,17 @@ Result<ActionReport> CoordinatorModel::step_ensemble(int servers) {
         return ActionReport{.pending = "the new configuration has no quorum"};
     }
     return ActionReport{.pending = "more servers may follow", .notes = {"a server changed"}};
+}
+
+ActionReport CoordinatorModel::change_cordons(const Action& action) {
+    ActionReport report;
+    for (const auto& name : action.nodes) {
+        if (cluster_.set_cordon(name, action.name == kCordonBrokers)) {
+            report.items.push_back(name);
+        }
+        crash_point();
+    }
+    return report;
 }
 
 // Odd seeds restart the nodes, as Kubernetes needs it.
@@ -116,6 +128,9 @@ Result<ActionReport> CoordinatorModel::act(const Operation& operation, const Act
         name == kUnregisterBrokers) {
         return act_on_nodes(operation, action);
     }
+    if (name == kCordonBrokers || name == kUncordonBrokers) {
+        return change_cordons(action);
+    }
     if (name == kChangeEnsemble) {
         return step_ensemble(goal.replicas);
     }
@@ -144,7 +159,8 @@ Result<ActionReport> CoordinatorModel::act(const Operation& operation, const Act
         for (const auto& [node, state] : cluster_.nodes()) {
             cluster_.offer(node, text);
         }
-    } else if (name != kConfirmStarted && name != kAnnounceEnsemble) {
+    } else if (name != kConfirmStarted && name != kAnnounceEnsemble &&
+               name != kUnregisterControllers) {
         throw std::logic_error("the simulation has no model of the action " + std::string(name));
     }
     return ActionReport{};

@@ -15,7 +15,6 @@ namespace {
 using namespace coordinator;
 
 constexpr int kSessionSeconds = 6;
-constexpr std::int64_t kReplicaBytes = 1 << 20;
 
 std::string name_of(Role role, int id) {
     return fmt::format("{}-{}", to_string(role), id);
@@ -37,6 +36,9 @@ ClusterModel::ClusterModel(std::uint64_t seed)
     first.kafka.replicas = static_cast<int>(random_.between(3, 5));
     first.zookeeper.replicas = quorum_role_ == Role::zookeeper ? 3 : 0;
     first.controllers.replicas = quorum_role_ == Role::controller ? 3 : 0;
+    if (quorum_ == Quorum::kraft && seed / kAllRoles.size() % 2 == 1) {
+        first.kafka.version = "4.4.0";
+    }
     store_document(std::move(first));
     const auto ids = ids_of(document_, quorum_role_);
     voters_ = {ids.begin(), ids.begin() + 3};
@@ -166,7 +168,7 @@ void ClusterModel::pass_second() {
 void ClusterModel::create_topic() {
     std::vector<int> brokers;
     std::ranges::copy_if(registered_, std::back_inserter(brokers), [&](int id) {
-        return quorum_ == Quorum::kraft || sessions_.contains(id);
+        return quorum_ == Quorum::kraft ? !cordoned_.contains(id) : sessions_.contains(id);
     });
     if (!has_majority() || std::ssize(brokers) < replication_factor_) {
         return;
@@ -302,21 +304,6 @@ void ClusterModel::remove_node(const std::string& name) {
     }
 }
 
-std::map<std::int32_t, DiskUse> ClusterModel::disks() const {
-    std::map<std::int32_t, DiskUse> disks;
-    for (const auto& [id, left] : sessions_) {
-        auto& disk = disks[id];
-        for (const auto& [name, partitions] : topics_) {
-            for (const auto& partition : partitions) {
-                const auto bytes = partition.isr.contains(id) ? kReplicaBytes : 0;
-                disk.partitions[name].push_back(has_replica(partition, id) ? bytes : -1);
-                disk.bytes += bytes;
-            }
-        }
-    }
-    return disks;
-}
-
 void ClusterModel::offer(const std::string& name, const std::string& text) {
     if (const auto found = nodes_.find(name); found != nodes_.end() && found->second.runs) {
         found->second.next_revision = revision_of(text);
@@ -328,6 +315,19 @@ bool ClusterModel::unregister_broker(int id) {
         return false;
     }
     registered_.erase(id);
+    return true;
+}
+
+bool ClusterModel::set_cordon(const std::string& name, bool is_cordoned) {
+    const auto node = nodes_.find(name);
+    if (node == nodes_.end() || !serves(node->second)) {
+        return false;
+    }
+    if (is_cordoned) {
+        cordoned_.insert(node->second.id);
+    } else {
+        cordoned_.erase(node->second.id);
+    }
     return true;
 }
 
@@ -356,7 +356,7 @@ Result<OrderState> ClusterModel::reassign(const std::vector<PartitionMove>& move
     for (const auto& move : moves) {
         auto& partition = topics_.at(move.topic).at(static_cast<std::size_t>(move.partition));
         const auto is_known = [&](int id) {
-            return quorum_ == Quorum::kraft ? registered_.contains(id)
+            return quorum_ == Quorum::kraft ? registered_.contains(id) && !cordoned_.contains(id)
                                             : sessions_.contains(id) || has_replica(partition, id);
         };
         if (move.to.empty()) {
@@ -456,6 +456,8 @@ void ClusterModel::check_settled() {
                     name + " runs another configuration");
             require(is_current(found->second.next_revision), "one_revision",
                     name + " would restart with another configuration");
+            require(role != Role::kafka || !cordoned_.contains(id), "no_cordon_left",
+                    name + " is cordoned");
             require(role != Role::kafka || !throttled_brokers_.contains(id), "no_throttle_left",
                     name + " is throttled");
         }

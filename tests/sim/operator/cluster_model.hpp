@@ -65,6 +65,10 @@ class ClusterModel {
     Result<coordinator::OrderState> obey(const coordinator::Order& order, std::uint64_t epoch);
     void offer(const std::string& name, const std::string& text);
     bool unregister_broker(int id);
+    // Half of the KRaft clusters run a Kafka that has cordons.
+    bool can_cordon() const { return document_.kafka.version.starts_with("4."); }
+    // Returns false if the broker does not serve.
+    bool set_cordon(const std::string& name, bool is_cordoned);
     // Returns false if ZooKeeper or Kafka refuses the change.
     bool set_voter(int id, bool votes);
 
@@ -99,6 +103,7 @@ class ClusterModel {
     std::map<int, int> sessions_;  // the seconds left to each live broker without a heartbeat
     std::set<int> registered_;     // KRaft also places new replicas on the fenced ones
     std::map<std::string, std::vector<Partition>> topics_;
+    std::set<int> cordoned_;  // A cordon outlives its broker.
     std::set<int> throttled_brokers_;
     std::set<std::string> throttled_topics_;
     bool has_all_certificates_ = true;

@@ -15,6 +15,7 @@
 #include "coordinator/operations/operation_json.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 
@@ -171,6 +172,9 @@ Result<void> CoordinatorModel::scale(Goal asked) {
             return refused_by(plan.refused);
         }
     }
+    if (goal.role == Role::kafka && cluster_.can_cordon()) {
+        goal.cordoned = goal.leaving;
+    }
     return begin({.work = {.kind = OperationKind::scale},
                   .staged = plan_stages(OperationKind::scale, std::move(goal))});
 }
@@ -237,6 +241,20 @@ void CoordinatorModel::lift_throttles_left() {
     }
 }
 
+void CoordinatorModel::lift_cordons() {
+    for (const auto& known : book().all()) {
+        if (setting_.plant == Plant::cordons_stay || !known.staged ||
+            known.staged->goal.cordoned.empty()) {
+            continue;
+        }
+        if (const auto action = cordons_to_lift(known, cluster_.view())) {
+            auto& operation = *process_.book.find_to_change(known.id);
+            note_uncordoned(operation, change_cordons(*action));
+            keep(operation);
+        }
+    }
+}
+
 void CoordinatorModel::step_staged(const std::string& id) {
     auto view = cluster_.view();
     if (setting_.plant == Plant::late_replicas_unseen) {
@@ -284,6 +302,7 @@ void CoordinatorModel::step() {
             lift_throttles_left();
         }
     }
+    lift_cordons();
     std::vector<std::string> ids;
     for (const auto& operation : book().all()) {
         if (operation.staged && !is_over(operation.state)) {

@@ -70,6 +70,7 @@ class CoordinatorModel {
     Result<coordinator::OrderState> send(const coordinator::Order& order);
     void step_worker(coordinator::Operation& operation);
     void lift_throttles_left();
+    void lift_cordons();
     void step_staged(const std::string& id);
     void run_due_action();
 
@@ -78,6 +79,7 @@ class CoordinatorModel {
                                           const coordinator::Action& action);
     Result<coordinator::ActionReport> act_on_nodes(const coordinator::Operation& operation,
                                                    const coordinator::Action& action);
+    coordinator::ActionReport change_cordons(const coordinator::Action& action);
     Result<coordinator::ActionReport> step_ensemble(int servers);
     coordinator::ActionReport rotate(std::string_view action);
 };

@@ -15,6 +15,7 @@ enum class Plant : std::uint8_t {
     throttle_removal_lost,
     strays_unseen,
     ensemble_unchanged,
+    cordons_stay,
 };
 
 struct Setting {

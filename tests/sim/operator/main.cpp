@@ -16,7 +16,7 @@ struct PlantedBug {
     const char* invariant;
 };
 
-constexpr std::array<PlantedBug, 5> kPlantedBugs{{
+constexpr std::array<PlantedBug, 6> kPlantedBugs{{
     {Plant::late_replicas_unseen, "replicas that arrive after the drain are not seen",
      "removed_empty"},
     {Plant::cancel_starts_nothing, "a cancel does not start the stopped nodes", "members_run"},
@@ -24,6 +24,7 @@ constexpr std::array<PlantedBug, 5> kPlantedBugs{{
     {Plant::strays_unseen, "nodes on another revision are not seen", "one_revision"},
     {Plant::ensemble_unchanged, "ZooKeeper servers stop before they leave the ensemble",
      "majority"},
+    {Plant::cordons_stay, "a cancelled scale-in leaves its cordons", "no_cordon_left"},
 }};
 
 int find_planted_bugs() {

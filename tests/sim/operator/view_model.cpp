@@ -92,4 +92,24 @@ ClusterView ClusterModel::view() const {
     return view;
 }
 
+std::map<std::int32_t, DiskUse> ClusterModel::disks() const {
+    constexpr std::int64_t kReplicaBytes = 1 << 20;
+    std::map<std::int32_t, DiskUse> disks;
+    for (const auto& [id, left] : sessions_) {
+        auto& disk = disks[id];
+        if (cordoned_.contains(id)) {
+            disk.directories.directories.push_back({.is_cordoned = true});
+        }
+        for (const auto& [name, partitions] : topics_) {
+            for (const auto& partition : partitions) {
+                const auto bytes = partition.isr.contains(id) ? kReplicaBytes : 0;
+                disk.partitions[name].push_back(
+                    std::ranges::count(partition.replicas, id) > 0 ? bytes : -1);
+                disk.bytes += bytes;
+            }
+        }
+    }
+    return disks;
+}
+
 }  // namespace ballast::sim::operators

@@ -217,6 +217,20 @@ TEST_F(AccessRoutes, RecordsAQuotaChangeButNotADryRun) {
     EXPECT_EQ(tried->event, "");
 }
 
+TEST_F(AccessRoutes, TakesTheUserOfAQuotaAsAnAclNamesIt) {
+    const auto set = [&](const char* user) {
+        return call("setQuotas",
+                    fmt::format(R"({{"user":"{}","quotas":{{"producer_byte_rate":1}}}})", user))
+            .value()
+            .body;
+    };
+    EXPECT_EQ(set("User:alice")["user"].asString(), "alice");
+    EXPECT_EQ(set("User:CN=a,O=b")["user"].asString(), "CN=a,O=b");
+    EXPECT_TRUE(set("alice")["warnings"].empty());
+    EXPECT_THAT(to_json(set("User:*")["warnings"]), HasSubstr("not a wildcard"));
+    EXPECT_THAT(to_json(set("user:alice")["warnings"]), HasSubstr("limits nobody"));
+}
+
 TEST_F(AccessRoutes, SendsNoInvalidQuota) {
     for (const auto* body :
          {R"({"quotas":{"a":1}})", R"({"user":"u"})", R"({"user":"u","quotas":{}})",
@@ -259,8 +273,6 @@ TEST_F(AccessRoutes, RefusesMisleadingTokenNamesAndOtherRoles) {
     }
     EXPECT_EQ(error_of("createToken", R"({"name":"a","role":"coordinator"})").kind,
               ErrorKind::invalid);
-    EXPECT_EQ(error_of("createToken", kAlice, {.headers = {{"cookie", "a=b"}}}).code,
-              "SESSION_MAKES_NO_TOKEN");
     EXPECT_FALSE(std::filesystem::exists(named_tokens_file(cluster.folder)));
 }
 

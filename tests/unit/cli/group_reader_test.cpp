@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 
+#include "common/kafka/list_offsets.hpp"
 #include "coordinator/admin/groups/group_changes.hpp"
 #include "tests/unit/cli/topic_group_calls.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
@@ -24,17 +25,20 @@ struct Told {
     std::string name;
     std::string state = "Empty";
     std::int16_t error = 0;
+    std::int64_t committed = 5;  // in orders-0
 };
 
-// Each group has committed 5 in orders-0.
+// Each answer has the groups in another order.
 void tell(FakeAgent& agent, const std::vector<Told>& groups) {
+    auto order = groups;
     const auto put = [&](ApiKey key, const auto& write, bool with_error = false) {
+        order = test::shuffled(order);
         Writer out;
         out.int32(0);
         if (with_error) {
             out.int16(0);
         }
-        out.compact_elements(groups, [&](const Told& group) {
+        out.compact_elements(order, [&](const Told& group) {
             write(out, group);
             out.no_tags();
         });
@@ -64,7 +68,7 @@ void tell(FakeAgent& agent, const std::vector<Told>& groups) {
             out.compact_string(topic);
             out.compact_elements(std::vector{0}, [&](std::int32_t partition) {
                 out.int32(partition);
-                out.int64(5);
+                out.int64(group.committed);
                 out.int32(-1);
                 out.compact_nullable_string(std::nullopt);
                 out.int16(0);
@@ -76,8 +80,7 @@ void tell(FakeAgent& agent, const std::vector<Told>& groups) {
     });
 }
 
-// orders-0 ends_answer at 12.
-std::string ends_answer() {
+std::string offset_answer(std::int64_t offset) {
     Writer out;
     out.int32(0);
     out.compact_elements(std::vector{"orders"}, [&](const char* topic) {
@@ -86,7 +89,7 @@ std::string ends_answer() {
             out.int32(partition);
             out.int16(0);
             out.int64(-1);
-            out.int64(12);
+            out.int64(offset);
             out.int32(0);
             out.no_tags();
         });
@@ -110,7 +113,13 @@ class GroupReaderTest : public ::testing::Test {
         kafka_.topics["__consumer_offsets"] = {
             .partitions = {{{1}, {1}, {}, {}}, {{2}, {2}, {}, {}}}};
         kafka_.topics["orders"] = {.partitions = {{{0}, {0}, {}, {}}}};
-        agents_[0]->bodies[std::to_underlying(ApiKey::list_offsets)] = ends_answer();
+        agents_[0]->responders[std::to_underlying(ApiKey::list_offsets)] =
+            [this](std::string_view request) {
+                // The request ends with the timestamp of its one partition, and three empty tag
+                // lists.
+                kafka::Reader timestamp(request.substr(request.size() - 11));
+                return offset_answer(timestamp.int64() == kafka::kEarliestOffset ? log_start_ : 12);
+            };
         tell(*agents_[1], {{"billing"}});
         tell(*agents_[2], {{"audit"}});
     }
@@ -130,6 +139,7 @@ class GroupReaderTest : public ::testing::Test {
         return names;
     }
 
+    std::int64_t log_start_ = 0;  // orders-0 ends at 12.
     test::FakeKafka kafka_;
     std::vector<FakeAgent*> agents_;
     std::vector<BrokerAgent> given_;
@@ -148,9 +158,38 @@ TEST_F(GroupReaderTest, AsksOnlyCoordinatorsAndEachLeaderOnce) {
     EXPECT_THAT(listed(), ElementsAre("audit@kafka-2", "billing@kafka-1"));
     EXPECT_EQ(lag_of(groups->front()), Lag{7});
     EXPECT_THAT(reader().gaps(), IsEmpty());
-    EXPECT_EQ(agents_[0]->asked[std::to_underlying(ApiKey::list_offsets)], 2) << "two lists";
+    EXPECT_EQ(agents_[0]->asked[std::to_underlying(ApiKey::list_offsets)], 4)
+        << "the end and the start, for two lists";
     EXPECT_EQ(agents_[0]->asked[std::to_underlying(ApiKey::list_groups)], 0);
     EXPECT_THAT(reader().names().value(), ElementsAre("billing", "audit"));
+}
+
+TEST_F(GroupReaderTest, MatchesTheGroupsOfAnAnswerByName) {
+    std::vector<Told> told;
+    for (int i = 0; i < 40; ++i) {
+        told.push_back({.name = "group-" + std::to_string(100 + i),
+                        .state = i % 3 == 0 ? "Stable" : "Empty",
+                        .committed = i % 13});
+    }
+    tell(*agents_[1], told);
+    tell(*agents_[2], {});
+    const auto groups = reader().list({}).value();
+    EXPECT_THAT(reader().gaps(), IsEmpty());
+    ASSERT_EQ(groups.size(), told.size());
+    for (std::size_t i = 0; i < told.size(); ++i) {
+        EXPECT_EQ(groups[i].name, told[i].name);
+        EXPECT_EQ(groups[i].state, told[i].state);
+        EXPECT_EQ(lag_of(groups[i]), Lag{12 - told[i].committed});
+    }
+}
+
+TEST_F(GroupReaderTest, CountsNoDeletedRecordAsLag) {
+    log_start_ = 9;
+    const auto groups = reader().list({}).value();
+    EXPECT_EQ(lag_of(groups.front()), Lag{3});
+    const auto moves =
+        plan_reset(reader().brokers(), groups.front(), {}, {ResetTarget::To::latest});
+    EXPECT_EQ(consequences(moves.value(), true), "3 records would be skipped");
 }
 
 TEST_F(GroupReaderTest, TellsWhoseGroupsAreMissing) {
@@ -277,7 +316,18 @@ TEST_F(GroupRoutesTest, CommitsAPlanOnlyWhileItIsCurrent) {
     committed.no_tags();
     agents_[1]->bodies[std::to_underlying(ApiKey::offset_commit)] = committed.take();
     EXPECT_EQ(reset(R"("partition":0,"from":5,"to":99)").value().event,
-              "reset the offsets of group billing in 1 partition(s): 7 records will be skipped");
+              "reset the offsets of group billing in 1 partition: 7 records will be skipped");
+}
+
+TEST_F(GroupRoutesTest, ResetsANewGroupOnlyOnRequest) {
+    tell(*agents_[1], {{"new", "Dead"}});
+    tell(*agents_[2], {{.name = "new", .error = kNotCoordinator}});
+    const std::string reset = R"({"group":"new","to":"latest","topics":["orders"])";
+    const auto refused = call("planGroupReset", reset + "}").error();
+    EXPECT_EQ(refused.kind, ErrorKind::not_found);
+    EXPECT_THAT(refused.message, HasSubstr("--create"));
+    const auto plan = call("planGroupReset", reset + R"(,"create":true})").value();
+    EXPECT_EQ(plan.body["partitions"][0]["to"].asInt(), 12);
 }
 
 TEST_F(GroupRoutesTest, RefusesInvalidOrUnconfirmedRequests) {

@@ -207,7 +207,7 @@ TEST(Reset, SaysWhatIsReadAgainAndWhatIsNot) {
               "40 records would be read again, 2 records would be skipped");
     EXPECT_EQ(consequences({{"x", 0, {}, 3}}, false), "");
     EXPECT_EQ(render_moves(reset_json("g", moves, true), OutputFormat::table, fake.make()),
-              "TOPIC   PARTITION  FROM  TO\n"
+              "TOPIC   PARTITION  FROM  TO  NOTE\n"
               "orders          0    50  10\n"
               "orders          1     7   9\n"
               "x               0     -   3\n");

@@ -110,7 +110,7 @@ TEST(Help, OfAGroupListsItsCommands) {
 
 TEST(Help, UsageLineShowsArgumentsAndOptions) {
     EXPECT_EQ(usage_line(*find_command("topic delete")),
-              "ballast topic delete NAME [-y] [-o FORMAT]");
+              "ballast topic delete NAME [-y] [--allow-internal] [-o FORMAT]");
     EXPECT_EQ(usage_line(*find_command("completion")), "ballast completion SHELL");
 }
 

@@ -27,11 +27,12 @@ class BorrowedAgent final : public agent_api::Agent {
     FakeAgent& fake_;
 };
 
-// The broker IDs are the indexes in `fakes`. The path parameter `topic` is always "orders".
+// The broker IDs are the indexes in `fakes`.
 inline Result<AdminAnswer> call_with_fakes(const std::vector<AdminRoute>& routes,
                                            const std::vector<FakeAgent*>& fakes,
                                            const std::string& id, const std::string& body,
-                                           const std::map<std::string, std::string>& query = {}) {
+                                           const std::map<std::string, std::string>& query = {},
+                                           const std::string& topic = "orders") {
     AdminCluster cluster;
     for (int broker = 0; broker < std::ssize(fakes); ++broker) {
         cluster.nodes.push_back({.id = broker, .name = "kafka-" + std::to_string(broker)});
@@ -44,7 +45,7 @@ inline Result<AdminAnswer> call_with_fakes(const std::vector<AdminRoute>& routes
     };
     const auto route =
         std::ranges::find_if(routes, [&](const AdminRoute& one) { return one.api.id == id; });
-    const http::Request request{.query = query, .parameters = {{"topic", "orders"}}, .body = body};
+    const http::Request request{.query = query, .parameters = {{"topic", topic}}, .body = body};
     TRY_VOID(coordinator::check_query(route->api.query, request));
     return call_route(*route, cluster, request);
 }

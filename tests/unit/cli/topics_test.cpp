@@ -68,7 +68,8 @@ TEST(TopicOutput, IsYamlAndJson) {
     topic.topic.partitions.resize(1);
     EXPECT_EQ(
         render_topic(topic_json(topic, {}), OutputFormat::yaml, fake.make()),
-        "name: orders\ninternal: false\npartitions:\n  - id: 0\n    leader: 1\n"
+        "name: orders\ninternal: false\nreplication_factor: 2\npartitions:\n  - id: 0\n    leader: "
+        "1\n"
         "    replicas:\n      - 1\n      - 2\n    isr:\n      - 1\n      - 2\n    min_isr: 2\n"
         "config:\n  retention.ms: \"60000\"\n");
     EXPECT_EQ(render_topics({}, OutputFormat::json, fake.make()), "{\n  \"topics\": []\n}\n");
@@ -365,6 +366,34 @@ TEST_F(TopicRoutesTest, AltersWithPossibleLossOnlyIfAccepted) {
     EXPECT_EQ(call("alterTopic", change + R"(,"accept_loss":true})").value().event,
               "altered topic orders: set min.insync.replicas");
     EXPECT_EQ(asked(kKey), 3);
+}
+
+TEST_F(TopicRoutesTest, ShowsTheTargetReplicationFactorDuringAReassignment) {
+    kafka_.topics["orders"].partitions = {{{2, 3, 0, 1}, {0, 1}, {2, 3}, {0, 1}},
+                                          {{1, 0}, {1, 0}, {}, {}}};
+    kafka_.topics["growing"].partitions = {{{0, 1, 2}, {0, 1}, {2}, {}}};
+    const auto list = call("listKafkaTopics", "").value().body;
+    EXPECT_EQ(list["topics"][0]["replication_factor"].asInt(), 3);
+    EXPECT_EQ(list["topics"][1]["replication_factor"].asInt(), 2);
+}
+
+TEST_F(TopicRoutesTest, ProtectsInternalTopics) {
+    for (const std::string name : {"__consumer_offsets", "__transaction_state",
+                                   "__share_group_state", "__remote_log_metadata"}) {
+        kafka_.topics[name] = kafka_.topics["orders"];
+        const auto refusal = [&](const char* id, const char* body,
+                                 const std::map<std::string, std::string>& query) {
+            return test::call_with_fakes(topic_routes(), agents_, id, body, query, name).error();
+        };
+        for (const auto& error :
+             {refusal("alterTopic", R"({"partitions":9,"accept_loss":true})", {}),
+              refusal("planTopicAlteration", R"({"partitions":9})", {}),
+              refusal("deleteTopic", "", {{"confirm", name}})}) {
+            EXPECT_EQ(error.code, "INTERNAL_TOPIC") << name;
+            EXPECT_THAT(error.message, HasSubstr("--allow-internal"));
+        }
+    }
+    EXPECT_EQ(asked(kafka::ApiKey::create_partitions) + asked(kafka::ApiKey::delete_topics), 0);
 }
 
 TEST_F(TopicRoutesTest, DeletesOnlyTheConfirmedTopic) {

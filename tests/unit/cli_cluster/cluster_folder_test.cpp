@@ -109,6 +109,17 @@ TEST(ClusterFolder, HoldsTheOldOrTheNewRecordWhereverAWriteEnds) {
     }
 }
 
+TEST(ClusterFolder, StoresNoConfigurationThatItCannotReadBack) {
+    const TemporaryFolder temporary;
+    const ClusterFolder folder{temporary.path()};
+    document::Document document;
+    document.kafka.config["default.replication.factor"] = "3";
+    ASSERT_TRUE(write_cluster_document(folder, document));
+    document.kafka.replicas = 2;
+    EXPECT_EQ(write_cluster_document(folder, document).error().kind, ErrorKind::refused);
+    EXPECT_EQ(read_cluster_document(folder).value().kafka.replicas, 3);
+}
+
 TEST(ClusterFolder, CompletesAHalfWrittenNode) {
     bool whole = false;
     for (int lives = 0; !whole; ++lives) {

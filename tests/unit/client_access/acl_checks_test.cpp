@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "common/kafka/features.hpp"
 #include "coordinator/cli/frame/args.hpp"
 
 namespace ballast::cli {
@@ -54,11 +55,12 @@ TEST(AclChecks, FindWhatCanNeverMatch) {
         {checked_acl("TOPIC", "t", "User:ann", "::1"), "0:0:0:0:0:0:0:1"},
         {checked_acl("TOPIC", "t", "User:ann", "10.0.0.0/8"), "needs Kafka 4.4"}};
     for (const auto& [acl, why] : rows) {
-        const auto found = why_acl_never_matches(acl, "4.3.2");
+        const auto found = why_acl_never_matches(acl, kafka::kMatchesAddressRanges - 1);
         EXPECT_THAT(found, testing::HasSubstr(why));
         EXPECT_EQ(found.empty(), *why == '\0') << found;
     }
-    EXPECT_EQ(why_acl_never_matches(checked_acl("TOPIC", "t", "User:ann", "10.0.0.0/8"), "4.4.0"),
+    EXPECT_EQ(why_acl_never_matches(checked_acl("TOPIC", "t", "User:ann", "10.0.0.0/8"),
+                                    kafka::kMatchesAddressRanges),
               "");
 }
 
@@ -71,12 +73,16 @@ TEST(AclChecks, WarnOfUnknownUsers) {
     const auto one = [](const char* part) {
         return testing::ElementsAre(testing::HasSubstr(part));
     };
-    for (const char* known : {"User:billing", "User:*", "User:ANONYMOUS", "Group:ops"}) {
+    for (const char* known : {"User:billing", "User:*", "User:ANONYMOUS"}) {
         EXPECT_THAT(warnings(known), testing::IsEmpty()) << known;
     }
     EXPECT_THAT(warnings("User:biling"), one("did you mean billing?"));
     EXPECT_THAT(warnings("User:shop"), one("there is no user shop"));
     EXPECT_THAT(warnings("user:billing"), one("User:"));
+    EXPECT_THAT(warnings("spiffe://prod/billing"), one("write User:spiffe://prod/billing"));
+    EXPECT_THAT(warnings("Group:ops"), one("matches no client"));
+    document.kafka.config["principal.builder.class"] = "com.example.GroupBuilder";
+    EXPECT_THAT(warnings("Group:ops"), testing::IsEmpty());
     document.kafka.listeners = {{.name = "corp", .authentication = "kerberos"}};
     EXPECT_THAT(warnings("User:shop"), testing::IsEmpty());
     EXPECT_THAT(warnings("User:biling"), one("did you mean billing?"));

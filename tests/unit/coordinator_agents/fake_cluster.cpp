@@ -128,6 +128,9 @@ net::awaitable<Result<std::string>> FakeAgent::kafka(std::string frame, bool onl
 }
 
 std::string FakeAgent::body_of(std::int16_t key, std::string_view request) {
+    if (const auto responder = responders.find(key); responder != responders.end()) {
+        return responder->second(request);
+    }
     switch (key) {
         case kApiVersions:
             return api_versions();
@@ -154,7 +157,7 @@ std::string FakeAgent::metadata(bool with_topics) const {
     }
     Writer out;
     out.int32(0);
-    out.compact_elements(kafka_.racks, [&](const auto& broker) {
+    out.compact_elements(shuffled(kafka_.racks), [&](const auto& broker) {
         out.int32(broker.first);
         out.compact_string(fmt::format("127.10.2.{}", broker.first + 1));
         out.int32(9090);
@@ -164,15 +167,17 @@ std::string FakeAgent::metadata(bool with_topics) const {
     out.compact_nullable_string("cluster-id");
     out.int32(controller.value_or(kafka_.controller));
     const decltype(kafka_.topics) none;
-    out.compact_elements(with_topics ? kafka_.topics : none, [&](const auto& topic) {
+    out.compact_elements(shuffled(with_topics ? kafka_.topics : none), [&](const auto& topic) {
         out.int16(0);
         out.compact_nullable_string(topic.first);
         out.raw(std::string(16, static_cast<char>(topic.second.id)));
         out.boolean(topic.first.starts_with("__"));
-        std::int32_t index = 0;
-        out.compact_elements(topic.second.partitions, [&](const auto& partition) {
+        std::vector<std::size_t> indexes(topic.second.partitions.size());
+        std::iota(indexes.begin(), indexes.end(), 0);
+        out.compact_elements(shuffled(indexes), [&](std::size_t index) {
+            const auto& partition = topic.second.partitions[index];
             out.int16(0);
-            out.int32(index++);
+            out.int32(static_cast<std::int32_t>(index));
             out.int32(partition.isr.empty() ? -1 : partition.isr.front());
             out.int32(1);
             out.compact_int32s(partition.replicas);
@@ -193,24 +198,25 @@ std::string FakeAgent::reassignments() const {
     out.int16(id_ == kafka_.controller ? 0 : 41);
     out.compact_nullable_string(std::nullopt);
     const bool tells = id_ == kafka_.controller;
-    out.compact_elements(tells ? kafka_.topics : decltype(kafka_.topics){}, [&](const auto& topic) {
-        out.compact_string(topic.first);
-        std::vector<std::pair<std::int32_t, FakePartition>> moving;
-        for (std::size_t i = 0; i < topic.second.partitions.size(); ++i) {
-            const auto& partition = topic.second.partitions[i];
-            if (!partition.adding.empty() || !partition.removing.empty()) {
-                moving.emplace_back(static_cast<std::int32_t>(i), partition);
-            }
-        }
-        out.compact_elements(moving, [&](const auto& partition) {
-            out.int32(partition.first);
-            out.compact_int32s(partition.second.replicas);
-            out.compact_int32s(partition.second.adding);
-            out.compact_int32s(partition.second.removing);
-            out.no_tags();
-        });
-        out.no_tags();
-    });
+    out.compact_elements(shuffled(tells ? kafka_.topics : decltype(kafka_.topics){}),
+                         [&](const auto& topic) {
+                             out.compact_string(topic.first);
+                             std::vector<std::pair<std::int32_t, FakePartition>> moving;
+                             for (std::size_t i = 0; i < topic.second.partitions.size(); ++i) {
+                                 const auto& partition = topic.second.partitions[i];
+                                 if (!partition.adding.empty() || !partition.removing.empty()) {
+                                     moving.emplace_back(static_cast<std::int32_t>(i), partition);
+                                 }
+                             }
+                             out.compact_elements(shuffled(moving), [&](const auto& partition) {
+                                 out.int32(partition.first);
+                                 out.compact_int32s(partition.second.replicas);
+                                 out.compact_int32s(partition.second.adding);
+                                 out.compact_int32s(partition.second.removing);
+                                 out.no_tags();
+                             });
+                             out.no_tags();
+                         });
     out.no_tags();
     return out.take();
 }
@@ -227,7 +233,7 @@ std::string FakeAgent::configs(std::string_view request) {
     }
     Writer out;
     out.int32(0);
-    out.compact_elements(resources, [&](const Described& resource) {
+    out.compact_elements(shuffled(resources), [&](const Described& resource) {
         auto value = std::string();
         auto source = kafka::ConfigSource::topic;
         if (resource.type == kafka::ResourceType::broker) {

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
@@ -10,7 +11,9 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <functional>
 #include <map>
+#include <numeric>
 #include <optional>
+#include <random>
 #include <set>
 #include <string>
 #include <vector>
@@ -26,6 +29,23 @@ class ManualClock final : public Clock {
     WallTime wall() const override { return {}; }
     SteadyTime now{std::chrono::hours{1}};
 };
+
+// Kafka promises no order within an answer, so the fakes never keep the order of their input.
+template <class Range>
+auto shuffled(const Range& items) {
+    std::vector<std::size_t> order(std::size(items));
+    std::iota(order.begin(), order.end(), 0);
+    std::mt19937 random(static_cast<std::uint32_t>(order.size()));
+    while (order.size() > 1 && std::ranges::is_sorted(order)) {
+        std::ranges::shuffle(order, random);
+    }
+    const std::vector<std::ranges::range_value_t<Range>> all(std::begin(items), std::end(items));
+    std::remove_const_t<decltype(all)> mixed;
+    for (const auto index : order) {
+        mixed.push_back(all[index]);
+    }
+    return mixed;
+}
 
 struct FakePartition {
     std::vector<std::int32_t> replicas;
@@ -74,9 +94,11 @@ class FakeAgent final : public agent_api::Agent {
     std::map<std::int16_t, int> asked;                                 // by API key
     std::function<void(std::int16_t)> on_asked = [](std::int16_t) {};  // likewise
     std::map<std::int16_t, std::string> bodies;  // of answers to other requests
-    std::vector<std::size_t> topics_described;   // so many in each DescribeConfigs
-    std::optional<std::int32_t> controller;      // that its broker names, where it is behind
-    bool has_just_started = false;               // its broker was told nothing yet
+    // These take precedence, and get the body of the request.
+    std::map<std::int16_t, std::function<std::string(std::string_view)>> responders;
+    std::vector<std::size_t> topics_described;  // so many in each DescribeConfigs
+    std::optional<std::int32_t> controller;     // that its broker names, where it is behind
+    bool has_just_started = false;              // its broker was told nothing yet
 
   private:
     FakeKafka& kafka_;

@@ -94,7 +94,9 @@ TEST_F(Reader, TakesASnapshotOfOneBroker) {
     EXPECT_EQ(partition("orders-1").isr, 0b001U);
     EXPECT_EQ(partition("orders-1").leader, 0);
     EXPECT_EQ(min_isr("orders"), 2);
-    EXPECT_TRUE(view_.partitions.topics()[0].internal);
+    for (const auto& topic : view_.partitions.topics()) {
+        EXPECT_EQ(topic.internal, topic.name != "orders") << topic.name;
+    }
     EXPECT_EQ(asked(0, kMetadata), 2) << "who is the controller, and whether it still is";
     EXPECT_EQ(asked(1, kMetadata), 1);
     EXPECT_EQ(asked(2, kMetadata), 0);

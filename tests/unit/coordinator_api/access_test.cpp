@@ -160,9 +160,7 @@ TEST_F(Session, OverTlsTheCookieStaysThere) {
     Access access(&api.tokens, api.clock, {.hosts = {}, .tls = true});
     http::Request request;
     request.peer = {"127.0.0.1", "alice", Role::viewer};
-    const auto link = access.make_link(request);
-    ASSERT_TRUE(link);
-    EXPECT_THAT(access.log_in(*link)->cookie, ::testing::EndsWith("; Secure"));
+    EXPECT_THAT(access.log_in(access.make_link(request))->cookie, ::testing::EndsWith("; Secure"));
 }
 
 TEST_F(Session, ALinkAndASessionEnd) {
@@ -197,7 +195,9 @@ TEST_F(Session, OutlivesTheCoordinatorButNotItsToken) {
 
 TEST_F(Session, HasNoRoleAboveItsTokenOrAnOperator) {
     api.folder.write_tokens(std::string("coordinator:") + kOperatorToken + "\n");
-    const auto headers = with_cookie(cookie_in(open(make_link()))).headers;
+    const auto login = open(make_link());
+    auto headers = with_cookie(cookie_in(login)).headers;
+    headers["x-ballast"] = page_secret_in(login);
     EXPECT_EQ(api.access.identify("GET", headers, {})->role, Role::operator_);
     api.folder.write_tokens(std::string("viewer:") + kOperatorToken + "\n");
     EXPECT_EQ(api.access.identify("GET", headers, {})->role, Role::viewer);
@@ -257,6 +257,32 @@ TEST_F(Session, MakesNoLinks) {
     const auto refused = api.call("POST", "/v1/login-links", ask);
     EXPECT_EQ(refused.status, 409);
     EXPECT_EQ(code_of(refused), "SESSION_MAKES_NO_LINK");
+}
+
+TEST_F(Session, ItsCookieAloneGetsNothingThatNeedsAnOperator) {
+    const auto login = open(make_link());
+    auto ask = with_cookie(cookie_in(login));
+    for (const auto* path : {"/v1/document", "/v1/journal", "/v1/secrets"}) {
+        EXPECT_EQ(api.call("GET", path, ask).status, 403) << path;
+    }
+    ask.headers["x-ballast"] = page_secret_in(login);
+    EXPECT_EQ(api.call("GET", "/v1/document", ask).status, 200);
+}
+
+TEST_F(Session, GetsNoCredentialEvenFromItsPage) {
+    const auto login = open(make_link());
+    auto ask = with_cookie(cookie_in(login));
+    ask.headers["x-ballast"] = page_secret_in(login);
+    const std::pair<const char*, const char*> routes[]{
+        {"GET", "/v1/secrets"},       {"POST", "/v1/secrets/import"},
+        {"GET", "/v1/client-config"}, {"POST", "/v1/users"},
+        {"POST", "/v1/users/rotate"}, {"POST", "/v1/tokens"},
+        {"POST", "/v1/join-tokens"},  {"POST", "/v1/certificates/operator"},
+        {"PUT", "/v1/declarations"}};
+    for (const auto& [method, path] : routes) {
+        EXPECT_THAT(code_of(api.call(method, path, ask)), ::testing::StartsWith("SESSION_"))
+            << path;
+    }
 }
 
 TEST_F(Session, HasACookieForEachCluster) {

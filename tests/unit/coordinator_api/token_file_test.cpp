@@ -134,8 +134,7 @@ TEST_F(NamedTokenFile, NamesTheCallerUntilTheTokenIsRevoked) {
     EXPECT_FALSE(file.find(sha256_hex(kAliceSecret))) << "the stored digest is not a token";
 
     const auto link = access.make_link({.headers = bearer, .peer = *peer});
-    ASSERT_TRUE(link);
-    const auto login = access.log_in(*link);
+    const auto login = access.log_in(link);
     ASSERT_TRUE(login);
     const Access::HeaderMap cookie{{"cookie", login->cookie.substr(0, login->cookie.find(';'))}};
     EXPECT_EQ(access.identify("GET", cookie, {})->name, "alice");

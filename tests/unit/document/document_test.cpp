@@ -214,12 +214,13 @@ TEST(AuthorizationDifferences, SayWhatHappensToAccess) {
     auto allowing = denying;
     allowing.authorization.allow_everyone = true;
     EXPECT_THAT(differences(off, denying),
-                ElementsAre("authorization.superUsers: (no ACLs) -> [] (enables the authorizer)"));
+                ElementsAre("authorization.superUsers: set to [], which enables the authorizer"));
     EXPECT_THAT(differences(allowing, denying),
                 ElementsAre("authorization.allowEveryoneIfNoAclFound: true -> false"));
-    EXPECT_THAT(differences(allowing, off),
-                ElementsAre("authorization.superUsers: [] -> (no ACLs) (disables the authorizer)",
-                            "authorization.allowEveryoneIfNoAclFound: true -> (default)"));
+    EXPECT_THAT(
+        differences(allowing, off),
+        ElementsAre("authorization.superUsers: [] is removed, which disables the authorizer",
+                    "authorization.allowEveryoneIfNoAclFound: true -> (default)"));
 }
 
 TEST(Document, ChangesHaveKeyAndMaskedValues) {

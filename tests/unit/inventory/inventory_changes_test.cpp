@@ -35,7 +35,13 @@ TEST(InventoryChanges, TakeBackWhatWasChangedByMistake) {
     orders.partitions = 3;
     present.quotas.begin()->second["producer_byte_rate"] = 1;
     present.quotas.begin()->second["consumer_byte_rate"] = 1;
-    const auto changes = compare(present, test::full_inventory(), false);
+    const auto careful = compare(present, test::full_inventory(), false);
+    EXPECT_THAT(careful.topics.at("orders").unset, IsEmpty());
+    EXPECT_THAT(careful.quotas.at(0).changes, SizeIs(1));
+    EXPECT_THAT(careful.left,
+                ElementsAre(HasSubstr("cleanup.policy is not in the file and is kept"),
+                            HasSubstr("1 quota")));
+    const auto changes = compare(present, test::full_inventory(), true);
     ASSERT_TRUE(changes.topics.contains("orders"));
     EXPECT_EQ(changes.topics.at("orders"), (TopicRestoration{.partitions = 6,
                                                              .config = {{"retention.ms", "60000"}},
@@ -61,13 +67,41 @@ TEST(InventoryChanges, LeaveWhatTheyCannotOrShouldNotTouchAndSaySo) {
                 ElementsAre(HasSubstr("keeps its 12 partitions"),
                             HasSubstr("keeps its replication factor of 2"),
                             HasSubstr("num.io.threads is not in the file and is kept"),
-                            HasSubstr("a quota that is not in the file is kept"),
-                            HasSubstr("1 ACLs that are not in the file are kept")));
+                            HasSubstr("1 quota that is not in the file is kept"),
+                            HasSubstr("1 ACL that is not in the file is kept")));
     const auto pruned = compare(present, test::full_inventory(), true);
     EXPECT_TRUE(pruned.new_topics.empty() && pruned.topics.empty()) << "a topic never goes";
     EXPECT_THAT(pruned.brokers, SizeIs(1));
     EXPECT_THAT(pruned.quotas, SizeIs(1));
     EXPECT_THAT(pruned.old_acls, ElementsAre(test::acl("User:mallory")));
+}
+
+TEST(InventoryChanges, NeitherSetNorRemoveAThrottle) {
+    auto throttled = test::full_inventory();
+    throttled.topics.at("orders").config["leader.replication.throttled.replicas"] = "0:1";
+    throttled.topics.at("orders").config["follower.replication.throttled.replicas"] = "0:2";
+    throttled.brokers["follower.replication.throttled.rate"] = "1000";
+    throttled.brokers["replica.alter.log.dirs.io.max.bytes.per.second"] = "1000";
+    EXPECT_TRUE(compare(throttled, test::full_inventory(), true).is_empty());
+    EXPECT_TRUE(compare(test::full_inventory(), throttled, true).is_empty());
+    EXPECT_EQ(compare({}, throttled, false).new_topics, test::full_inventory().topics);
+}
+
+TEST(InventoryChanges, KeepWhatEligibleLeaderReplicasDependOn) {
+    constexpr const char* kKey = "min.insync.replicas";
+    auto present = test::full_inventory();
+    present.brokers[kKey] = "2";
+    auto wanted = test::full_inventory();
+    wanted.brokers.erase(kKey);
+    EXPECT_THAT(compare(present, wanted, true).brokers, SizeIs(1));
+    EXPECT_TRUE(compare(present, wanted, true, {.is_enabled = true}).is_empty());
+
+    wanted.brokers[kKey] = wanted.topics.at("orders").config[kKey] = "3";
+    EXPECT_THAT(compare(present, wanted, false, {.is_enabled = true}).topics, SizeIs(1));
+    const auto offline =
+        compare(present, wanted, false, {.is_enabled = true, .offline_topics = {"orders"}});
+    EXPECT_TRUE(offline.is_empty());
+    EXPECT_THAT(offline.postponed, SizeIs(2));
 }
 
 TEST(InventoryChanges, SayWhereNoAuthorizerIsAsked) {

@@ -48,6 +48,26 @@ TEST(RebalancePlan, PutsNoReplicasOnABrokerWithAnotherConfiguration) {
     EXPECT_THAT(refusals({.leave = {"kafka-0"}}, view), IsEmpty()) << "it may give them up";
 }
 
+TEST(RebalancePlan, NamesACordonedBrokerInNoNewReplicaList) {
+    const auto view = cluster_of(5, 1, kTopics);
+    for (const int cordoned : {1, 2}) {
+        auto use = disks();
+        use[cordoned].directories.directories = {{.is_cordoned = true}};
+        for (const auto& options : {RebalanceOptions{}, RebalanceOptions{.leave = {"kafka-0"}}}) {
+            const auto plan = plan_rebalance(view, use, options);
+            EXPECT_THAT(plan.refused, IsEmpty());
+            EXPECT_THAT(plan.cordoned, ElementsAre(fmt::format("kafka-{}", cordoned)));
+            for (const auto& move : plan.moves) {
+                EXPECT_THAT(move.to, ::testing::Not(Contains(cordoned)));
+            }
+        }
+        const RebalanceOptions given{
+            .given = {{.topic = "orders", .partition = 1, .from = {}, .to = {cordoned, 3}}}};
+        EXPECT_THAT(codes(plan_rebalance(view, use, given).refused),
+                    ElementsAre("BROKER_CORDONED"));
+    }
+}
+
 TEST(RebalancePlan, SaysWhyNot) {
     const auto view = cluster_of(3, 1, kTopics);
     EXPECT_THAT(refusals({.leave = {"kafka-7"}}, view), ElementsAre("NO_SUCH_NODE"));

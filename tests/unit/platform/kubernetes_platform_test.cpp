@@ -270,7 +270,9 @@ TEST_F(KubernetesPlatformTest, RefusesMembersThatItsStatefulSetsCannotHave) {
     EXPECT_EQ(refusal(Role::kafka, 100), "");
     EXPECT_THAT(refusal(Role::kafka, 101), HasSubstr("at most 100"));
     EXPECT_THAT(refusal(Role::kafka, 2, {"kafka-0"}), HasSubstr("highest IDs"));
-    server_.put("statefulsets/demo-zookeeper", test::chart_object("zookeeper"));
+    auto ensemble = test::chart_object("zookeeper");
+    ensemble["metadata"]["annotations"]["ballast.dev/replicas"] = "1";
+    server_.put("statefulsets/demo-zookeeper", ensemble);
     EXPECT_EQ(refusal(Role::zookeeper, 3), "");
     EXPECT_THAT(refusal(Role::controller, 3), HasSubstr("controllers.replicas"));
     present.kafka.listeners.push_back({.name = "outside", .type = "nodeport"});

@@ -121,6 +121,36 @@ TEST_F(ScaleStages, ADecommissionDrainsAndStopsBeforeItChangesTheMembers) {
     EXPECT_EQ(document.kafka.replicas, 3);
 }
 
+TEST_F(ScaleStages, AScaleInBelowAConfiguredReplicationFactorIsRefusedAtOnce) {
+    for (const auto* key : {"default.replication.factor", "offsets.topic.replication.factor",
+                            "transaction.state.log.replication.factor"}) {
+        document.kafka.config = {{key, "4"}};
+        const auto goal = goal_for(3);
+        ASSERT_FALSE(goal) << key;
+        EXPECT_EQ(goal.error().kind, ErrorKind::refused);
+        EXPECT_THAT(goal.error().message, HasSubstr(key));
+    }
+}
+
+TEST_F(ScaleStages, ANewBrokerKeepsTheIdThatWasChosenForItsRack) {
+    const auto goal =
+        scale_goal({.replicas = 5, .joining = {"kafka-6"}}, document, view, instances).value();
+    EXPECT_THAT(goal.joining, ElementsAre("kafka-6"));
+    const auto grown = with_goal(document, goal);
+    EXPECT_THAT(ids_of(grown, Role::kafka), ElementsAre(0, 1, 2, 3, 6));
+    EXPECT_EQ(to_yaml(with_goal(grown, goal)), to_yaml(grown)) << "the step may be repeated";
+}
+
+TEST_F(ScaleStages, AnOperationHaltsIfTheNodesCannotBeObservedUntilItsDeadline) {
+    ASSERT_TRUE(begin_scale(3));
+    auto& stored = *book.find_to_change(id);
+    const Error error{ErrorKind::invalid, "cluster.yaml is invalid", ""};
+    note_unobservable(stored, memory, error, book, view.now, {});
+    EXPECT_TRUE(acts(stored.state));
+    note_unobservable(stored, memory, error, book, view.now + stored.progress_deadline, {});
+    EXPECT_EQ(stored.state, OperationState::halted);
+}
+
 TEST_F(ScaleStages, AReplicaThatArrivesAfterTheStopSendsTheBrokerBackToDraining) {
     ASSERT_TRUE(begin_scale(3));
     run_until("remove");

@@ -116,9 +116,26 @@ TEST(VaultAnswers, ListOnlyIssuersThatCanSign) {
     const auto ids = read_vault_issuers(good(
         R"({"data":{"keys":["a-1","b-2","c-3"],
             "key_info":{"a-1":{"key_id":"k"},"b-2":{"key_id":""},"c-3":{}}}})"));
-    EXPECT_EQ(ids.value(), std::vector<std::string>{"a-1"});
+    ASSERT_EQ(ids.value().size(), 2U);
+    EXPECT_EQ(ids->front().has_key, true);
+    EXPECT_EQ(ids->back().has_key, std::nullopt) << "Vault before 1.14 lists no keys";
     EXPECT_FALSE(read_vault_issuers(
         good(R"({"data":{"keys":["../x"],"key_info":{"../x":{"key_id":"k"}}}})")));
+}
+
+TEST(VaultAnswers, TrustNoRevokedIssuerAndNoneThatOnlyCompletesAChain) {
+    const auto read = [](const char* id, const char* body) {
+        VaultIssuer issuer{.id = id};
+        EXPECT_TRUE(read_vault_issuer(good(body), issuer)) << body;
+        return issuer;
+    };
+    const std::vector issuers{
+        read("1", R"({"data":{"certificate":"root","ca_chain":["root"]}})"),
+        read("2", R"({"data":{"certificate":"old","ca_chain":["old","root"]}})"),
+        read("3", R"({"data":{"certificate":"new","ca_chain":["new"],"key_id":"k"}})"),
+        read("4", R"({"data":{"certificate":"leaked","key_id":"k","revoked":true}})"),
+        read("5", R"({"data":{"certificate":"foreign","key_id":""}})")};
+    EXPECT_THAT(trusted_issuers(issuers), ::testing::ElementsAre("old", "new"));
 }
 
 TEST(VaultAnswers, SayWhichKeyARoleWants) {

@@ -39,6 +39,12 @@ TEST(SizingRegistrations, ListOnlyFencedBrokersAndRefuseTruncatedResponses) {
     }
 }
 
+TEST(SizingRegistrations, UnregisteringAnUnknownControllerIsNoError) {
+    auto body = sizing_response(136);
+    body.no_tags();
+    EXPECT_FALSE(decode_unregister_controller(body.take()).value());
+}
+
 TEST(SizingRegistrations, UnregisteringAnUnknownBrokerIsNoError) {
     const auto answer = [](std::int16_t error) {
         auto body = sizing_response(error);

@@ -1,0 +1,37 @@
+#include "common/document/broker_defaults.hpp"
+
+#include "common/document/config_values.hpp"
+
+namespace ballast::document {
+
+std::vector<BrokerDefault> broker_defaults(const Kafka& kafka) {
+    const auto replication = replication_of(kafka);
+    const bool is_kafka_3 = kafka.version.starts_with("3.");
+    return {
+        {"default.replication.factor", std::to_string(replication.factor), "1"},
+        {"min.insync.replicas", std::to_string(replication.min_insync), "1"},
+        {"offsets.topic.replication.factor", std::to_string(replication.offsets_factor), "3"},
+        {"transaction.state.log.replication.factor", std::to_string(replication.transaction_factor),
+         "3"},
+        {"transaction.state.log.min.isr", std::to_string(replication.transaction_min_isr), "2"},
+        // A topic that appears by a typing error has nobody who watches it.
+        {"auto.create.topics.enable", "false", "true"},
+        // An unclean leader loses acknowledged records.
+        {"unclean.leader.election.enable", "false", "false"},
+        // A follower that asks its new leader a moment too soon waits so long before it asks again,
+        // and acks=all with it, at every move of a leader.
+        {"replica.fetch.backoff.ms", "250", "1000"},
+        // So many fetches that are over stay on the heap, a follower's with 170 bytes for each of
+        // its partitions. Kafka's own 1000 and 10,000 partitions on three brokers are 570 MB.
+        {"fetch.purgatory.purge.interval.requests", "100", "1000"},
+        // Log recovery after an unclean stop is what makes a start long.
+        {"num.recovery.threads.per.data.dir", "2", is_kafka_3 ? "1" : "2"},
+        {"zookeeper.session.timeout.ms", "18000", "18000", true},
+        // Kafka's own 3 tries 5 s apart make the last broker of a cluster that goes down wait 15 s
+        // for leaders that nobody can take.
+        {"controlled.shutdown.max.retries", "5", "3", true},
+        {"controlled.shutdown.retry.backoff.ms", "1000", "5000", true},
+    };
+}
+
+}  // namespace ballast::document

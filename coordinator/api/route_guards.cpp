@@ -1,0 +1,68 @@
+#include "coordinator/api/route_guards.hpp"
+
+#include <utility>
+
+#include "common/http/envelope.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+using http::Request;
+using http::Response;
+
+net::awaitable<Result<void>> refuse_stream(Error error) {
+    co_return std::unexpected(std::move(error));
+}
+
+// Refuses a query that is not as the operation says, before its handler sees it.
+void check_queries(ApiOperation& operation) {
+    for (const auto& parameter : operation.query) {
+        if (parameter.type == ParameterType::names) {
+            operation.route.repeats.push_back(parameter.name);
+        }
+    }
+    auto& handler = operation.route.handler;
+    if (auto* whole = std::get_if<http::Handler>(&handler)) {
+        handler = http::Handler(
+            [parameters = operation.query, inner = std::move(*whole)](Request request) {
+                const auto checked = check_query(parameters, request);
+                return checked ? inner(std::move(request))
+                               : answer_now(http::error_response(checked.error()));
+            });
+    } else {
+        handler = http::StreamHandler([parameters = operation.query,
+                                       inner = std::move(std::get<http::StreamHandler>(handler))](
+                                          Request request, http::BodyWriter& body) {
+            const auto checked = check_query(parameters, request);
+            return checked ? inner(std::move(request), body) : refuse_stream(checked.error());
+        });
+    }
+}
+
+void refuse_sessions(ApiOperation& operation, const Access& access) {
+    const Error refusal{ErrorKind::refused,
+                        "a browser session cannot read or issue keys, passwords, tokens or login "
+                        "links; use the CLI, a token or a client certificate",
+                        std::string(operation.session_refusal)};
+    auto& handler = std::get<http::Handler>(operation.route.handler);
+    handler = [&access, refusal, inner = std::move(handler)](Request request) {
+        return access.is_session(request.headers) ? answer_now(http::error_response(refusal))
+                                                  : inner(std::move(request));
+    };
+}
+
+}  // namespace
+
+net::awaitable<Response> answer_now(Response response) {
+    co_return response;
+}
+
+void guard_route(ApiOperation& operation, const Access& access) {
+    check_queries(operation);
+    if (!operation.session_refusal.empty()) {
+        refuse_sessions(operation, access);
+    }
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,17 @@
+// The checks that run before the handler of every route.
+#pragma once
+
+#include <boost/asio/awaitable.hpp>
+
+#include "coordinator/api/access.hpp"
+#include "coordinator/api/api_operation.hpp"
+
+namespace ballast::coordinator {
+
+// Makes the route refuse an invalid query, and a browser session if it has a `session_refusal`.
+// `access` must outlive the route.
+void guard_route(ApiOperation& operation, const Access& access);
+
+boost::asio::awaitable<http::Response> answer_now(http::Response response);
+
+}  // namespace ballast::coordinator
