@@ -7,6 +7,7 @@
 #include "common/base/properties.hpp"
 #include "common/document/secrets.hpp"
 #include "coordinator/cli/config/broker_import.hpp"
+#include "coordinator/cli/config/properties_file.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace ballast;
@@ -17,6 +18,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         reading->document.kafka.listeners.size() != imported.document.kafka.listeners.size()) {
         std::abort();
     }
+    std::vector<std::string> warnings;
+    static_cast<void>(cli::read_server_properties(text, warnings));
     static_cast<void>(document::without_secret(std::string(text)));
     return 0;
 }
