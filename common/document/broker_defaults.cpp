@@ -7,7 +7,7 @@ namespace ballast::document {
 std::vector<BrokerDefault> broker_defaults(const Kafka& kafka) {
     const auto replication = replication_of(kafka);
     const bool is_kafka_3 = kafka.version.starts_with("3.");
-    return {
+    std::vector<BrokerDefault> defaults{
         {"default.replication.factor", std::to_string(replication.factor), "1"},
         {"min.insync.replicas", std::to_string(replication.min_insync), "1"},
         {"offsets.topic.replication.factor", std::to_string(replication.offsets_factor), "3"},
@@ -32,6 +32,14 @@ std::vector<BrokerDefault> broker_defaults(const Kafka& kafka) {
         {"controlled.shutdown.max.retries", "5", "3", true},
         {"controlled.shutdown.retry.backoff.ms", "1000", "5000", true},
     };
+    // A dynamic change of a setting such as message.max.bytes restarts the log cleaner, which then
+    // briefly has two buffers. With Kafka's 128 MiB each, a small heap runs out of memory.
+    constexpr std::int64_t kKafkasBuffer = 128 << 20;
+    if (const auto heap = kafka.jvm.heap; heap && *heap / 4 < kKafkasBuffer) {
+        defaults.push_back(
+            {"log.cleaner.dedupe.buffer.size", std::to_string(*heap / 8), "134217728"});
+    }
+    return defaults;
 }
 
 }  // namespace ballast::document

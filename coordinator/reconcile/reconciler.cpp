@@ -114,7 +114,8 @@ class Reconciler {
             if (!action || parts_.clock.steady() < next_uncordon_) {
                 continue;
             }
-            const auto decided = operation;  // The book may change while this waits.
+            // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): The book may change.
+            const auto decided = operation;
             const auto report = co_await act(decided, *action);
             if (!report || !co_await parts_.operations.change(decided.id, [&](Operation& stored) {
                     note_uncordoned(stored, *report);

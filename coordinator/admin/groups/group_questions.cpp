@@ -118,12 +118,11 @@ net::awaitable<Result<void>> describe_new_types(kafka::Exchange& exchange, Group
 // A broker answers in an order of its own. Returns its entries in the order of `names`, with an
 // error for each group that it left out.
 template <class Entry>
-std::vector<Entry> in_order_of(const Names& names, std::vector<Entry> answer,
+std::vector<Entry> in_order_of(const Names& names, const std::vector<Entry>& answer,
                                std::string Entry::* name_of) {
     std::map<std::string, Entry> by_name;
-    for (auto& entry : answer) {
-        auto name = entry.*name_of;
-        by_name.try_emplace(std::move(name), std::move(entry));
+    for (const auto& entry : answer) {
+        by_name.try_emplace(entry.*name_of, entry);
     }
     std::vector<Entry> ordered(names.size());
     for (std::size_t i = 0; i < names.size(); ++i) {
@@ -196,8 +195,8 @@ net::awaitable<Result<ToldGroups>> ask_groups(kafka::Exchange& exchange, Names n
         CO_TRY(auto offsets,
                co_await exchange.ask(ApiKey::offset_fetch, kafka::encode_offset_fetch(asked),
                                      kafka::decode_offset_fetch, limit));
-        groups = in_order_of(asked, std::move(groups), &kafka::DescribedGroup::name);
-        offsets = in_order_of(asked, std::move(offsets), &kafka::GroupOffsets::group);
+        groups = in_order_of(asked, groups, &kafka::DescribedGroup::name);
+        offsets = in_order_of(asked, offsets, &kafka::GroupOffsets::group);
         CO_TRY_VOID(co_await describe_new_types(exchange, groups, limit));
         CO_TRY_VOID(co_await ask_share_offsets(exchange, groups, offsets, limit));
         for (std::size_t i = 0; i < groups.size(); ++i) {

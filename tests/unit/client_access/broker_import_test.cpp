@@ -48,8 +48,8 @@ TEST(BrokerImport, NoListenerLosesItsSecurity) {
         {"listeners=ssl://[::]:9093\nssl.client.auth=requested",
          "clients:9092:SSL:mtls ssl:9093:SSL:mtls", "also listen on 9092"},
         {"listeners=PLAINTEXT://localhost:9092, SSL://:9093", "ssl:9093:SSL:", "was bound to"},
-        {"listeners=SASL_SSL://:9092\nsasl.enabled.mechanisms=PLAIN",
-         "clients:9092:SASL_SSL:plain", "PLAIN passwords of listener SASL_SSL are not imported"},
+        {"listeners=SASL_SSL://:9092\nsasl.enabled.mechanisms=PLAIN", "clients:9092:SASL_SSL:plain",
+         "PLAIN passwords of listener SASL_SSL are not imported"},
         {"advertised.listeners=SASL_PLAINTEXT://"
          "a:9092\nsasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256",
          "clients:9092:SASL_PLAINTEXT:plain", "ballast user create"},

@@ -31,6 +31,14 @@ TEST(ServerProperties, AllowABrokerIdAbove1000WithZooKeeper) {
     EXPECT_EQ(of_broker(1001).at("reserved.broker.max.id"), "9999");
 }
 
+TEST(ServerProperties, TwoBuffersOfTheLogCleanerFitIntoASmallHeap) {
+    const std::string key = "log.cleaner.dedupe.buffer.size";
+    EXPECT_EQ(rendered("kafka: {jvm: {heap: 256Mi}}").at(key), std::to_string(32 << 20));
+    EXPECT_FALSE(rendered("kafka: {jvm: {heap: 512Mi}}").contains(key));
+    EXPECT_EQ(rendered("kafka: {jvm: {heap: 256Mi}, config: {" + key + ": 9000000}}").at(key),
+              "9000000");
+}
+
 TEST(ServerProperties, OfTheExample) {
     const auto document = test::parsed(
         "kafka:\n  racks: [a, b, c]\n  config: {num.partitions: 6}\n  storage: {dirs: [data]}\n");

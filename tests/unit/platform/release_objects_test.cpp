@@ -43,8 +43,7 @@ class ReleaseObjects : public ::testing::Test {
             "type: internal, authentication: scram-sha-512}]\nusers: [" +
             user + "]\n";
         UserSecrets secrets(server_.api(), {root_.path()});
-        // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): It outlives the
-        // call.
+        // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
         const auto work = [&]() -> boost::asio::awaitable<Result<std::vector<Notice>>> {
             co_return co_await secrets.publish(document::read(text, "").value().document, disk_);
         };
