@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/delete_groups.hpp"
 #include "common/kafka/list_offsets.hpp"
@@ -182,9 +183,8 @@ Result<void> check_without_members(const Group& group, std::string_view deed) {
     hosts.resize(std::min(hosts.size(), kMost));
     return fail(
         ErrorKind::refused,
-        fmt::format(
-            "the group '{}' has {} active member(s) ({}{}); stop them before the group is {}",
-            group.name, group.members.size(), join(hosts, ", "), more, deed),
+        fmt::format("the group '{}' has {} ({}{}); stop them before the group is {}", group.name,
+                    counted(group.members.size(), "active member"), join(hosts, ", "), more, deed),
         "NON_EMPTY_GROUP");
 }
 

@@ -95,7 +95,7 @@ TEST_F(GroupTypesOnJvms, AreListedDescribedResetAndDeleted) {
         for (const auto& group : groups) {
             expect_group(group, 1, 0);
             EXPECT_THAT(run(4, "group", {"delete", group, "--yes"}),
-                        HasSubstr("1 active member(s)"));
+                        HasSubstr("1 active member ("));
             run(4, "group", {"reset", group, "--all-topics", "--to-earliest", "--yes"});
         }
     }

@@ -217,7 +217,7 @@ TEST(Reset, IsRefusedWhileSomebodyReads) {
     const auto checked = check_without_members(sample_group(), "reset");
     ASSERT_FALSE(checked);
     EXPECT_EQ(checked.error().kind, ErrorKind::refused);
-    EXPECT_THAT(checked.error().message, HasSubstr("2 active member(s) (app on /10.0.0.1, app on"));
+    EXPECT_THAT(checked.error().message, HasSubstr("2 active members (app on /10.0.0.1, app on"));
 }
 
 }  // namespace
