@@ -34,6 +34,12 @@ TEST(DiskLevel, MovesTheSameWhereAFewBytesDiffer) {
     }
 }
 
+TEST(DiskLevel, MovesNothingIntoACordonedDirectory) {
+    auto disks = directories_with({{400, 300, 200, 100}, {}});
+    disks.directories[1].is_cordoned = true;
+    EXPECT_THAT(level_disks(disks), IsEmpty());
+}
+
 TEST(DiskLevel, CountsTheSizeOfVolumes) {
     auto three = directories_with({{100, 100, 100, 100, 100, 100}, {}, {}});
     three.directories[1].total_bytes = 2 * kVolume;

@@ -171,6 +171,19 @@ class Rotations : public ::testing::Test {
     }
 };
 
+TEST_F(Rotations, AsksForARollAfterTheLastStepWhereControllersUseTls) {
+    take_step();
+    take_step();
+    auto operation = begin(OperationKind::rotate_ca, "{}");
+    document_.zookeeper.replicas = 0;
+    document_.security.replication_tls = true;
+    finish(operation);
+    EXPECT_EQ(operation.state, OperationState::done);
+    EXPECT_TRUE(std::ranges::any_of(operation.history, [](const auto& entry) {
+        return entry.text.contains("run `ballast roll`");
+    }));
+}
+
 TEST_F(Rotations, ReplaceEachKeyOnceDespiteCrashes) {
     const auto first = certificate("kafka-0");
     const auto other = certificate("kafka-1");
