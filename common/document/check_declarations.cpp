@@ -5,6 +5,7 @@
 #include <set>
 #include <tuple>
 
+#include "common/base/kafka_names.hpp"
 #include "common/base/text.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/listeners.hpp"
@@ -25,13 +26,6 @@ bool check_word(const std::string& key, const std::string& word, const Words& kn
     out.add(key, fmt::format("'{}' is not {}", word, what),
             near ? fmt::format("did you mean {}?", *near) : "use one of " + join(known, ", "));
     return false;
-}
-
-bool is_topic_name(std::string_view name) {
-    constexpr std::size_t kLongest = 249;
-    return !name.empty() && name.size() <= kLongest && name != "." && name != ".." &&
-           std::ranges::all_of(name,
-                               [](char c) { return c == '.' || is_plain_user_name({&c, 1}); });
 }
 
 void check_topics(const std::vector<DeclaredTopic>& topics, Findings& out) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/config_keys.hpp"
@@ -281,9 +282,9 @@ void warn_of_min_isr(const Document& document, Findings& warnings) {
     const auto compare = [&](const std::string& key, int least, int factor) {
         if (document.kafka.config.contains(key) && least > factor) {
             warnings.add("kafka.config." + key,
-                         fmt::format("{} is more than the {} replica{}: Kafka uses {}, and writes "
+                         fmt::format("{} is more than the {}: Kafka uses {}, and writes "
                                      "stall whenever a broker stops",
-                                     least, factor, factor == 1 ? "" : "s", factor),
+                                     least, counted(factor, "replica"), factor),
                          fmt::format("use {}", factor >= 3 ? factor - 1 : 1));
         }
     };

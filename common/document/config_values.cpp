@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/document/checks.hpp"
 
@@ -30,8 +31,8 @@ bool is_unknown(const Config& config, std::string_view key) {
 void check_factor(const Kafka& kafka, std::string_view key, int factor, Findings& out) {
     if (kafka.replicas > 0 && factor > kafka.replicas) {
         out.add("kafka.config." + std::string(key),
-                fmt::format("a replication factor of {} is not possible with {} broker{}", factor,
-                            kafka.replicas, kafka.replicas == 1 ? "" : "s"),
+                fmt::format("a replication factor of {} is not possible with {}", factor,
+                            counted(kafka.replicas, "broker")),
                 fmt::format("use at most {}, or raise kafka.replicas", kafka.replicas));
     }
 }

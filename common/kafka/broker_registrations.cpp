@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/kafka/api.hpp"
+#include "common/kafka/outcomes.hpp"
 
 namespace ballast::kafka {
 namespace {
@@ -14,8 +15,7 @@ Result<bool> decode_unregistration(std::string_view body, std::string_view reque
                                    std::int16_t not_registered) {
     Reader reader(body);
     reader.int32();  // throttle time
-    const auto error = reader.int16();
-    const auto message = reader.compact_nullable_string().value_or("");
+    const auto [error, message] = read_outcome(reader);
     reader.skip_tags();
     TRY_VOID(reader.finish(request));
     if (error == not_registered) {

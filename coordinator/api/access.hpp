@@ -46,7 +46,8 @@ class Access {
 
     bool is_session(const HeaderMap& headers) const;
 
-    // A link for who asked, with at most an operator's role. A session must not call this.
+    // Returns a login link with the caller's role, but at most that of an operator. A session must
+    // not call this.
     std::string make_link(const http::Request& request);
     // Its cookie is the whole value of Set-Cookie; empty where the link is of no use (any more).
     std::optional<Login> log_in(std::string_view link);

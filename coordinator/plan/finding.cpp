@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <span>
 
+#include "common/base/plural.hpp"
+
 namespace ballast::coordinator {
 
 std::string_view to_string(Severity severity) {
@@ -25,8 +27,8 @@ std::string_view to_string(Severity severity) {
 std::string words(const NamedPartitions& partitions) {
     constexpr std::size_t kShown = 3;
     const auto shown = std::span(partitions.names).first(std::min(kShown, partitions.names.size()));
-    return fmt::format("{} partition{} ({}{})", partitions.count, partitions.count == 1 ? "" : "s",
-                       fmt::join(shown, ", "), partitions.count > shown.size() ? ", ..." : "");
+    return fmt::format("{} ({}{})", counted(partitions.count, "partition"), fmt::join(shown, ", "),
+                       partitions.count > shown.size() ? ", ..." : "");
 }
 
 }  // namespace ballast::coordinator

@@ -9,6 +9,7 @@
 #include <bitset>
 #include <iterator>
 
+#include "common/base/plural.hpp"
 #include "coordinator/plan/disk_findings.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evenness.hpp"
@@ -296,8 +297,8 @@ void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
     if (ensemble.down.empty() && ensemble.wanted - 1 < ensemble.majority()) {
         add(ensemble.code("FEW_SERVERS"), Severity::info,
             fmt::format(
-                "the quorum has only {} {}{}, so it is unavailable during each restart of a member",
-                ensemble.wanted, member, ensemble.wanted == 1 ? "" : "s"),
+                "the quorum has only {}, so it is unavailable during each restart of a member",
+                counted(ensemble.wanted, member)),
             "run three members, or accept the downtime with --allow-unavailable");
     }
     if (!ensemble.leader) {

@@ -108,10 +108,13 @@ class Reconciler {
 
     net::awaitable<void> lift_cordons() {
         constexpr std::chrono::seconds kAfterFailure{5};
+        const auto view = parts_.view();
+        if (!view || parts_.clock.steady() < next_uncordon_) {
+            co_return;
+        }
         for (const auto& operation : book().all()) {
-            const auto view = parts_.view();
-            auto action = view ? cordons_to_lift(operation, *view) : std::nullopt;
-            if (!action || parts_.clock.steady() < next_uncordon_) {
+            auto action = cordons_to_lift(operation, *view);
+            if (!action) {
                 continue;
             }
             // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): The book may change.

@@ -32,7 +32,7 @@ Decision start_uncordoned(const StageInput& input) {
     auto added = add_joining_nodes(input);
     const auto& document = input.seen.document;
     if (!added.is_done() || input.goal.replicas == input.goal.replicas_before ||
-        has_zookeeper(document) || document::minor_version(document.kafka.version) < "4.3") {
+        has_zookeeper(document) || document::is_older_minor(document.kafka.version, "4.3")) {
         return added;
     }
     auto lifted = perform(input, {.name = kUncordonBrokers, .nodes = input.goal.joining},

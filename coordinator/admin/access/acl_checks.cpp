@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/kafka_names.hpp"
 #include "common/base/text.hpp"
 #include "common/document/listeners.hpp"
 #include "common/kafka/features.hpp"
@@ -95,10 +96,9 @@ bool has_unlisted_users(const document::Document& document) {
 // Kafka's own principal builders and authorizers know only the type User.
 bool may_have_other_types(const document::Document& document) {
     return std::ranges::any_of(document.kafka.config, [](const auto& entry) {
-        const auto value = trim(entry.second);
         return (entry.first.ends_with("principal.builder.class") ||
                 entry.first == "authorizer.class.name") &&
-               !value.starts_with("org.apache.kafka.") && !value.starts_with("kafka.");
+               !is_class_of_kafka(trim(entry.second));
     });
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/kafka_names.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/document/config_values.hpp"
@@ -24,7 +25,7 @@ constexpr std::int64_t kTopicsPerPage = 10'000;
 constexpr std::int64_t kMostTopicPartitions = 1'000'000;
 
 Result<std::string> checked_topic_name(std::string name) {
-    if (!coordinator::is_name(name) || name == "." || name == "..") {
+    if (!is_topic_name(name)) {
         return fail(ErrorKind::invalid,
                     "a topic name must have 1 to 249 letters, digits, '.', '_' or '-', and cannot "
                     "be '.' or '..'");

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
@@ -209,10 +210,9 @@ Result<AdminAnswer> import_secrets(const AdminCluster& cluster, const AdminReque
     // Also without new users: an interrupted import may have written files that are not saved yet.
     TRY_VOID(store_imported_users(cluster, added));
     if (adds_key || adds_password || !added.empty()) {
-        answer.event = fmt::format("imported {}{}the credentials of {} user{}",
-                                   adds_key ? "the CA key and " : "",
-                                   adds_password ? "the replication password and " : "",
-                                   added.size(), added.size() == 1 ? "" : "s");
+        answer.event = fmt::format(
+            "imported {}{}the credentials of {}", adds_key ? "the CA key and " : "",
+            adds_password ? "the replication password and " : "", counted(added.size(), "user"));
     }
     return answer;
 }

@@ -7,6 +7,7 @@
 #include <span>
 #include <utility>
 
+#include "common/base/kafka_names.hpp"
 #include "common/base/text.hpp"
 #include "common/document/broker_defaults.hpp"
 #include "common/document/config_keys.hpp"
@@ -149,7 +150,7 @@ void warn_of_plugins(ImportedCluster& out) {
                                    key.ends_with(".reporters") || key == "security.providers";
         for (const auto& name : names_classes ? imported_list(out.document.kafka.config, key)
                                               : std::vector<std::string>()) {
-            if (!name.starts_with("org.apache.kafka.") && !name.starts_with("kafka.")) {
+            if (!is_class_of_kafka(name)) {
                 out.warnings.push_back(
                     fmt::format("{} names the class {}, which is not part of Kafka; list its jar "
                                 "in kafka.plugins, or remove the setting",

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/clock.hpp"
+#include "common/base/kafka_names.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/base/utf8.hpp"
@@ -19,16 +20,6 @@ bool is_node_name(std::string_view text) {
     return dash != std::string_view::npos && dash > 0 && dash + 1 < text.size() &&
            text.size() - dash <= 6 && std::ranges::all_of(text.substr(dash + 1), is_digit) &&
            std::ranges::all_of(text.substr(0, dash), [](char c) { return c >= 'a' && c <= 'z'; });
-}
-
-// Kafka, org.apache.kafka.common.internals.Topic: at most 249 of [a-zA-Z0-9._-], not "." or "..".
-bool is_topic_name(std::string_view text) {
-    constexpr std::size_t kMaxTopicName = 249;
-    return !text.empty() && text.size() <= kMaxTopicName && text != "." && text != ".." &&
-           std::ranges::all_of(text, [](char c) {
-               return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' ||
-                      c == '_' || c == '-';
-           });
 }
 
 bool is_positive_duration(std::string_view text) {
@@ -89,14 +80,14 @@ bool is_node_word(std::string_view word) {
 }
 
 std::string canonical_value(const ValueSpec& spec, std::string_view value) {
-    // Agents of earlier releases read only UTC.
-    if (const auto time = parse_rfc3339(value); spec.kind == ValueKind::moment && time) {
-        return to_rfc3339(*time, std::chrono::floor<std::chrono::seconds>(*time) != *time);
-    }
-    // Kafka's tools take a time without a zone for UTC.
-    if (const auto in_utc = std::string(value) + "Z";
-        spec.kind == ValueKind::moment && parse_rfc3339(in_utc)) {
-        return canonical_value(spec, in_utc);
+    if (spec.kind == ValueKind::moment) {
+        // Kafka's tools take a time without a zone for UTC. Agents of earlier releases read only
+        // UTC.
+        for (const auto* const zone : {"", "Z"}) {
+            if (const auto time = parse_rfc3339(std::string(value) + zone)) {
+                return to_rfc3339(*time, std::chrono::floor<std::chrono::seconds>(*time) != *time);
+            }
+        }
     }
     // Each command has one of the two formats for people, and takes both names for it.
     const auto is_for_people = [](const std::string& name) {

@@ -34,10 +34,10 @@ std::string head_line(const Json::Value& group, const Terminal& terminal) {
     const auto members = group["members"].size();
     const auto assignor = group["assignor"].asString();
     const auto type = group["type"].asString();
-    return fmt::format("{}: {}, {} member{}, lag {}, coordinator {}{}{}\n",
+    return fmt::format("{}: {}, {}, lag {}, coordinator {}{}{}\n",
                        terminal.paint(Colour::bold, printable(group["name"].asString())),
-                       group["state"].asString(), members, members == 1 ? "" : "s",
-                       total_lag(group), group["coordinator"].asString(),
+                       group["state"].asString(), counted(members, "member"), total_lag(group),
+                       group["coordinator"].asString(),
                        assignor.empty() ? "" : ", assignor " + printable(assignor),
                        type == "classic" ? "" : ", type " + type);
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/admin/node_choice.hpp"
@@ -159,9 +160,9 @@ class RotateCommand {
     void report_rotated(int issued) {
         set_result(issued);
         terminal_.write(step_ ? authority_step_text(*step_, folder_)
-                              : fmt::format("issued {} new certificate{}; {} (check with `ballast "
+                              : fmt::format("issued {}; {} (check with `ballast "
                                             "certificates`)\n",
-                                            issued, issued == 1 ? "" : "s",
+                                            counted(issued, "new certificate"),
                                             runs_in_pods(folder_)
                                                 ? "pods load them in a rolling restart"
                                                 : "agents and brokers load them within "

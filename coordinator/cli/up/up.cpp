@@ -9,6 +9,7 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/files.hpp"
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
@@ -94,9 +95,6 @@ int Up::decide() {
         return fail_with(opened.error());
     }
     const auto& document = start_.document();
-    const auto counted = [](int count, std::string_view what) {
-        return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
-    };
     terminal_.result()["name"] = start_.name();
     terminal_.result()["dir"] = start_.folder().root.string();
     terminal_.write(fmt::format(
