@@ -120,7 +120,8 @@ Result<void> check_image_can_read(const JoinInputs& inputs, Role role) {
     }
     return fail(ErrorKind::refused,
                 fmt::format("this image has Kafka {}, but the cluster's data needs Kafka {} or "
-                            "later; set kafka.version in your values and run `helm upgrade`",
+                            "later; set kafka.version in your values and run `helm upgrade` "
+                            "with -f",
                             version, oldest),
                 "IMAGE_TOO_OLD");
 }

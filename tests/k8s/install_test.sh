@@ -15,4 +15,4 @@ public_cas() {
     kube exec demo-kafka-0 -- grep -q 'BEGIN CERTIFICATE' /etc/ssl/certs/ca-certificates.crt
 }
 
-run_steps ''
+run_steps '' "$@"

@@ -1,10 +1,8 @@
 #!/usr/bin/env bash
-# A cluster under the habits of a platform team, while clients write and read: declared topics and
-# users, evictions, Helm's --wait and --atomic, pruning, restores, and commands through a context.
-# QUORUM is kraft (Kafka 4) or zookeeper (Kafka 3.9, with TLS to ZooKeeper). Argo CD and Velero are
-# imitated with kubectl. The exit code is 77, "skipped", if `tests/k8s/build --policies` was not run.
-#
-# platform_test.sh [STEP...] runs only these steps, on the existing node and images.
+# A cluster under the habits of a platform team, while clients write and read: evictions, Helm's --wait,
+# --atomic and rollback, pruning, restores, and commands through a context. QUORUM is kraft or zookeeper.
+# Argo CD and Velero are imitated with kubectl. The exit code is 77, "skipped", if
+# `tests/k8s/build --policies` was not run. platform_test.sh STEP... runs single steps.
 # shellcheck disable=SC2317  # functions that are called by their names
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -12,79 +10,40 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(install_declared application closed_ports evictions refused_values timeout_in_roll scale_in
-  context rotate_ca install_at_once restored_claims)
+# shellcheck source=tests/k8s/rollback.sh
+source "$here/rollback.sh"
 values=(--values "$here/platform_test.yaml")
 if [ "${QUORUM:=kraft}" = kraft ]; then
+  steps=(install_and_wait finalized_kafka rollback_of_image closed_ports evictions refused_values timeout_in_roll
+    scale_in context install_at_once restored_claims)
   other_kafka=4.4.0
-  values+=(--set "kafka.version=$other_kafka")
+  values+=(--set "zookeeper.replicas=0,kafka.version=$other_kafka")
+  first_values=(--set kafka.version=3.9.2)
   pods=4
 else
+  steps=(install_and_wait grow_zookeeper closed_ports evictions rollback_of_controllers)
   other_kafka=
   values+=(--set tls.zookeeper=true)
-  steps+=(resize_zookeeper)
+  first_values=(--set zookeeper.replicas=1)
 fi
 closed_window=(--set "operations.window=$(LC_ALL=C date -u -d '2 days' +%a) 00:00-01:00")
 
-helm_waits() { # VERB [OPTION...]
-  in_node helm "$1" demo "$chart" "${values[@]}" --wait --timeout 300s "${@:2}"
-}
-
-install_declared() {
-  empty_released_volumes
-  kube create secret generic legacy-login --from-literal='password=from "before"' >/dev/null
-  check "helm install --wait succeeds" prints '^STATUS: deployed' helm_waits install
+install_and_wait() {
+  check "helm install --wait succeeds" prints '^STATUS: deployed' helm_waits install "${first_values[@]}"
   check "the cluster serves when it returns" ballast status
-  check "with the topic" has_topic orders
-  check "and the users' Secrets" kube get secret demo-user-{billing,shop,legacy}
-  check "the CA certificate is published" prints 'BEGIN CERTIFICATE' kube get configmap demo-ca-cert -o yaml
-  check "without its key" lacks 'PRIVATE KEY' kube get configmap demo-ca-cert -o yaml
 }
 
-node_image() {
-  kube get pod demo-kafka-0 -o 'jsonpath={.spec.containers[0].image}'
-}
-
-# produce_as USER [SED]: a pod that has only the Secret writes a record, with its properties edited.
-produce_as() {
-  kube create -f - <<POD
-apiVersion: v1
-kind: Pod
-metadata: {name: application}
-spec:
-  restartPolicy: Never
-  containers:
-    - name: application
-      image: $(node_image)
-      command: [sh, -euc]
-      args:
-        - |
-          sed '${2:-}' /etc/kafka/client.properties >/tmp/client
-          java -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' \\
-            org.apache.kafka.tools.VerifiableProducer --topic orders --max-messages 1 \\
-            --bootstrap-server "\$(cat /etc/kafka/bootstrap.servers)" --producer.config /tmp/client
-      volumeMounts: [{name: kafka, mountPath: /etc/kafka}]
-  volumes: [{name: kafka, secret: {secretName: demo-user-$1}}]
-POD
-  says '^(Succeeded|Failed)$' kube get pod application -o 'jsonpath={.status.phase}'
-  kube logs application
-  kube delete pod application --now
-}
-
-application() {
-  local plain='s/SCRAM-SHA-512/PLAIN/; s/scram.ScramLogin/plain.PlainLogin/'
-  check "an application produces with only the mounted Secret" prints '"acked":1' produce_as billing
-  check "another one with a certificate" prints '"acked":1' produce_as shop
-  check "a password from an existing Secret is used" prints '^from "before"$' secret_value demo-user-legacy password
-  check "and works with PLAIN on the SCRAM port" prints '"acked":1' produce_as legacy "$plain"
-  check "a wrong password does not" prints 'Invalid username or password' produce_as billing "$plain; s/password[\\]*=\"/&x/"
-  kube delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" >/dev/null
-  check "the coordinator's pod is replaced" ready
-  check "and the application still produces" prints '"acked":1' produce_as billing
-}
-
-secret_value() {
-  kube get secret "$1" -o "jsonpath={.data.$2}" | base64 -d
+# Revision 1 has Kafka 3.9.
+rollback_of_image() {
+  start_clients
+  check "a rollback to the older Kafka fails with the reason" fails_with 'cannot read the cluster.s data' \
+    in_node helm rollback demo 1 --wait
+  check "without hooks, Helm applies it" in_node helm rollback demo 1 --no-hooks
+  check "and the coordinator restores the image" says "kafka-$other_kafka\$" \
+    kube get statefulset demo-kafka -o 'jsonpath={.spec.template.spec.containers[0].image}'
+  recreated_pod_serves
+  check "an upgrade repairs the release" helm_waits upgrade
+  check "clients notice nothing" clients_noticed_nothing
 }
 
 # open_ports POD PORT...: those that a pod outside the release can connect to.
@@ -129,7 +88,7 @@ evict_with_lost_disks() {
   check "$1 is evicted and loses its disks" says Success evict_pod "$1"
   check "the eviction of $2 is refused" fails_with 'disruption budget' evict_pod "$2"
   check "until the cluster can spare it" says Success evict_pod "$2"
-  [ "$QUORUM" != kraft ] || check "which is after the vote was restored" prints '^replace-node-.*DONE' ballast operations list
+  check "which is after the vote was restored" prints '^replace-node-.*DONE' ballast operations list
   check "it is recreated" says '^recreated$' eval "lacks $second node_uids && echo recreated"
   check "the pods are Ready" ready
   check "and the cluster is healthy" settled
@@ -141,14 +100,14 @@ evictions() {
     evict_with_lost_disks demo-kafka-{2,0}
     drain_with demo-kafka-0
   else
-    evict_with_lost_disks demo-zookeeper-{2,3}
     drain_with demo-kafka-0 demo-zookeeper-1
   fi
   check "clients notice nothing" clients_noticed_nothing
 }
 
 refused_values() {
-  local invalid=(--set 'kafka.config.num\.io\.threads=many') before
+  local invalid=(--set 'kafka.config.num\.io\.threads=many') before revision
+  revision=$(in_node helm history demo --max 1 | awk 'END { print $1 }')
   start_clients
   before=$(node_uids)
   check "--atomic fails with the reason, and rolls back" fails_with "failed: .*num.io.threads" \
@@ -157,18 +116,13 @@ refused_values() {
   check "--wait fails without hooks too" fails_with 'deadline exceeded|timed out' \
     helm_waits upgrade --no-hooks --timeout 20s "${invalid[@]}"
   check "and the status has the reason" says 'num.io.threads' kube get configmap demo-status -o 'jsonpath={.data.message}'
-  if [ "$QUORUM" = kraft ]; then
-    check "an upgrade that forgets -f is refused" fails_with 'runs in KRaft mode' \
-      in_node helm upgrade demo "$chart" --set kafka.replicas=4
-  else
-    check "an upgrade that forgets -f is refused" fails_with 'failed: |Forbidden' \
-      in_node helm upgrade demo "$chart" --set logging.level=WARN
-  fi
+  check "an upgrade that forgets -f is refused" fails_with 'runs in KRaft mode' \
+    in_node helm upgrade demo "$chart" --set kafka.replicas=4
   check "shorter retention needs its mark" fails_with 'confirm: \{retention.ms: 1000\}' \
     helm_waits upgrade --set 'topics[0].config.retention\.ms=1000'
   check "a change that waits for its window succeeds with a note" prints '^scheduled: ' \
     helm_waits upgrade --set 'kafka.config.num\.io\.threads=9' "${closed_window[@]}"
-  check "a rollback without hooks succeeds" in_node helm rollback demo 1 --no-hooks --wait
+  check "a rollback without hooks succeeds" in_node helm rollback demo "$revision" --no-hooks --wait
   check "no node's pod was replaced" test "$before" = "$(node_uids)"
   check "clients notice nothing" clients_noticed_nothing
 }
@@ -247,28 +201,22 @@ context() {
   check "clients notice nothing" clients_noticed_nothing
 }
 
-rotate_ca() {
-  local step before
+grow_zookeeper() {
   start_clients
-  before=$(secret_value demo-user-shop 'ca\.crt')
-  for step in trust sign forget; do
-    check "the CA rotation takes its step $step" ballast certificates rotate --ca --wait --timeout 10m
-    check "and the cluster is healthy" settled
-  done
-  check "the users' Secrets lose the old CA" says '^gone$' \
-    eval "lacks '$(sed -n 3p <<<"$before")' secret_value demo-user-shop 'ca\.crt' && echo gone"
-  check "an application produces with its new certificate" prints '"acked":1' produce_as shop
+  check "the ensemble grows from one server to three" helm_waits upgrade
+  check "which all serve" test "$(ballast status | grep -c '^zookeeper-.*SERVING')" = 3
   check "clients notice nothing" clients_noticed_nothing
 }
 
-resize_zookeeper() {
-  start_clients
-  empty_released_volumes
-  check "the ensemble grows to five" helm_waits upgrade --set zookeeper.replicas=5 --timeout 600s
-  check "which all serve" test "$(ballast status | grep -c '^zookeeper-.*SERVING')" = 5
-  check "and shrinks to three" helm_waits upgrade --timeout 600s
-  check "whose pods are the only ones" says '^3$' eval 'kube get pods -o name | grep -c zookeeper'
-  check "clients notice nothing" clients_noticed_nothing
+rollback_of_controllers() {
+  local before
+  check "a controller starts beside ZooKeeper" helm_waits upgrade --set controllers.replicas=1
+  before=$(node_uids)
+  check "Helm rolls back to values without it" in_node helm rollback demo --no-hooks
+  check "the coordinator refuses them" says '^failed$' kube get configmap demo-status -o 'jsonpath={.data.state}'
+  check "the controller's StatefulSet and Service stay" kube get statefulset,service demo-controller
+  check "an upgrade repairs the release" helm_waits upgrade --set controllers.replicas=1
+  check "no pod has ended" test "$before" = "$(node_uids)"
 }
 
 end_offsets() {
@@ -284,6 +232,11 @@ install_at_once() {
   check "an install directly after an uninstall succeeds" helm_waits install --timeout 150s
   say "        after $((SECONDS - begin)) s"
   check "with all records" test "${offsets:?}" = "$(end_offsets)"
+  in_node helm uninstall demo >/dev/null
+  begin=$SECONDS
+  kube wait pod --selector "$nodes" --for=delete --timeout=150s >/dev/null
+  check "so does one that waits for the old pods to end" helm_waits install --timeout 150s
+  say "        after $((SECONDS - begin)) s"
 }
 
 # As Velero restores: the coordinator starts first, and the claims have new UIDs for the same data.

@@ -1,18 +1,11 @@
-# One values file for a TLS cluster with a topic and users, on a host with two cores.
+# A small cluster with an external listener, for a host with two cores.
 kafka:
-  jvm: {options: ["-XX:TieredStopAtLevel=1"]}
+  jvm: &jvm {options: ["-XX:TieredStopAtLevel=1"]}
   config: {offsets.topic.num.partitions: 3, plugin.api.password: literal-in-values}
-  podLabels: {team: a}
-  storage: {volumes: [{name: disk-2, size: 5Gi}]}
   listeners:
-    - {name: secure, port: 9095, type: internal, tls: true, authentication: [scram-sha-512, plain]}
-    - {name: mutual, port: 9096, type: internal, tls: true, authentication: mtls}
+    - {name: secure, port: 9095, type: internal, tls: true, authentication: scram-sha-512}
     - {name: external, port: 9094, type: nodeport, advertised: "10.99.0.1:32090+{id}", bootstrap: "10.99.0.1:32089"}
-zookeeper:
-  jvm: {options: ["-XX:TieredStopAtLevel=1"]}
-authorization: {superUsers: [], allowEveryoneIfNoAclFound: true}
+zookeeper: {jvm: *jvm}
+controllers: {jvm: *jvm}
 topics: [{name: orders, partitions: 3, config: {retention.ms: 604800000}}]
-users:
-  - {name: billing, acls: [{operations: [produce], topics: [orders]}], quotas: {producer_byte_rate: 10M}}
-  - {name: shop, authentication: mtls, acls: [{operations: [produce], topics: [orders]}]}
-  - {name: legacy, passwordSecret: {name: legacy-login}, acls: [{operations: [produce], topics: [orders]}]}
+users: [{name: billing}]

@@ -40,6 +40,14 @@ helm_demo() { # install or upgrade, and more options
     coordinator_answers
 }
 
+helm_waits() { # VERB [OPTION...], with the test's $values
+  in_node helm "$1" demo "$chart" "${values[@]}" --wait --timeout "${HELM_TIMEOUT:-600s}" "${@:2}"
+}
+
+node_image() {
+  kube get pod demo-kafka-0 -o 'jsonpath={.spec.containers[0].image}'
+}
+
 # The pod of the current values runs. It is Ready only later, when they are applied.
 coordinator_answers() {
   local counts='{.metadata.generation} {.status.observedGeneration} {.status.replicas} {.status.updatedReplicas}'
@@ -167,6 +175,7 @@ in_cluster() {
 clients_noticed_nothing() {
   pkill -INT --parent "$clients" 2>/dev/null || kill -INT "$clients"
   wait "$clients" || true # check_clients decides, also if there is no report
+  clients=
   cat "$work/clients.log"
   local starts code=0
   mapfile -t starts < <(zookeeper_mode_starts)
@@ -240,33 +249,48 @@ on_exit() {
       was_up=yes
     fi
   fi
+  [ -z "${clients:-}" ] || pkill -KILL --parent "$clients" || true
   [ "$was_up" = yes ] || "$here/down"
   rm -rf "$work"
 }
 
-# run_steps KAFKA [STEP...]: all $steps, with an image of that Kafka beside the default one, unless KAFKA is empty; or only
-# those named, on the node and images that are there.
+# Removes the release with its data, so that the node can serve the next scenario.
+remove_release() {
+  in_node helm uninstall demo --ignore-not-found --no-hooks >/dev/null
+  kube delete statefulset,pod --all --grace-period 1 >/dev/null
+  kube delete pvc,secret,configmap,service --selector app.kubernetes.io/instance=demo >/dev/null
+  says '^0$' eval 'kube get pv | grep -c Bound'
+  empty_released_volumes
+  kube uncordon node >/dev/null
+}
+
+# run_steps KAFKA [STEP...] runs all $steps, with an image of that Kafka beside the default one, unless KAFKA is
+# empty. Named steps use the existing node and release, create them if necessary, and leave them running.
 run_steps() {
-  local step
+  local step first=${steps[0]}
+  for step in "${@:2}"; do
+    [[ " ${steps[*]} " == *" $step "* ]] || die "there is no step '$step'; the steps are: ${steps[*]}"
+  done
   [ "$(id -u)" -eq 0 ] || { echo "skipped: this needs root"; exit 77; }
   [ -z "$(missing_programs)" ] || { echo "skipped: tests/k8s/build was not run"; exit 77; }
   exec 3>&1
   work=$(mktemp -d)
   was_up=yes
   trap on_exit EXIT
+  [ $# -gt 1 ] || node_pid >/dev/null || was_up=no
+  "$here/up" >/dev/null
   if [ $# -gt 1 ]; then
     steps=("${@:2}")
-  else
-    node_pid >/dev/null || was_up=no
-    start_with_images "$work"
-    if [ -n "$1" ]; then
-      "$here/../../images/build" --kafka "$1" --yes --output "$work/other" node
-      in_node ctr images import "$work/other/ballast-node.tar"
-    fi
+    [ "$2" = "$first" ] || in_node helm status demo >/dev/null 2>&1 || steps=("$first" "${@:2}")
   fi
+  [ "${steps[0]}" != "$first" ] || remove_release
+  "$here/load" ${1:+"$1"}
+  [ "${steps[0]}" = "$first" ] || { coordinator_answers && says '^yes' ballast may-stop kafka-0; }
   for step in "${steps[@]}"; do
     say "== $step"
     "$step"
+    [ "$failed" = 0 ] || [ -z "${BALLAST_KEEP:-}" ] || break
   done
+  say "finished after $SECONDS s"
   exit "$failed"
 }

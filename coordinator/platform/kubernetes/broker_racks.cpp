@@ -123,8 +123,8 @@ std::vector<Notice> BrokerRacks::notices(const ClusterView& view) const {
         notices.push_back(
             {.code = "RACKS_NOT_SEEN",
              .message = "the racks cannot be read: " + refusal_,
-             .next_step = "set kafka.rack.topologyKey and run `helm upgrade`, so that the chart "
-                          "creates the ClusterRole with this permission"});
+             .next_step = "set kafka.rack.topologyKey and run `helm upgrade` with -f, so that the "
+                          "chart creates the ClusterRole with this permission"});
     }
     return notices;
 }

@@ -1,0 +1,98 @@
+#!/usr/bin/env bash
+# One values file gives a TLS cluster with two volumes for each broker, a topic and users. Applications
+# connect with only their mounted Secret. applications_test.sh STEP... runs single steps.
+# shellcheck disable=SC2317  # functions that are called by their names
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=tests/k8s/rig.sh
+source "$here/rig.sh"
+# shellcheck source=tests/k8s/release.sh
+source "$here/release.sh"
+steps=(install_declared pod_settings application rotate_ca)
+values=(--values "$here/applications_test.yaml")
+pods=4
+
+install_declared() {
+  kube delete secret legacy-login --ignore-not-found >/dev/null
+  kube create secret generic legacy-login --from-literal='password=from "before"' >/dev/null
+  check "helm install --wait succeeds" prints '^STATUS: deployed' helm_waits install
+  check "the cluster serves when it returns" ballast status
+  check "with the topic" has_topic orders
+  check "and the users' Secrets" kube get secret demo-user-{billing,shop,legacy}
+  check "the CA certificate is published" prints 'BEGIN CERTIFICATE' kube get configmap demo-ca-cert -o yaml
+  check "without its key" lacks 'PRIVATE KEY' kube get configmap demo-ca-cert -o yaml
+}
+
+pod_settings() {
+  check "a broker has two volumes" kube get pvc {data,disk-2}-demo-kafka-0
+  check "and partitions on the second" prints '^orders-' kube exec demo-kafka-0 -- ls /disks/disk-2/data
+  check "the API server accepts the objects of all options" accepts_all_options
+}
+
+# The node has no custom resource definitions, so the objects of other projects are left out.
+accepts_all_options() {
+  in_node helm template all "$chart" --values "$here/../charts/all_options.yaml" | /usr/bin/python3 -c '
+import sys, yaml
+foreign = ("gateway.networking.k8s.io/", "monitoring.coreos.com/")
+objects = [o for o in yaml.safe_load_all(sys.stdin) if o and not o["apiVersion"].startswith(foreign)]
+yaml.safe_dump_all([o for o in objects if "helm.sh/hook" not in o["metadata"].get("annotations", {})], sys.stdout)
+' | kube create --dry-run=server --validate=strict -f -
+}
+
+# produce_as USER [SED]: a pod that has only the Secret writes a record, with its properties edited.
+produce_as() {
+  kube create -f - <<POD
+apiVersion: v1
+kind: Pod
+metadata: {name: application}
+spec:
+  restartPolicy: Never
+  containers:
+    - name: application
+      image: $(node_image)
+      command: [sh, -euc]
+      args:
+        - |
+          sed '${2:-}' /etc/kafka/client.properties >/tmp/client
+          java -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' \\
+            org.apache.kafka.tools.VerifiableProducer --topic orders --max-messages 1 \\
+            --bootstrap-server "\$(cat /etc/kafka/bootstrap.servers)" --producer.config /tmp/client
+      volumeMounts: [{name: kafka, mountPath: /etc/kafka}]
+  volumes: [{name: kafka, secret: {secretName: demo-user-$1}}]
+POD
+  says '^(Succeeded|Failed)$' kube get pod application -o 'jsonpath={.status.phase}'
+  kube logs application
+  kube delete pod application --now
+}
+
+application() {
+  local plain='s/SCRAM-SHA-512/PLAIN/; s/scram.ScramLogin/plain.PlainLogin/'
+  check "an application produces with only the mounted Secret" prints '"acked":1' produce_as billing
+  check "another one with a certificate" prints '"acked":1' produce_as shop
+  check "a password from an existing Secret is used" prints '^from "before"$' secret_value demo-user-legacy password
+  check "and works with PLAIN on the SCRAM port" prints '"acked":1' produce_as legacy "$plain"
+  check "a wrong password does not" prints 'Invalid username or password' produce_as billing "$plain; s/password[\\]*=\"/&x/"
+  kube delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" >/dev/null
+  check "the coordinator's pod is replaced" ready
+  check "and the application still produces" prints '"acked":1' produce_as billing
+}
+
+secret_value() {
+  kube get secret "$1" -o "jsonpath={.data.$2}" | base64 -d
+}
+
+rotate_ca() {
+  local step before
+  start_clients
+  before=$(secret_value demo-user-shop 'ca\.crt')
+  for step in trust sign forget; do
+    check "the CA rotation takes its step $step" ballast certificates rotate --ca --wait --timeout 10m
+    check "and the cluster is healthy" settled
+  done
+  check "the users' Secrets lose the old CA" says '^gone$' \
+    eval "lacks '$(sed -n 3p <<<"$before")' secret_value demo-user-shop 'ca\.crt' && echo gone"
+  check "an application produces with its new certificate" prints '"acked":1' produce_as shop
+  check "clients notice nothing" clients_noticed_nothing
+}
+
+run_steps 4.4.0 "$@"
