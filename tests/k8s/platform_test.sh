@@ -36,9 +36,10 @@ install_and_wait() {
 # Revision 1 has Kafka 3.9.
 rollback_of_image() {
   start_clients
-  check "a rollback to the older Kafka fails with the reason" fails_with 'cannot read the cluster.s data' \
-    in_node helm rollback demo 1 --wait
-  check "without hooks, Helm applies it" in_node helm rollback demo 1 --no-hooks
+  check "a rollback to the older Kafka fails" fails_with 'deadline exceeded|timed out' \
+    in_node helm rollback demo 1 --wait --timeout 20s
+  check "the status has the reason" says 'cannot read the cluster.s data' \
+    kube get configmap demo-status -o 'jsonpath={.data.message}'
   check "and the coordinator restores the image" says "kafka-$other_kafka\$" \
     kube get statefulset demo-kafka -o 'jsonpath={.spec.template.spec.containers[0].image}'
   recreated_pod_serves

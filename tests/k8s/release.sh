@@ -31,6 +31,7 @@ check() {
     say "FAILED  $what"
     tail -n 20 "$work/said"
     failed=1
+    [ -z "${BALLAST_KEEP:-}" ] || exit 1 # The cluster stays as the failure left it.
   fi
 }
 
@@ -289,7 +290,6 @@ run_steps() {
   for step in "${steps[@]}"; do
     say "== $step"
     "$step"
-    [ "$failed" = 0 ] || [ -z "${BALLAST_KEEP:-}" ] || break
   done
   say "finished after $SECONDS s"
   exit "$failed"

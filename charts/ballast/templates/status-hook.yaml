@@ -2,6 +2,7 @@
 {{- /*
 Fails the release with the coordinator's reason. Only Helm itself runs these as hooks, so by default
 they are left out where lookups find no API server: with `helm template`, and in Argo CD.
+A rollback has no hook: if that failed, Helm would stay in pending-rollback and refuse every upgrade.
 */ -}}
 {{- $mode := .Values.statusHook | default "auto" -}}
 {{- if or (eq $mode "always") (and (eq $mode "auto") (lookup "v1" "Service" .Release.Namespace "")) }}
@@ -14,7 +15,7 @@ kind: ConfigMap
 metadata:
   {{- include "ballast.metadata" (list . "hook" "hook") | nindent 2 }}
   annotations:
-    helm.sh/hook: pre-install,pre-upgrade,pre-rollback
+    helm.sh/hook: pre-install,pre-upgrade
     helm.sh/hook-delete-policy: before-hook-creation
 data:
   checksum: {{ include "ballast.checksum" . | quote }}
@@ -24,7 +25,7 @@ kind: Pod
 metadata:
   {{- include "ballast.metadata" (list . "hook" "status") | nindent 2 }}
   annotations:
-    helm.sh/hook: post-install,post-upgrade,post-rollback
+    helm.sh/hook: post-install,post-upgrade
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded,hook-failed
     helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
     sidecar.istio.io/inject: "false"

@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/document/protocol_version.hpp"
+#include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 
 namespace ballast::coordinator {
@@ -152,7 +153,12 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
     }
     // Whoever rolls back, or makes the chart the same again later, means it.
     const auto key = fmt::format("chart-{}-{}", version, document::revision(wanted));
-    const auto begun = co_await coordinator.begin(apply_request(wanted, key));
+    const bool knew_cluster = has_fresh_metadata(coordinator.view());
+    auto begun = co_await coordinator.begin(apply_request(wanted, key));
+    // Each upgrade brings a new coordinator, which refuses whatever it cannot check yet.
+    if (!begun && begun.error().kind == ErrorKind::refused && !knew_cluster) {
+        begun.error().code = "NOT_KNOWN";
+    }
     notice_ = judge_wish(begun, differences, clock.wall());
     if (!begun && begun.error().code == "NOT_KNOWN") {
         throttle_ = {};  // a new coordinator knows the cluster in a moment

@@ -82,8 +82,14 @@ ReleaseVerdict judge_release(const ReleaseFacts& facts) {
         const auto found = std::ranges::find(notices, outlook, &Notice::outlook);
         return found == notices.end() ? nullptr : &*found;
     };
-    if (const auto* const refused = first(Outlook::refused)) {
-        return {ReleaseState::failed, sentence_of(*refused)};
+    std::vector<std::string> refusals;
+    for (const auto& notice : notices) {
+        if (notice.outlook == Outlook::refused) {
+            refusals.push_back(sentence_of(notice));
+        }
+    }
+    if (!refusals.empty()) {
+        return {ReleaseState::failed, join(refusals, "\n")};
     }
     if (auto verdict = judge_operation(facts.active)) {
         return *std::move(verdict);
