@@ -18,11 +18,15 @@
 #include "common/net/blocking.hpp"
 #include "common/tls/renewal.hpp"
 #include "coordinator/api/operation_routes.hpp"
+#include "coordinator/operations/outdated.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/reconciler.hpp"
+#include "coordinator/upkeep/backup_keeper.hpp"
+#include "coordinator/upkeep/certificate_keeper.hpp"
 #include "coordinator/upkeep/declarations_keeper.hpp"
 #include "coordinator/upkeep/registration_keeper.hpp"
+#include "coordinator/upkeep/state_keeper.hpp"
 
 namespace ballast::coordinator {
 
@@ -52,7 +56,8 @@ WallTime pods_needed_since(const OperationBook& book) {
     const auto* const roll = book.worker();
     const auto* const parent = roll == nullptr ? nullptr : book.find(roll->parent);
     return parent != nullptr && (parent->work.kind == OperationKind::rotate_certificates ||
-                                 parent->work.kind == OperationKind::rotate_ca)
+                                 parent->work.kind == OperationKind::rotate_ca ||
+                                 parent->work.kind == OperationKind::rotate_password)
                ? roll->created
                : WallTime{};
 }
@@ -112,47 +117,52 @@ Coordinator::Coordinator(Inputs inputs)
                   return operation_health(operations_.book().active(), operations_.last_step());
               }),
       metrics_(in_.version),
-      api_{.view = [this] { return view(); },
-           .catch_up = [this] { return catch_up(); },
-           .clock = clock_,
-           .access = access_,
-           .events = events_,
-           .metrics = metrics_,
-           .operations = operations_,
-           .departures = departures_,
-           .rack_of = [this](std::string node) { return in_.platform->rack_of(std::move(node)); },
-           .version = in_.version,
-           .document =
-               [this] { return run_blocking(disk_, [this] { return in_.platform->document(); }); },
-           .may_apply =
-               [this](document::Document wanted) {
-                   return run_blocking(disk_, [this, wanted = std::move(wanted)] {
-                       return in_.platform->may_apply(wanted);
-                   });
-               },
-           .revisions =
-               [this] { return run_blocking(disk_, [this] { return in_.platform->revisions(); }); },
-           .inventory =
-               [this](std::string operation) {
-                   return run_blocking(disk_, [this, operation = std::move(operation)] {
-                       return in_.platform->inventory_before(operation);
-                   });
-               },
-           .judge_settings =
-               [this](BrokerSettings wanted) { return judge_settings_now(std::move(wanted)); },
-           .drift =
-               [this](BrokerSettings documented) { return find_drift_now(std::move(documented)); },
-           .disk_use = [this] { return read_disks(); },
-           .setting =
-               [this](std::string node, std::string name) {
-                   return read_setting_now(std::move(node), std::move(name));
-               },
-           .features = [this] { return read_features(); },
-           .agent = [this](const std::string& node) { return keeper_.agent(node); },
-           .administer = [this](AdminWork work) { return administer(std::move(work)); },
-           .nodes = &in_.platform->nodes(),
-           .agent_endpoint = [this](const std::string& node) { return agent_endpoint(node); },
-           .agent_context = in_.agents} {}
+      api_{gate_parts(),
+           access_,
+           events_,
+           metrics_,
+           departures_,
+           [this](std::string node) { return in_.platform->rack_of(std::move(node)); },
+           in_.version,
+           [this](BrokerSettings documented) { return find_drift_now(std::move(documented)); },
+
+           [this](std::string node, std::string name) {
+               return read_setting_now(std::move(node), std::move(name));
+           },
+           [this](const std::string& node) { return agent_endpoint(node); },
+           in_.agents} {}
+
+GateParts Coordinator::gate_parts() {
+    return {
+        .view = [this] { return view(); },
+        .catch_up = [this] { return catch_up(); },
+        .clock = clock_,
+        .operations = operations_,
+        .count_refusal = [this](std::string_view code) { metrics_.count_refusal(code); },
+        .document =
+            [this] { return run_blocking(disk_, [this] { return in_.platform->document(); }); },
+        .may_apply =
+            [this](document::Document wanted) {
+                return run_blocking(disk_, [this, wanted = std::move(wanted)] {
+                    return in_.platform->may_apply(wanted);
+                });
+            },
+        .revisions =
+            [this] { return run_blocking(disk_, [this] { return in_.platform->revisions(); }); },
+        .inventory =
+            [this](std::string operation) {
+                return run_blocking(disk_, [this, operation = std::move(operation)] {
+                    return in_.platform->inventory_before(operation);
+                });
+            },
+        .judge_settings =
+            [this](BrokerSettings wanted) { return judge_settings_now(std::move(wanted)); },
+        .disk_use = [this] { return read_disks(); },
+        .features = [this] { return read_features(); },
+        .agent = [this](const std::string& node) { return keeper_.agent(node); },
+        .administer = [this](AdminWork work) { return administer(std::move(work)); },
+        .nodes = &in_.platform->nodes()};
+}
 
 RunnerParts Coordinator::runner_parts() {
     return {
@@ -175,6 +185,9 @@ RunnerParts Coordinator::runner_parts() {
                 return fail(ErrorKind::invalid, document::to_lines(document.error()));
             }
             const auto present = in_.platform->document();
+            if (present && !in_.is_in_kubernetes && is_based_on_older_state(done, *present)) {
+                return {};
+            }
             if (present) {
                 document = document::with_members_of(*present, *std::move(document));
             }
@@ -259,20 +272,8 @@ int Coordinator::run() {
     if (const auto problem = tokens_.problem(); !problem.empty()) {
         log("token authentication is unavailable: " + problem);
     }
-    net::co_spawn(loop_,
-                  keep_declarations({.upkeep = upkeep_parts(NoticesOf::declarations),
-                                     .folder = {in_.tokens.parent_path().parent_path()},
-                                     .book = std::as_const(operations_).book(),
-                                     .administer = api_.administer,
-                                     .begin =
-                                         [this](OperationRequest wanted) {
-                                             return begin_unasked(std::move(wanted));
-                                         }}),
-                  rethrow_failure);
+    start_upkeep();
     attend_to_platform();
-    net::co_spawn(loop_, settings_.run(), rethrow_failure);
-    net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),
-                  rethrow_failure);
     net::co_spawn(loop_, run_reconciler(api_, [this] { return settings_.catch_up(); }),
                   rethrow_failure);
     if (in_.init_fd) {
@@ -282,6 +283,42 @@ int Coordinator::run() {
         in_, loop_.get_executor(), disk_, [this](const std::string& line) { log(line); }));
     loop_.run();
     return exit_code_;
+}
+
+void Coordinator::start_upkeep() {
+    const ClusterFolder folder{in_.tokens.parent_path().parent_path()};
+    if (!in_.is_in_kubernetes) {
+        keeper_.own() = {.placement = in_.placement.number, .doubt = state_not_compared()};
+        net::co_spawn(loop_,
+                      keep_state({.upkeep = upkeep_parts(NoticesOf::platform),
+                                  .operations = operations_,
+                                  .folder = folder,
+                                  .address = in_.identity.address,
+                                  .restart = [this](const std::string& why) { end(0, why); }}),
+                      rethrow_failure);
+        net::co_spawn(loop_,
+                      keep_backups({.upkeep = upkeep_parts(NoticesOf::backups),
+                                    .workers = workers_,
+                                    .folder = folder,
+                                    .journal = [this] { return export_journal(api_); }}),
+                      rethrow_failure);
+    }
+    net::co_spawn(loop_,
+                  keep_own_certificate(upkeep_parts(NoticesOf::certificates), api_.administer),
+                  rethrow_failure);
+    net::co_spawn(loop_,
+                  keep_declarations({.upkeep = upkeep_parts(NoticesOf::declarations),
+                                     .folder = folder,
+                                     .book = std::as_const(operations_).book(),
+                                     .administer = api_.administer,
+                                     .begin =
+                                         [this](OperationRequest wanted) {
+                                             return begin_unasked(std::move(wanted));
+                                         }}),
+                  rethrow_failure);
+    net::co_spawn(loop_, settings_.run(), rethrow_failure);
+    net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),
+                  rethrow_failure);
 }
 
 void Coordinator::attend_to_platform() {

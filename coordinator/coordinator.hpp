@@ -38,6 +38,8 @@ class Coordinator {
         Platform::Journal journal;
         std::optional<int> init_fd;  // empty: no init started it
         std::string version;
+        CoordinatorPlacement placement = {};
+        bool is_in_kubernetes = false;
     };
 
     explicit Coordinator(Inputs inputs);
@@ -46,7 +48,14 @@ class Coordinator {
     int run();
 
   private:
-    enum class NoticesOf : std::uint8_t { platform, settings, registrations, declarations };
+    enum class NoticesOf : std::uint8_t {
+        platform,
+        settings,
+        registrations,
+        declarations,
+        certificates,
+        backups
+    };
 
     Inputs in_;
     SystemClock clock_;
@@ -72,6 +81,8 @@ class Coordinator {
 
     std::vector<WatchedNode> watched_nodes() const;
     RunnerParts runner_parts();
+    GateParts gate_parts();
+    void start_upkeep();
     UpkeepParts upkeep_parts(NoticesOf task);
     void set_notices(NoticesOf task, std::vector<Notice> notices);
     boost::asio::awaitable<void> catch_up();
@@ -90,11 +101,13 @@ class Coordinator {
     boost::asio::awaitable<std::map<std::int32_t, DiskUse>> read_disks();
     boost::asio::awaitable<Result<SettingInForce>> read_setting_now(std::string node,
                                                                     std::string name);
-    boost::asio::awaitable<Result<Operation>> begin_for_chart(OperationRequest wanted);
+    boost::asio::awaitable<Result<Operation>> begin_for_chart(OperationRequest wanted,
+                                                              std::string body = {});
     boost::asio::awaitable<Result<Operation>> scale_for_chart(Role role, int count,
                                                               std::string key);
     boost::asio::awaitable<Result<Operation>> restore_vote(std::string node, std::string key);
-    boost::asio::awaitable<Result<Operation>> begin_unasked(OperationRequest wanted);
+    boost::asio::awaitable<Result<Operation>> begin_unasked(OperationRequest wanted,
+                                                            std::string body = {});
     boost::asio::awaitable<void> cancel_for_chart(std::string operation);
     boost::asio::awaitable<void> offer_to_all(std::string document);
     Result<void> listen(const std::string& address, std::uint16_t port, http::Router router,

@@ -4,16 +4,15 @@
 #include <utility>
 
 #include "common/base/json.hpp"
-#include "common/http/envelope.hpp"
-#include "coordinator/api/operation_routes.hpp"
-#include "coordinator/api/staged_routes.hpp"
 #include "coordinator/coordinator.hpp"
+#include "coordinator/reconcile/gate/staged_gate.hpp"
 
 namespace ballast::coordinator {
 
 namespace net = boost::asio;
 
-net::awaitable<Result<Operation>> Coordinator::begin_for_chart(OperationRequest wanted) {
+net::awaitable<Result<Operation>> Coordinator::begin_for_chart(OperationRequest wanted,
+                                                               std::string body) {
     wanted.reason = "the chart has changed";
     wanted.by = kByChart;
     // What the chart wanted before is no longer wanted; a person's operation is waited for.
@@ -21,40 +20,30 @@ net::awaitable<Result<Operation>> Coordinator::begin_for_chart(OperationRequest 
     wanted.supersede = other != nullptr && other->by == wanted.by &&
                        other->work.kind == OperationKind::apply &&
                        wanted.work.kind == OperationKind::apply;
-    co_return co_await begin_unasked(std::move(wanted));
+    co_return co_await begin_unasked(std::move(wanted), std::move(body));
 }
 
-net::awaitable<Result<Operation>> Coordinator::begin_unasked(OperationRequest wanted) {
-    auto begun = co_await begin_operation(api_, std::move(wanted), Asker::cluster);
+net::awaitable<Result<Operation>> Coordinator::begin_unasked(OperationRequest wanted,
+                                                             std::string body) {
+    auto begun = co_await begin_operation(api_, std::move(wanted), Asker::cluster, std::move(body));
     co_return begun ? Result<Operation>(*std::move(begun))
-                    : std::unexpected(http::to_error(begun.error()));
+                    : std::unexpected(to_error(begun.error()));
 }
 
 net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int count,
                                                                std::string key) {
-    if (const auto* const known = std::as_const(operations_).book().find_key(key)) {
-        co_return *known;
-    }
-    Json::Value body;
-    body["role"] = std::string(to_string(role));
-    body["replicas"] = count;
-    auto settled = co_await settle_staged(
-        api_, {.work = {.kind = OperationKind::scale}, .key = std::move(key)}, to_json(body));
-    co_return settled ? co_await begin_for_chart(*std::move(settled))
-                      : std::unexpected(http::to_error(settled.error()));
+    return begin_for_chart({.work = {.kind = OperationKind::scale}, .key = std::move(key)},
+                           scale_body(role, count));
 }
 
 net::awaitable<Result<Operation>> Coordinator::restore_vote(std::string node, std::string key) {
     Json::Value body;
     body["node"] = node;
-    auto settled = co_await settle_staged(api_,
-                                          {.work = {.kind = OperationKind::replace_node},
-                                           .reason = node + " came back on an empty volume",
-                                           .by = "coordinator",
-                                           .key = std::move(key)},
-                                          to_json(body));
-    co_return settled ? co_await begin_unasked(*std::move(settled))
-                      : std::unexpected(http::to_error(settled.error()));
+    co_return co_await begin_unasked({.work = {.kind = OperationKind::replace_node},
+                                      .reason = node + " came back on an empty volume",
+                                      .by = "coordinator",
+                                      .key = std::move(key)},
+                                     to_json(body));
 }
 
 net::awaitable<void> Coordinator::cancel_for_chart(std::string operation) {

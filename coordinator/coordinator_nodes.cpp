@@ -15,13 +15,13 @@ namespace ballast::coordinator {
 std::vector<WatchedNode> Coordinator::watched_nodes() const {
     std::vector<WatchedNode> nodes;
     for (const auto& node : in_.identity.nodes) {
-        nodes.push_back(
-            {.name = node.name,
-             .role = node.role,
-             .id = node.id,
-             .address = node.address,
-             .agent = agent_api::make_http_agent({node.address, node.ports.control}, in_.agents),
-             .port = node.ports.control});
+        nodes.push_back({.name = node.name,
+                         .role = node.role,
+                         .id = node.id,
+                         .address = node.address,
+                         .agent = agent_api::make_http_agent({node.address, node.ports.control},
+                                                             in_.agents, in_.placement),
+                         .port = node.ports.control});
     }
     return nodes;
 }
@@ -75,7 +75,7 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
         TRY(auto context,
             tls::client_context(
                 {.ca = pki / "ca.crt", .certificate = pki / "node.crt", .key = pki / "node.key"}));
-        cluster.agents = agents_with(std::move(context));
+        cluster.agents = agents_with(std::move(context), in_.placement);
         if (auto event = work(cluster); !event.empty()) {
             tell(event);
         }

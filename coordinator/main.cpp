@@ -70,6 +70,11 @@ Result<Coordinator::Inputs> load(const RunVerb& verb) {
     }
     inputs.identity = *std::move(identity);
     inputs.tokens = folder / "token";
+    inputs.is_in_kubernetes = !verb.cluster.empty();
+    if (const auto placement = load_placement(folder.parent_path());
+        placement.address == inputs.identity.address) {
+        inputs.placement = placement;
+    }
     const auto pki =
         folder / inputs.identity.pki;  // operator/ takes an absolute right side as it is
     const tls::Files files{

@@ -13,8 +13,12 @@
 #include "agent/api/metrics_routes.hpp"
 #include "agent/api/partition_logs_route.hpp"
 #include "agent/relay/relay_routes.hpp"
+#include "agent/secrets/agent_credentials.hpp"
 #include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "common/http/envelope.hpp"
+#include "common/net/blocking.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -25,7 +29,20 @@ using http::Response;
 using http::Role;
 
 net::awaitable<Response> get_node(ApiParts& parts, Request /*request*/) {
-    co_return http::json_response(to_json_value(parts.report()));
+    auto report = parts.report();
+    parts.fence.describe(report);
+    co_return http::json_response(to_json_value(std::move(report)));
+}
+
+// Returns the serial numbers of the inter-broker password in the node's file and in its JVM.
+net::awaitable<Response> get_password_serials(ApiParts& parts, Request /*request*/) {
+    const auto loaded = parts.node.identity().secrets_dir / kLoadedPasswordSerial;
+    co_return co_await run_blocking(parts.disk, [&] {
+        Json::Value out;
+        out["stored"] = Json::Int64{password_serial(replication_password(parts.folders))};
+        out["loaded"] = Json::Int64{parse_integer(read_file(loaded).value_or("")).value_or(0)};
+        return http::json_response(out);
+    });
 }
 
 // Keeps the canary running for so long from now on: who needs it asks again in time.
@@ -85,6 +102,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         {"POST", "/v1/retirement", Role::operator_, bind(parts, post_retirement)},
         {"POST", "/v1/peers", Role::operator_, bind(parts, post_peers), std::size_t{1} << 20U},
         {"GET", "/v1/partition-logs", Role::viewer, bind(parts, get_partition_logs)},
+        {"GET", "/v1/password-serials", Role::viewer, bind(parts, get_password_serials)},
         next_document_route(parts),
         kafka_version_route(parts),
         stored_features_route(parts),
@@ -93,7 +111,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
     for (auto& more : {make_relay_routes(parts.node.identity()), make_jvm_routes(parts)}) {
         routes.insert(routes.end(), more.begin(), more.end());
     }
-    return routes;
+    return parts.fence.guard(std::move(routes));
 }
 
 }  // namespace ballast::agent

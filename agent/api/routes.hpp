@@ -6,6 +6,7 @@
 #include <functional>
 #include <vector>
 
+#include "agent/api/coordinator_fence.hpp"
 #include "agent/health/probe_answers.hpp"
 #include "agent/logs/log_store.hpp"
 #include "agent/metrics/agent_metrics.hpp"
@@ -49,6 +50,7 @@ struct ApiParts {
         offer_document = {};
     // Durable when it returns. Errors: as with_peers(), io.
     std::function<boost::asio::awaitable<Result<void>>(Peers)> take_peers = {};
+    CoordinatorFence fence{folders, disk, clock};
 };
 
 // Of the control API (7443, mutual TLS).

@@ -73,8 +73,9 @@ Result<Meeting> as_broker(const NodeFolder& folders, const NodeIdentity& identit
         fmt::format("listener.name.{}.ssl.truststore.location", to_lower(listener)));
     const auto authority =
         has_tls ? identity.secrets_dir / kOwnStore.authority : std::filesystem::path();
-    return Meeting{.listener = std::move(listener),
-                   .settings = kafka::broker_client(trim(password), authority)};
+    return Meeting{
+        .listener = std::move(listener),
+        .settings = kafka::broker_client(parse_replication_passwords(password).current, authority)};
 }
 
 }  // namespace
@@ -176,6 +177,9 @@ bool Canary::must_begin_anew() const {
     if (listener_in_use(folders_) != listener_) {
         return true;  // the one before closes soon
     }
+    if (password_serial(replication_password(folders_)) != password_serial_) {
+        return true;
+    }
     if (is_refusal(producer_->last_error())) {
         return true;
     }
@@ -194,6 +198,7 @@ bool Canary::must_begin_anew() const {
 }
 
 Result<Canary::Producer> Canary::open() try {
+    password_serial_ = password_serial(replication_password(folders_));
     TRY(const auto meeting, as_broker(folders_, identity_));
     const auto& [listener, settings] = meeting;
     listener_ = listener;

@@ -55,6 +55,7 @@ class Canary {
     std::string refused_;  // what the authorizer said, until a record arrives
     Producer producer_;
     std::string listener_;  // of brokers, by which it goes; the thread's alone
+    std::int64_t password_serial_ = 0;
     bool running_ = false;
     std::jthread thread_;
 };

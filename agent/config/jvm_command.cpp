@@ -325,7 +325,7 @@ class CommandBuilder {
     // A ':' separates jars and cannot be quoted.
     Result<std::string> join_class_path() const {
         Words texts(in_.jars.begin(), in_.jars.end());
-        if (needs_extensions(*in_.document, in_.identity->role)) {
+        if (in_.paths.has_rotated_password || needs_extensions(*in_.document, in_.identity->role)) {
             texts.push_back(in_.paths.secrets / kExtensions);
         }
         const auto bad =

@@ -24,6 +24,14 @@ class ListenerKeys {
     void set(std::string_view key, std::string value) {
         out_[fmt::format("listener.name.{}.{}", listener_, key)] = std::move(value);
     }
+    void set_inter_broker_login(const NodePaths& paths) {
+        set("sasl.enabled.mechanisms", "PLAIN");
+        set("plain.sasl.jaas.config", secret(paths, "replication.jaas"));
+        if (paths.has_rotated_password) {
+            set("plain.sasl.server.callback.handler.class", "ballast.RotatedPasswordCheck");
+        }
+    }
+
     // The files change under a running broker.
     void set_stores(const Document& document, const NodePaths& paths,
                     const CertificateStore& store) {
@@ -152,8 +160,7 @@ void add_brokers_login(const Document& document, const NodePaths& paths,
         }
         if (replication == ReplicationSecurity::sasl) {
             out["sasl.mechanism.inter.broker.protocol"] = "PLAIN";
-            keys.set("sasl.enabled.mechanisms", "PLAIN");
-            keys.set("plain.sasl.jaas.config", secret(paths, "replication.jaas"));
+            keys.set_inter_broker_login(paths);
         }
     }
 }
@@ -164,8 +171,7 @@ void add_controllers_login(const Document& document, const NodePaths& paths, Pro
         has_tls ? ",CONTROLLER:SASL_SSL" : ",CONTROLLER:SASL_PLAINTEXT";
     out["sasl.mechanism.controller.protocol"] = "PLAIN";
     ListenerKeys keys("controller", out);
-    keys.set("sasl.enabled.mechanisms", "PLAIN");
-    keys.set("plain.sasl.jaas.config", secret(paths, "replication.jaas"));
+    keys.set_inter_broker_login(paths);
     if (has_tls) {
         keys.set_stores(document, paths, kOwnStore);
     }

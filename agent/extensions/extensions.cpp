@@ -10,6 +10,7 @@ namespace ballast::agent {
 namespace embedded {
 extern const std::string_view kClientPrincipalBuilder;
 extern const std::string_view kPlainPasswordCheck;
+extern const std::string_view kRotatedPasswordCheck;
 extern const std::string_view kScramCredentials;
 extern const std::string_view kReloadingSslEngineFactory;
 extern const std::string_view kShutdownWithoutQuorum;
@@ -21,6 +22,7 @@ Result<void> write_extensions(const std::filesystem::path& folder) {
     for (const auto& [name, content] :
          {std::pair{"ClientPrincipalBuilder.class", embedded::kClientPrincipalBuilder},
           std::pair{"PlainPasswordCheck.class", embedded::kPlainPasswordCheck},
+          std::pair{"RotatedPasswordCheck.class", embedded::kRotatedPasswordCheck},
           std::pair{"ScramCredentials.class", embedded::kScramCredentials},
           std::pair{"ReloadingSslEngineFactory.class", embedded::kReloadingSslEngineFactory}}) {
         TRY_VOID(write_file_durably(package / name, content, kPrivateFile));

@@ -93,7 +93,7 @@ Result<void> take_first_document(const JoinInputs& inputs, const ClusterNodes& c
         sealed && born) {
         TRY(const auto password, read_file(inputs.pki / kReplicationPassword));
         // Without the key, the chart's configuration is the only one that has the secrets.
-        const auto text = unseal_text(*sealed, password);
+        const auto text = unseal_text(*sealed, first_password_file(password));
         file = text ? inputs.secrets / "cluster.yaml" : inputs.document;
         TRY_VOID(text ? write_file_durably(file, *text, kPrivateFile, calls) : Result<void>());
     }

@@ -30,6 +30,13 @@
 namespace ballast::agent {
 namespace {
 
+NodePaths paths_for_start(const PreparationInputs& inputs) {
+    auto paths = paths_of(inputs.folders, inputs.identity);
+    paths.has_rotated_password = runs_kafka(inputs.identity.role) &&
+                                 password_serial(replication_password(inputs.folders)) > 0;
+    return paths;
+}
+
 Result<void> prepare_volume(const document::Document& document, const PreparationInputs& inputs) {
     const auto identity = identity_by(document, inputs.identity);
     const auto paths = paths_of(inputs.folders, identity);
@@ -146,7 +153,7 @@ Result<PlannedStart> plan_start(const PreparationInputs& inputs) {
     auto command =
         build_jvm_command({.document = &document,
                            .identity = &inputs.identity,
-                           .paths = paths_of(inputs.folders, inputs.identity),
+                           .paths = paths_for_start(inputs),
                            .jars = class_path,
                            .memory_limit = memory_limit(),
                            .processors = static_cast<int>(std::thread::hardware_concurrency()),
@@ -247,7 +254,9 @@ Result<Prepared> jvm_of_last_start(const PreparationInputs& inputs) {
 }
 
 Result<Prepared> prepare_start(const PreparationInputs& inputs) {
-    const auto paths = paths_of(inputs.folders, inputs.identity);
+    // This is read first, so a change in between at worst causes one more restart.
+    const auto serial = password_serial(replication_password(inputs.folders));
+    const auto paths = paths_for_start(inputs);
     TRY(auto planned, plan_start(inputs));
     for (const auto& folder : {paths.config, paths.log, inputs.folders.state()}) {
         TRY_VOID(make_folders(folder, 0700));
@@ -260,6 +269,10 @@ Result<Prepared> prepare_start(const PreparationInputs& inputs) {
     const auto identity = identity_by(document, inputs.identity);
     const auto files = render_node(document, identity, paths, present);
     TRY_VOID(write_rendered(files));
+    if (paths.has_rotated_password) {
+        TRY_VOID(write_file_durably(paths.secrets / kLoadedPasswordSerial, std::to_string(serial),
+                                    kPrivateFile));
+    }
     TRY_VOID(keep_variables(inputs.folders, inputs.identity.role, inputs.environment));
     return Prepared{.argv = std::move(planned.command.argv),
                     .environment = jvm_environment(inputs.environment, data),

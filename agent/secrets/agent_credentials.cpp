@@ -59,19 +59,27 @@ bool is_roots_alone(const std::filesystem::path& folder) {
 // KIP-43's PLAIN login module: a server takes every user_NAME entry as an account, a client logs in
 // as `username`.
 Result<void> write_account(const std::filesystem::path& file, std::string_view user,
-                           std::string_view password) {
+                           std::string_view password, std::string_view second = {}) {
     auto jaas = fmt::format(
         "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"{0}\" "
-        "password=\"{1}\" user_{0}=\"{1}\";",
-        user, password);
+        "password=\"{1}\" user_{0}=\"{1}\"{2};",
+        user, password, second.empty() ? "" : fmt::format(" second_password=\"{}\"", second));
     auto written = write_file_durably(file, jaas, kReadable);
     OPENSSL_cleanse(jaas.data(), jaas.size());
     return written;
 }
 
+struct SharedPasswords : ReplicationPasswords {
+    ~SharedPasswords() {
+        for (auto* const secret : {&current, &next, &previous, &first}) {
+            OPENSSL_cleanse(secret->data(), secret->size());
+        }
+    }
+};
+
 // That the cluster's nodes have in common.
-Result<std::string> read_shared_password(const std::filesystem::path& file) {
-    constexpr std::size_t kLongest = 256;
+Result<SharedPasswords> read_shared_password(const std::filesystem::path& file) {
+    constexpr std::size_t kLongest = 1024;
     auto password = read_file(file, kLongest);
     if (!password) {
         return fail(
@@ -80,13 +88,16 @@ Result<std::string> read_shared_password(const std::filesystem::path& file) {
                 password.error().message + kMend,
             "REPLICATION_PASSWORD_MISSING");
     }
-    const auto word = trim(*password);
+    const SharedPasswords passwords{parse_replication_passwords(*password)};
     // It stands between quotes of JAAS.
-    const bool is_plain = !word.empty() && std::ranges::all_of(word, [](char c) {
+    const auto is_allowed = [](char c) {
         return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-    });
+    };
+    const bool is_plain = !passwords.current.empty() &&
+                          std::ranges::all_of(passwords.current, is_allowed) &&
+                          std::ranges::all_of(passwords.also_accepted(), is_allowed);
     auto found = is_plain
-                     ? Result<std::string>(word)
+                     ? Result<SharedPasswords>(passwords)
                      : fail(ErrorKind::refused,
                             file.string() +
                                 " does not contain a password of only letters and digits" + kMend,
@@ -154,10 +165,9 @@ Result<void> keep_super_password(const std::filesystem::path& folder) {
 Result<void> make_broker_credentials(const std::filesystem::path& folder,
                                      const std::filesystem::path& password_file) {
     TRY_VOID(make_secrets_folder(folder));
-    TRY(auto password, read_shared_password(password_file));
-    auto written = write_account(folder / "replication.jaas", kBrokerUser, password);
-    OPENSSL_cleanse(password.data(), password.size());
-    return written;
+    TRY(const auto passwords, read_shared_password(password_file));
+    return write_account(folder / "replication.jaas", kBrokerUser, passwords.current,
+                         passwords.also_accepted());
 }
 
 Result<void> make_controller_credentials(const std::filesystem::path& folder,
@@ -169,15 +179,13 @@ Result<void> make_controller_credentials(const std::filesystem::path& folder,
     if (has_tls) {
         TRY_VOID(write_file_durably(folder / kControllerTls, "", kReadable));
     }
-    TRY(auto password, read_shared_password(password_file));
-    auto written = update_file_durably(folder / kControllerPassword, password, kReadable);
-    OPENSSL_cleanse(password.data(), password.size());
+    TRY(const auto passwords, read_shared_password(password_file));
+    auto written = update_file_durably(folder / kControllerPassword, passwords.current, kReadable);
     return written ? Result<void>() : std::unexpected(std::move(written).error());
 }
 
 Result<void> check_zookeeper_credentials(const std::filesystem::path& password_file) {
-    TRY(auto shared, read_shared_password(password_file));
-    OPENSSL_cleanse(shared.data(), shared.size());
+    TRY_VOID(read_shared_password(password_file));
     return {};
 }
 
@@ -186,8 +194,8 @@ Result<void> make_zookeeper_credentials(const std::filesystem::path& folder, Rol
                                         const document::Security& security,
                                         const std::filesystem::path& password_file) {
     TRY_VOID(make_secrets_folder(folder));
-    TRY(auto shared, read_shared_password(password_file));
-    auto password = sha256_hex("zookeeper " + shared);
+    TRY(const auto shared, read_shared_password(password_file));
+    auto password = sha256_hex("zookeeper " + shared.first);
     auto jaas = render_zookeeper_jaas(role, password);
     auto written = update_file_durably(folder / kZooKeeperJaas, jaas, kReadable);
     // By these two the agent knows how servers are reached now.
@@ -201,7 +209,7 @@ Result<void> make_zookeeper_credentials(const std::filesystem::path& folder, Rol
             written = update_file_durably(folder / file, content, kReadable);
         }
     }
-    for (auto* secret : {&shared, &password, &jaas}) {
+    for (auto* secret : {&password, &jaas}) {
         OPENSSL_cleanse(secret->data(), secret->size());
     }
     return written ? Result<void>() : std::unexpected(std::move(written).error());

@@ -44,4 +44,7 @@ Result<void> keep_super_password(const std::filesystem::path& folder);
 // up to the top of the volume that they are on.
 Result<void> make_secrets_folder(const std::filesystem::path& folder);
 
+// This file has the serial number of the inter-broker password with which the JVM started.
+constexpr const char* kLoadedPasswordSerial = "replication.serial";
+
 }  // namespace ballast::agent

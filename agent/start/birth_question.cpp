@@ -28,8 +28,8 @@ boost::asio::awaitable<std::optional<StartVerdict>> settle_birth(PreparationInpu
     }
     co_return StartVerdict{.step = StartStep::wait,
                            .finding = {.code = "BIRTH_UNKNOWN",
-                                       .reason = "the server has no data and is waiting to learn "
-                                                 "whether its ensemble is already bootstrapped: " +
+                                       .reason = "the node has no data and is waiting to learn "
+                                                 "whether its quorum is already bootstrapped: " +
                                                  birth.error().message,
                                        .next_step = "start the coordinator and the nodes on all "
                                                     "hosts; the server then starts automatically"},

@@ -79,4 +79,19 @@ net::awaitable<Result<void>> tell_peers(Agent& agent, Peers peers, milliseconds 
     co_return Result<void>{};
 }
 
+net::awaitable<Result<DesiredState>> ask_desired_state(Agent& agent, milliseconds limit) {
+    CO_TRY(const auto json, co_await agent.ask({.target = "/v1/desired-state"}, limit));
+    co_return parse_desired_state(json);
+}
+
+net::awaitable<Result<void>> tell_desired_state(Agent& agent, DesiredState state,
+                                                milliseconds limit) {
+    CO_TRY_VOID(co_await agent.ask({.method = "POST",
+                                    .target = "/v1/desired-state",
+                                    .body = ballast::to_json(to_json_value(state)),
+                                    .only_reads = true},  // It is safe to repeat.
+                                   limit));
+    co_return Result<void>{};
+}
+
 }  // namespace ballast::agent_api

@@ -10,6 +10,7 @@
 #include "common/agent_api/command.hpp"
 #include "common/agent_api/node_report.hpp"
 #include "common/base/result.hpp"
+#include "common/cluster/desired_state.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "common/http/client.hpp"
 #include "common/tls/context.hpp"
@@ -27,7 +28,8 @@ class Agent {
 };
 
 // Over mutual TLS, with kept connections that all routes share.
-std::unique_ptr<Agent> make_http_agent(const http::Endpoint& endpoint, const tls::Context& context);
+std::unique_ptr<Agent> make_http_agent(const http::Endpoint& endpoint, const tls::Context& context,
+                                       const CoordinatorPlacement& placement = {});
 
 // Those of a cluster's nodes, each made when it is needed.
 using Agents = std::function<std::unique_ptr<Agent>(const NodeIdentity&)>;
@@ -60,5 +62,11 @@ boost::asio::awaitable<Result<std::string>> relay(Agent& agent, std::string fram
 // For the node's next start; durable when it returns. Errors also: as with_peers().
 boost::asio::awaitable<Result<void>> tell_peers(Agent& agent, Peers peers,
                                                 std::chrono::milliseconds limit);
+
+// As read_desired_state() and store_desired_state(). Errors also: not_found, from an older agent.
+boost::asio::awaitable<Result<DesiredState>> ask_desired_state(Agent& agent,
+                                                               std::chrono::milliseconds limit);
+boost::asio::awaitable<Result<void>> tell_desired_state(Agent& agent, DesiredState state,
+                                                        std::chrono::milliseconds limit);
 
 }  // namespace ballast::agent_api

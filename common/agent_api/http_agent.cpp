@@ -15,11 +15,16 @@ constexpr std::chrono::seconds kSpareIdles{5};
 
 class HttpAgent final : public Agent {
   public:
-    HttpAgent(http::Endpoint endpoint, tls::Context context)
-        : endpoint_(std::move(endpoint)), context_(std::move(context)) {}
+    HttpAgent(http::Endpoint endpoint, tls::Context context, CoordinatorPlacement placement)
+        : endpoint_(std::move(endpoint)),
+          context_(std::move(context)),
+          placement_(std::move(placement)) {}
 
     boost::asio::awaitable<Result<std::string>> ask(http::ClientRequest request,
                                                     std::chrono::milliseconds limit) override {
+        if (placement_.number > 0) {
+            request.headers.emplace_back(kPlacementHeader, to_string(placement_));
+        }
         auto client = take_client();
         auto answer = co_await client->request(std::move(request), limit);
         if (!answer) {
@@ -41,6 +46,7 @@ class HttpAgent final : public Agent {
 
     http::Endpoint endpoint_;
     tls::Context context_;
+    CoordinatorPlacement placement_;
     std::vector<IdleClient> idle_;  // the most recently used one is last
 
     std::unique_ptr<http::KeptClient> take_client() {
@@ -59,9 +65,9 @@ class HttpAgent final : public Agent {
 
 }  // namespace
 
-std::unique_ptr<Agent> make_http_agent(const http::Endpoint& endpoint,
-                                       const tls::Context& context) {
-    return std::make_unique<HttpAgent>(endpoint, context);
+std::unique_ptr<Agent> make_http_agent(const http::Endpoint& endpoint, const tls::Context& context,
+                                       const CoordinatorPlacement& placement) {
+    return std::make_unique<HttpAgent>(endpoint, context, placement);
 }
 
 }  // namespace ballast::agent_api

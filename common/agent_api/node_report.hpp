@@ -183,6 +183,12 @@ struct NodeReport {
     std::optional<std::string> metadata_from;  // of Kafka's last start, as MetadataFrom names it
     std::optional<std::string> controllers;    // that it knows: KafkaQuorum::controller_addresses()
 
+    // These describe the stored desired state and coordinator placement. Older agents omit them.
+    std::optional<int> generation;
+    std::optional<std::string> desired_revision;
+    std::optional<std::string> placement;
+    std::optional<std::string> fenced_coordinator;  // the address of one that called recently
+
     bool run_wanted() const { return intent != "stopped"; }
 };
 

@@ -59,6 +59,7 @@ std::vector<AdminRoute> token_routes();
 std::vector<AdminRoute> support_routes();
 std::vector<AdminRoute> host_routes();
 std::vector<AdminRoute> declaration_routes();
+std::vector<AdminRoute> backup_routes();
 const std::vector<AdminRoute>& admin_routes();
 
 }  // namespace ballast

@@ -11,9 +11,10 @@ Result<tls::Context> operator_context(const ClusterFolder& folder) {
                                 .key = folder.operator_key()});
 }
 
-agent_api::Agents agents_with(tls::Context context) {
-    return [context = std::move(context)](const NodeIdentity& node) {
-        return agent_api::make_http_agent({node.address, node.ports.control}, context);
+agent_api::Agents agents_with(tls::Context context, CoordinatorPlacement placement) {
+    return [context = std::move(context),
+            placement = std::move(placement)](const NodeIdentity& node) {
+        return agent_api::make_http_agent({node.address, node.ports.control}, context, placement);
     };
 }
 

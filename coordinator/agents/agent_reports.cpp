@@ -67,6 +67,16 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.topics_known = report.topics_known;
     node.born = report.born;
     node.never_served = report.never_served.value_or(false);
+    node.generation = report.generation;
+    node.desired_revision = report.desired_revision.value_or("");
+    node.placement = parse_placement(report.placement.value_or(""));
+    node.fenced_coordinator = report.fenced_coordinator.value_or("");
+    node.unserved_certificate.clear();
+    for (const auto& condition : report.conditions) {
+        if (condition.finding.code == "CERTIFICATE_NOT_SERVED") {
+            node.unserved_certificate = condition.finding.reason;
+        }
+    }
     node.offline_log_dirs = report.broker ? report.broker->offline_log_dirs.value_or(0) : 0;
     node.metadata_from = parse_metadata_from(report.metadata_from.value_or(""));
     node.controllers = report.controllers;

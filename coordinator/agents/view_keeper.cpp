@@ -305,6 +305,10 @@ void ViewKeeper::set_notices(std::vector<Notice> notices) {
     state_->view.notices = std::move(notices);
 }
 
+CoordinatorState& ViewKeeper::own() {
+    return state_->view.own;
+}
+
 void ViewKeeper::set_strays(Strays strays) {
     state_->view.strays = std::move(strays);
 }

@@ -58,6 +58,7 @@ class ViewKeeper {
     // In place of those before.
     void set_notices(std::vector<Notice> notices);
     void set_strays(Strays strays);
+    CoordinatorState& own();
     // The view has these nodes from the next snapshot on, and keeps what it knows of those that
     // stay. Call it after start().
     void set_nodes(std::vector<WatchedNode> nodes);

@@ -76,6 +76,18 @@ void add_view(prometheus::Registry& now, const ClusterView& view, SteadyTime mom
                       std::chrono::duration<double>(moment - *node.heard).count());
         }
     }
+    const auto add_time = [&](const char* name, const char* help,
+                              const std::optional<WallTime>& time) {
+        if (time) {
+            Gauges(now, name, help)
+                .add({}, static_cast<double>(std::chrono::system_clock::to_time_t(*time)));
+        }
+    };
+    add_time("ballast_certificate_expires_seconds",
+             "Expiry time of the coordinator's own certificate, in Unix seconds",
+             view.own.certificate_expires);
+    add_time("ballast_coordinator_last_backup_seconds",
+             "Time of the newest scheduled backup, in Unix seconds", view.own.last_backup);
     add_nodes(now, view);
     add_health(now, view, planned);
     add_partitions(now, view);

@@ -7,6 +7,7 @@
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/operations/next_document.hpp"
+#include "coordinator/reconcile/gate/migration_gate.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -47,11 +48,15 @@ net::awaitable<http::Response> get_migration(ApiParts& parts, http::Request /*re
     co_return http::json_response(out);
 }
 
-std::unexpected<Refusal> no_migration(const char* code, const char* message,
-                                      std::vector<Blocker> blockers = {}) {
-    return std::unexpected(Refusal{.error = {ErrorKind::refused, message, code},
-                                   .blockers = std::move(blockers),
-                                   .operation = {}});
+net::awaitable<http::Response> get_comparison(ApiParts& parts, http::Request /*request*/) {
+    const auto compared = co_await compare_migrated_metadata(parts);
+    if (!compared) {
+        co_return http::error_response(compared.error());
+    }
+    Json::Value out;
+    out["differences"] = Json::UInt64{compared->differences};
+    out["summary"] = compared->summary;
+    co_return http::json_response(out);
 }
 
 }  // namespace
@@ -63,37 +68,13 @@ ApiOperation make_migration_row(ApiParts& parts) {
                         "Migration");
 }
 
-net::awaitable<std::expected<OperationRequest, Refusal>> settle_migration(
-    ApiParts& parts, OperationRequest request) {
-    co_await parts.catch_up();
-    const auto present = co_await parts.document();
-    if (!present) {
-        co_return std::unexpected(Refusal{.error = present.error()});
-    }
-    const auto view = parts.view();
-    auto plan = plan_migration(*present, *view, request.goal);
-    if (plan.refused.empty() && !plan.phases.empty() && request.goal == MigrationGoal::kraft) {
-        // What a roll could never do is told now, not waited for.
-        auto brokers = request.work.options;
-        brokers.role = RollRole::kafka;
-        plan.refused = plan_roll(*view, brokers).refused;
-    }
-    if (!plan.refused.empty()) {
-        const bool is_unknown = std::ranges::all_of(plan.refused, &Blocker::unknown);
-        co_return no_migration(is_unknown ? "NOT_KNOWN" : "NOT_SAFE",
-                               "the migration cannot proceed in the current cluster state",
-                               plan.refused);
-    }
-    if (plan.phases.empty()) {
-        co_return no_migration("NOTHING_TO_DO", why_no_phase_is_left(*present, request.goal));
-    }
-    if (plan.phases.front() == &document::kPrepared) {
-        co_return no_migration(
-            "NO_CONTROLLERS",
-            "the cluster has no KRaft controllers yet; run `ballast migrate kraft` to add them");
-    }
-    set_phases(request.work, *present, plan, *view);
-    co_return request;
+ApiOperation make_comparison_row(ApiParts& parts) {
+    auto row = document_row(
+        parts, "GET", "/v1/migration/comparison", get_comparison, "compareMigratedMetadata",
+        "Compares the topics, quotas, ACLs and SCRAM users with those from before the migration",
+        "MetadataComparison");
+    row.refusals = {404, 409, 502};
+    return row;
 }
 
 }  // namespace ballast::coordinator

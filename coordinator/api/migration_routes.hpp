@@ -1,4 +1,4 @@
-// GET /v1/migration, and what a request for a migration comes to.
+// GET /v1/migration and its comparison of the metadata.
 #pragma once
 
 #include <expected>
@@ -8,9 +8,6 @@
 namespace ballast::coordinator {
 
 ApiOperation make_migration_row(ApiParts& parts);
-
-// With the documents of its phases.
-boost::asio::awaitable<std::expected<OperationRequest, Refusal>> settle_migration(
-    ApiParts& parts, OperationRequest request);
+ApiOperation make_comparison_row(ApiParts& parts);
 
 }  // namespace ballast::coordinator

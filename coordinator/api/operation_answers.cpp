@@ -168,7 +168,7 @@ Json::Value operation_answer(const Operation& operation, const Step& last_step, 
     const auto& step = is_over(operation.state) ? none : last_step;
     auto out = to_json_value(operation);
     for (const auto* member :
-         {"number", "request_key", "expected_seconds", "expected_left_seconds"}) {
+         {"number", "request_key", "request_digest", "expected_seconds", "expected_left_seconds"}) {
         out.removeMember(member);
     }
     if (operation.moves.all) {

@@ -44,8 +44,8 @@ Result<void> check_members(const JsonView& view, OperationKind kind) {
             return view.only({"role", "nodes", "max_parallel", "spare", "allow_unavailable", "kind",
                               "reason", "progress_deadline_seconds", "supersede"});
         case OperationKind::migrate:
-            return view.only({"goal", "allow_unavailable", "kind", "reason",
-                              "progress_deadline_seconds", "supersede"});
+            return view.only({"goal", "accept_metadata_changes", "allow_unavailable", "kind",
+                              "reason", "progress_deadline_seconds", "supersede"});
         case OperationKind::add_votes:
         case OperationKind::remove_votes:
         case OperationKind::restart:
@@ -54,9 +54,9 @@ Result<void> check_members(const JsonView& view, OperationKind kind) {
             return view.only({"nodes", "binary", "sha256", "kind", "reason",
                               "progress_deadline_seconds", "supersede"});
         case OperationKind::apply:
-            return view.only({"document", "against", "accept_loss", "accept_less_security",
-                              "max_parallel", "allow_unavailable", "kind", "reason",
-                              "progress_deadline_seconds", "supersede"});
+            return view.only({"document", "against", "accept_scale", "accept_loss",
+                              "accept_less_security", "max_parallel", "allow_unavailable", "kind",
+                              "reason", "progress_deadline_seconds", "supersede"});
         case OperationKind::rebalance:
             return view.only({"leave", "exclude", "topic", "replicas", "leaders", "plan", "disks",
                               "empty", "accept_fewer_replicas", "throttle", "kind", "reason",
@@ -94,7 +94,7 @@ Result<Work> read_work(const Json::Value& root) {
         return wrong(
             "/kind: must be roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes, "
             "remove-votes, scale, kraft-migration, finalize-upgrade, replace-node, "
-            "rotate-certificates or rotate-ca");
+            "rotate-certificates, rotate-ca, rotate-password or empty-log-dir");
     }
     if (has_stages(*kind)) {
         return Work{.kind = *kind, .options = {}};  // settle_staged() reads its members
@@ -149,6 +149,8 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
         TRY(request.progress_deadline, read_deadline(root, request.work.kind));
     }
     TRY(request.supersede, view.boolean_or("supersede", false));
+    TRY(request.accepts_scale, view.boolean_or("accept_scale", false));
+    TRY(request.accepts_metadata_changes, view.boolean_or("accept_metadata_changes", false));
     if (request.work.kind == OperationKind::migrate) {
         const auto goal = parse_migration_goal(view.string("goal").value_or(""));
         if (!goal) {

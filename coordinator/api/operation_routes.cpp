@@ -10,6 +10,7 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <utility>
 
+#include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
@@ -39,26 +40,11 @@ Json::Value answer(const ApiParts& parts, const Operation& operation) {
                                 {parts.clock.steady(), parts.clock.wall()});
 }
 
-Response refuse(ApiParts& parts, const Refusal& refusal) {
-    parts.metrics.count_refusal(refusal.error.code.empty() ? "OTHER" : refusal.error.code);
-    std::vector<std::string> blockers;
-    for (const auto& blocker : refusal.blockers) {
-        auto words = fmt::format("{}: {}", blocker.code, blocker.message);
-        // What is so for the whole cluster is said of each node.
-        if (std::ranges::find(blockers, words) == blockers.end()) {
-            blockers.push_back(std::move(words));
-        }
-    }
-    std::map<std::string, std::string> details;
-    if (!refusal.operation.empty()) {
-        details["operation"] = refusal.operation;
-    }
-    return http::error_response(refusal.error, blockers, details);
-}
-
-net::awaitable<Response> begin_and_answer(ApiParts& parts, OperationRequest wanted, Asker asker) {
-    const auto begun = co_await begin_operation(parts, std::move(wanted), asker);
-    co_return begun ? http::json_response(answer(parts, *begun), 201) : begun.error();
+net::awaitable<Response> begin_and_answer(ApiParts& parts, OperationRequest wanted, Asker asker,
+                                          std::string body = {}) {
+    const auto begun = co_await begin_operation(parts, std::move(wanted), asker, std::move(body));
+    co_return begun ? http::json_response(answer(parts, *begun), 201)
+                    : refusal_response(begun.error());
 }
 
 net::awaitable<Response> begin(ApiParts& parts, Request request) {
@@ -75,15 +61,11 @@ net::awaitable<Response> begin(ApiParts& parts, Request request) {
                  {}});
         }
         wanted->key = key->second;
+        // The order of the members and the white space do not count.
+        wanted->digest = sha256_hex(to_json(parse_json(request.body).value_or(Json::Value())));
     }
-    // A repeated request would find a part of its work done, so it is not planned again.
-    if (has_stages(wanted->work.kind) && parts.operations.book().find_key(wanted->key) == nullptr) {
-        wanted = co_await settle_staged(parts, *std::move(wanted), std::move(request.body));
-        if (!wanted) {
-            co_return wanted.error();
-        }
-    }
-    co_return co_await begin_and_answer(parts, *std::move(wanted), Asker::person);
+    co_return co_await begin_and_answer(parts, *std::move(wanted), Asker::person,
+                                        std::move(request.body));
 }
 
 Error no_such(const std::string& id) {
@@ -104,21 +86,7 @@ net::awaitable<Response> copy_journal(ApiParts& parts, Request /*request*/) {
                          active->id),
              "OPERATION_ACTIVE"});
     }
-    auto out = to_json_value(parts.operations.kept());
-    const auto revisions =
-        parts.revisions ? co_await parts.revisions() : Result<std::vector<Revision>>{};
-    if (revisions) {
-        out["revisions"] = Json::Value(Json::arrayValue);
-        for (const auto& revision : *revisions) {
-            out["revisions"].append(to_json_value(revision));
-        }
-    }
-    if (parts.inventory) {
-        if (const auto record = co_await parts.inventory(std::string(kLiveSettings))) {
-            out["live_settings"] = *record;
-        }
-    }
-    co_return http::json_response(out);
+    co_return http::json_response(co_await export_journal(parts));
 }
 
 net::awaitable<Response> show(ApiParts& parts, Request request) {
@@ -256,7 +224,8 @@ ApiOperation begin_row(ApiParts& parts) {
     operation.status = 201;
     operation.headers = {{.name = "idempotency-key",
                           .description = "Repeating a request with the same key returns the "
-                                         "existing operation instead of starting a new one."}};
+                                         "existing operation instead of starting a new one. The "
+                                         "same key with another body is refused."}};
     return operation;
 }
 
@@ -308,36 +277,6 @@ ApiOperation rollback_row(ApiParts& parts) {
 
 }  // namespace
 
-net::awaitable<std::expected<Operation, Response>> begin_operation(ApiParts& parts,
-                                                                   OperationRequest wanted,
-                                                                   Asker asker) {
-    if (wanted.work.kind == OperationKind::apply) {
-        auto settled = co_await settle_document(parts, std::move(wanted), asker);
-        if (!settled) {
-            co_return std::unexpected(settled.error());
-        }
-        wanted = *std::move(settled);
-    }
-    if (const bool migrates = wanted.work.kind == OperationKind::migrate;
-        migrates || wanted.work.kind == OperationKind::rebalance) {
-        // Asked for again, it would find half of the way done.
-        if (const auto* const known = parts.operations.book().find_key(wanted.key)) {
-            co_return *known;
-        }
-        auto settled =
-            co_await (migrates ? settle_migration : settle_rebalance)(parts, std::move(wanted));
-        if (!settled) {
-            co_return std::unexpected(refuse(parts, settled.error()));
-        }
-        wanted = *std::move(settled);
-    }
-    const auto begun = co_await parts.operations.begin(std::move(wanted));
-    if (!begun) {
-        co_return std::unexpected(refuse(parts, begun.error()));
-    }
-    co_return begun->operation;
-}
-
 std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
     return {
         begin_row(parts),
@@ -363,7 +302,36 @@ std::vector<ApiOperation> make_operation_rows(ApiParts& parts) {
         make_staged_plan_row(parts),
         journal_row(parts),
         make_migration_row(parts),
+        make_comparison_row(parts),
     };
+}
+
+net::awaitable<Json::Value> export_journal(ApiParts& parts) {
+    auto out = to_json_value(parts.operations.kept());
+    const auto revisions =
+        parts.revisions ? co_await parts.revisions() : Result<std::vector<Revision>>{};
+    if (revisions) {
+        out["revisions"] = Json::Value(Json::arrayValue);
+        for (const auto& revision : *revisions) {
+            out["revisions"].append(to_json_value(revision));
+        }
+    }
+    if (parts.inventory) {
+        if (const auto record = co_await parts.inventory(std::string(kLiveSettings))) {
+            out["live_settings"] = *record;
+        }
+    }
+    co_return out;
+}
+
+Response refusal_response(const Refusal& refusal) {
+    std::map<std::string, std::string> details;
+    if (!refusal.operation.empty()) {
+        details["operation"] = refusal.operation;
+    }
+    auto response = http::error_response(refusal.error, blocker_lines(refusal), details);
+    response.status = refusal.error.kind == ErrorKind::invalid ? 422 : response.status;
+    return response;
 }
 
 }  // namespace ballast::coordinator

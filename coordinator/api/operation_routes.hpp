@@ -11,8 +11,9 @@ namespace ballast::coordinator {
 
 std::vector<ApiOperation> make_operation_rows(ApiParts& parts);
 
-// As POST /v1/operations. Or the refusal.
-boost::asio::awaitable<std::expected<Operation, http::Response>> begin_operation(
-    ApiParts& parts, OperationRequest wanted, Asker asker);
+// The body of GET /v1/journal.
+boost::asio::awaitable<Json::Value> export_journal(ApiParts& parts);
+
+http::Response refusal_response(const Refusal& refusal);
 
 }  // namespace ballast::coordinator

@@ -18,6 +18,7 @@
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
+#include "coordinator/reconcile/gate/rebalance_gate.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -27,8 +28,6 @@ using http::Request;
 using http::Response;
 
 constexpr std::size_t kLargestPlan = std::size_t{4} << 20U;
-constexpr std::chrono::seconds kAllFacts{15};
-constexpr std::chrono::milliseconds kLookAgain{250};
 
 std::unexpected<Error> wrong(std::string message) {
     return fail(ErrorKind::invalid, std::move(message));
@@ -147,26 +146,15 @@ net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
         co_return http::error_response(422, "INVALID", options.error().message);
     }
     const auto plan = co_await plan_rebalance_now(parts, *options);
-    co_return http::json_response(
-        to_answer(plan, *parts.view(), {parts.clock.steady(), parts.clock.wall()}));
+    auto answer = to_answer(plan, *parts.view(), {parts.clock.steady(), parts.clock.wall()});
+    if (const auto remaining = co_await warn_about_log_dir(parts, options->empty);
+        !remaining.empty()) {
+        answer["remaining_metadata"] = remaining;
+    }
+    co_return http::json_response(answer);
 }
 
 }  // namespace
-
-// Right after a start some facts are missing, and come within seconds.
-net::awaitable<RebalancePlan> plan_rebalance_now(ApiParts& parts, RebalanceOptions options) {
-    const auto ends = parts.clock.steady() + kAllFacts;
-    for (;;) {
-        co_await parts.catch_up();
-        const auto disks = co_await parts.disk_use();
-        auto plan = plan_rebalance(*parts.view(), disks, options);
-        if (std::ranges::none_of(plan.refused, &Blocker::unknown) || parts.clock.steady() >= ends) {
-            co_return plan;
-        }
-        net::steady_timer pause(co_await net::this_coro::executor, kLookAgain);
-        co_await pause.async_wait(net::use_awaitable);
-    }
-}
 
 Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
     if (!root.isObject()) {
@@ -202,42 +190,6 @@ Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
         options.replicas = *replicas;
     }
     return options;
-}
-
-net::awaitable<std::expected<OperationRequest, Refusal>> settle_rebalance(ApiParts& parts,
-                                                                          OperationRequest wanted) {
-    auto plan = co_await plan_rebalance_now(parts, wanted.rebalance);
-    const auto refuse = [](const char* code, std::string words,
-                           std::vector<Blocker> blockers = {}) {
-        return std::unexpected(Refusal{.error = {ErrorKind::refused, std::move(words), code},
-                                       .blockers = std::move(blockers),
-                                       .operation = {}});
-    };
-    if (!plan.refused.empty()) {
-        const bool is_known = std::ranges::none_of(plan.refused, &Blocker::unknown);
-        co_return refuse(is_known ? "NOT_SAFE" : "NOT_KNOWN",
-                         "replicas cannot be reassigned in the current cluster state",
-                         std::move(plan.refused));
-    }
-    if (plan.moves.empty() && plan.disk_moves.empty()) {
-        co_return refuse("NOTHING_TO_DO",
-                         fmt::format("the {} are already balanced, so no replica has to move",
-                                     wanted.rebalance.disks ? "log directories" : "brokers"));
-    }
-    if (!plan.warnings.empty() && !wanted.rebalance.accepts_fewer_replicas) {
-        co_return refuse("FEWER_REPLICAS",
-                         "this lowers a replication factor: confirm it with --yes, or with "
-                         "accept_fewer_replicas in the request",
-                         std::move(plan.warnings));
-    }
-    if (wanted.rebalance.disks) {
-        wanted.work.kind = OperationKind::disks;
-        wanted.moves.on_disks =
-            std::make_shared<const std::vector<DiskMove>>(std::move(plan.disk_moves));
-    }
-    wanted.work.options.nodes = std::move(plan.nodes);
-    wanted.moves.all = std::make_shared<const std::vector<PartitionMove>>(std::move(plan.moves));
-    co_return wanted;
 }
 
 ApiOperation make_rebalance_plan_row(ApiParts& parts) {

@@ -64,12 +64,6 @@ net::awaitable<Response> get_revision(ApiParts& parts, Request request) {
     co_return http::json_response(to_json_value(*revision));
 }
 
-std::vector<std::string> differences_between(const Revision& from, const Revision& to) {
-    const auto before = document::read_accepted(from.text, "");
-    const auto after = document::read_accepted(to.text, "");
-    return before && after ? document::differences(*before, *after) : std::vector<std::string>{};
-}
-
 }  // namespace
 
 Json::Value to_json_value(const Revision& revision) {
@@ -86,29 +80,6 @@ std::vector<ApiOperation> make_revision_rows(ApiParts& parts) {
             document_row(parts, "GET", "/v1/revisions/{number}", get_revision, "getRevision",
                          "Returns one revision of the cluster configuration, including its YAML",
                          "Revision")};
-}
-
-net::awaitable<std::optional<Response>> changed_meanwhile(ApiParts& parts, int against) {
-    if (against == 0 || !parts.revisions) {
-        co_return std::nullopt;
-    }
-    const auto revisions = co_await parts.revisions();
-    if (!revisions) {
-        co_return http::error_response(revisions.error());
-    }
-    const auto& present = revisions->back();
-    if (present.number == against) {
-        co_return std::nullopt;
-    }
-    const auto* const known = find_revision(*revisions, against);
-    co_return http::error_response(
-        {ErrorKind::refused,
-         fmt::format("this configuration is based on revision {}, but the current revision is {}, "
-                     "applied at {} ({}, by {})",
-                     against, present.number, present.note.at, present.note.reason,
-                     present.note.by),
-         "CHANGED_MEANWHILE"},
-        known == nullptr ? std::vector<std::string>{} : differences_between(*known, present));
 }
 
 }  // namespace ballast::coordinator

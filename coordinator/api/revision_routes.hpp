@@ -1,4 +1,4 @@
-// The documents that the cluster ran by, and what somebody changed meanwhile.
+// The documents that the cluster ran by.
 #pragma once
 
 #include <optional>
@@ -9,11 +9,6 @@
 namespace ballast::coordinator {
 
 std::vector<ApiOperation> make_revision_rows(ApiParts& parts);
-
-// Of a document that was made against revision `against` (0: whichever is in force): the refusal
-// where another one is in force by now, with what has changed since.
-boost::asio::awaitable<std::optional<http::Response>> changed_meanwhile(ApiParts& parts,
-                                                                        int against);
 
 // All that is kept of one, with its text.
 Json::Value to_json_value(const Revision& revision);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/http/envelope.hpp"
+#include "coordinator/plan/generations.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -40,6 +41,23 @@ void check_queries(ApiOperation& operation) {
     }
 }
 
+void refuse_when_outdated(ApiOperation& operation, const ApiParts& parts) {
+    const auto& path = operation.route.pattern;
+    auto* const handler = std::get_if<http::Handler>(&operation.route.handler);
+    if (handler == nullptr || path == "/v1/health" || !path.starts_with("/v1/")) {
+        return;
+    }
+    // Hosts and backups must not get a desired state that may be outdated.
+    const bool exports_state = path == "/v1/host/assignment" || path == "/v1/journal";
+    *handler = [&parts, exports_state, inner = std::move(*handler)](Request request) {
+        const auto view = parts.view();
+        const auto may = !view           ? Result<void>()
+                         : exports_state ? check_state_current(*view)
+                                         : check_not_replaced(*view);
+        return may ? inner(std::move(request)) : answer_now(http::error_response(may.error()));
+    };
+}
+
 void refuse_sessions(ApiOperation& operation, const Access& access) {
     const Error refusal{ErrorKind::refused,
                         "a browser session cannot read or issue keys, passwords, tokens or login "
@@ -58,10 +76,11 @@ net::awaitable<Response> answer_now(Response response) {
     co_return response;
 }
 
-void guard_route(ApiOperation& operation, const Access& access) {
+void guard_route(ApiOperation& operation, const ApiParts& parts) {
+    refuse_when_outdated(operation, parts);
     check_queries(operation);
     if (!operation.session_refusal.empty()) {
-        refuse_sessions(operation, access);
+        refuse_sessions(operation, parts.access);
     }
 }
 

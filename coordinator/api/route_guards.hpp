@@ -3,14 +3,14 @@
 
 #include <boost/asio/awaitable.hpp>
 
-#include "coordinator/api/access.hpp"
 #include "coordinator/api/api_operation.hpp"
+#include "coordinator/api/routes.hpp"
 
 namespace ballast::coordinator {
 
 // Makes the route refuse an invalid query, and a browser session if it has a `session_refusal`.
-// `access` must outlive the route.
-void guard_route(ApiOperation& operation, const Access& access);
+// A replaced coordinator only reports its health. `parts` must outlive the route.
+void guard_route(ApiOperation& operation, const ApiParts& parts);
 
 boost::asio::awaitable<http::Response> answer_now(http::Response response);
 

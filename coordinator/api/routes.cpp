@@ -412,7 +412,7 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
     operations.back().route.handler =
         http::Handler([document](const Request& /*request*/) { return answer_now(document); });
     for (auto& operation : operations) {
-        guard_route(operation, parts.access);
+        guard_route(operation, parts);
     }
     return operations;
 }

@@ -23,63 +23,28 @@
 #include "coordinator/operations/operation_runner.hpp"
 #include "coordinator/plan/broker_setting.hpp"
 #include "coordinator/plan/departures.hpp"
-
-namespace ballast {
-struct AdminCluster;
-}
+#include "coordinator/reconcile/gate/gate.hpp"
 
 namespace ballast::coordinator {
-
-class NodePlatform;
-
-// Blocking work on the cluster. It returns the event to record, or an empty string.
-using AdminWork = std::function<std::string(const AdminCluster&)>;
 
 // What the handlers work on; owned by the main program, outlives the server. A handler takes one
 // view, uses it and awaits nothing meanwhile, so `view` may give what the event loop changes later.
 // It gives null while nothing was looked at yet.
-struct ApiParts {
-    ViewSource view;
-    // Until the view has what is true now, as far as that is to be had within a few seconds.
-    std::function<boost::asio::awaitable<void>()> catch_up;
-    const Clock& clock;
+struct ApiParts : GateParts {
     Access& access;
     Events& events;
     ApiMetrics& metrics;
-    OperationRunner& operations;
     Departures& departures;
     // As Platform::rack_of().
     std::function<boost::asio::awaitable<Result<std::string>>(std::string node)> rack_of;
     std::string version;  // of Ballast
-    // As Platform::document().
-    std::function<boost::asio::awaitable<Result<document::Document>>()> document = {};
-    // As Platform::may_apply(). Null: whatever it is.
-    std::function<boost::asio::awaitable<Result<void>>(document::Document)> may_apply = {};
-    // As Platform::revisions().
-    std::function<boost::asio::awaitable<Result<std::vector<Revision>>>()> revisions = {};
-    // As Platform::inventory_before().
-    std::function<boost::asio::awaitable<Result<std::string>>(std::string operation)> inventory =
-        {};
-    // As judge_settings(), of a broker that serves. Null: all of them take a restart.
-    std::function<boost::asio::awaitable<Result<std::vector<SettingVerdict>>>(BrokerSettings)>
-        judge_settings = {};
     // By hand, of all brokers that serve, beside what these settings of the document say.
     std::function<boost::asio::awaitable<Result<std::vector<SettingDrift>>>(BrokerSettings)> drift =
         {};
-    // What brokers have on their disks, by their ids; who does not tell is missing.
-    std::function<boost::asio::awaitable<std::map<std::int32_t, DiskUse>>()> disk_use = {};
     // As read_setting(), of a broker by its name. Errors also: not_found (there is no such broker).
     std::function<boost::asio::awaitable<Result<SettingInForce>>(std::string node,
                                                                  std::string name)>
         setting = {};
-    // That the cluster has finalized. Errors: unreachable, and those of a broker.
-    std::function<boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>()> features = {};
-    // The agent of a node in the view. Null: nothing is checked against another Kafka version.
-    std::function<agent_api::Agent*(const std::string& node)> agent = {};
-    // Runs the work on another thread, and to its end even if the caller is cancelled. Errors:
-    // those of reading the coordinator's certificate.
-    std::function<boost::asio::awaitable<Result<void>>(AdminWork)> administer = {};
-    NodePlatform* nodes = nullptr;  // only for use within AdminWork
     // For a streaming connection to the agent of a member. Empty if there is no such member.
     std::function<std::optional<http::Endpoint>(const std::string& node)> agent_endpoint = {};
     tls::Context agent_context = {};

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/clock.hpp"
+#include "common/cluster/desired_state.hpp"
 #include "common/cluster/metadata_from.hpp"
 #include "common/cluster/node_identity.hpp"
 #include "coordinator/model/partition_table.hpp"
@@ -70,6 +71,12 @@ struct NodeView {
     std::optional<std::string> controllers;
     ControllerView controller = {};
     bool never_served = false;  // it started on an empty volume, and has not served since
+    // These describe the desired state that it has stored. An older agent has no generation.
+    std::optional<int> generation = {};
+    std::string desired_revision = {};
+    CoordinatorPlacement placement = {};
+    std::string fenced_coordinator = {};
+    std::string unserved_certificate = {};  // why its JVM presents an outdated certificate
 };
 
 // Who keeps the metadata where there is no ZooKeeper, as the leader of them tells it.
@@ -138,6 +145,17 @@ struct Notice {
     bool operator==(const Notice&) const = default;
 };
 
+// What the coordinator knows about itself.
+struct CoordinatorState {
+    std::int64_t placement = 0;
+    CoordinatorPlacement successor = {};  // as stored on this host
+    int generation = 0;  // This is 0 in Kubernetes, where the desired state has no generations.
+    std::string revision = {};
+    std::optional<Error> doubt = {};  // why its desired state may be outdated
+    std::optional<WallTime> certificate_expires = {};
+    std::optional<WallTime> last_backup = {};
+};
+
 struct ClusterView {
     std::string cluster;
     SteadyTime now{};             // when it was put together: ages count from here
@@ -151,6 +169,7 @@ struct ClusterView {
     // The same for Kafka's metadata: those of a large cluster are taken less often.
     std::chrono::milliseconds metadata_fresh{5000};
     Strays strays = {};  // Read its nodes with running_strays().
+    CoordinatorState own = {};
 };
 
 }  // namespace ballast::coordinator

@@ -24,7 +24,8 @@ struct Strays {
     // Cluster-wide dynamic settings that Ballast has set and that the cluster configuration does
     // not have, by their names in Kafka.
     std::map<std::string, std::string> settings = {};
-    bool has_operation = false;  // Differences are expected while one is active.
+    bool has_operation = false;             // Differences are expected while one is active.
+    std::vector<std::string> unknown = {};  // Other nodes whose configuration cannot be read.
 };
 
 }  // namespace ballast::coordinator

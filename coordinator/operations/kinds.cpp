@@ -49,7 +49,7 @@ RollPlan one_by_one(const ClusterView& view, const RollOptions& options) {
     return plan;
 }
 
-constexpr std::array<Kind, 16> kKinds{{
+constexpr std::array<Kind, 18> kKinds{{
     {.name = "roll",
      .plan = plan_roll,
      .turns = {.one = "restarts",
@@ -128,6 +128,8 @@ constexpr std::array<Kind, 16> kKinds{{
     {.name = "replace-node", .turns = {.one = "is being replaced"}},
     {.name = "rotate-certificates", .turns = {.one = "gets a new certificate"}},
     {.name = "rotate-ca", .turns = {.one = "gets a new certificate"}},
+    {.name = "rotate-password"},
+    {.name = "empty-log-dir"},
 }};
 
 }  // namespace

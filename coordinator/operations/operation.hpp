@@ -39,6 +39,8 @@ enum class OperationKind : std::uint8_t {
     replace_node,
     rotate_certificates,
     rotate_ca,
+    rotate_password,
+    empty_log_dir,
 };
 constexpr bool has_stages(OperationKind kind) {
     return kind >= OperationKind::scale;
@@ -181,7 +183,8 @@ struct Operation {
     std::chrono::milliseconds longest_wait{0};
     std::deque<OperationEntry> history;  // the last ones, oldest first
     std::optional<Staged> staged = {};
-    std::string parent = {};  // the operation of whose stage this one is a part
+    std::string parent = {};          // the operation of whose stage this one is a part
+    std::string request_digest = {};  // of the body that came with request_key
 
     void tell(WallTime at, std::string text);
     bool operator==(const Operation&) const = default;

@@ -103,7 +103,8 @@ Result<void> steer_one(Operation& operation, OperationEvent event, const std::st
 }
 
 bool is_same(const Operation& operation, const OperationRequest& request) {
-    return operation.work == request.work && operation.reason == request.reason &&
+    return operation.request_digest == request.digest && operation.work == request.work &&
+           operation.reason == request.reason &&
            operation.progress_deadline == request.progress_deadline;
 }
 
@@ -130,7 +131,8 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
                         .expected_left = plan.expected,
                         .history = {},
                         .staged = request.staged,
-                        .parent = request.parent};
+                        .parent = request.parent,
+                        .request_digest = request.digest};
     if (operation.staged) {
         add_goal_nodes(operation, view);
     }
@@ -148,6 +150,9 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
                             : "started by " + request.parent);
     if (auto words = step_in_words(request.work.document); !words.empty()) {
         operation.tell(now, std::move(words));
+    }
+    if (!request.warning.empty()) {
+        operation.tell(now, "warning: " + request.warning);
     }
     for (const auto& cost : plan.costs) {
         operation.tell(now, fmt::format("downtime was allowed: {}", cost.message));
@@ -171,6 +176,12 @@ Refusal refusal_by(const Operation& other) {
     return told;
 }
 
+Refusal key_reused_by(const Operation& other) {
+    return refusal(
+        "KEY_REUSED",
+        "this Idempotency-Key was already used for a different request, which started " + other.id);
+}
+
 OperationBook::OperationBook(std::vector<Operation> kept)
     : operations_(std::make_move_iterator(kept.begin()), std::make_move_iterator(kept.end())) {}
 
@@ -181,11 +192,7 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
         if (is_same(*known, request)) {
             return Begun{.operation = known, .fresh = false};
         }
-        return std::unexpected(refusal(
-            "KEY_REUSED",
-            fmt::format(
-                "this Idempotency-Key was already used for a different request, which started {}",
-                known->id)));
+        return std::unexpected(key_reused_by(*known));
     }
     const auto* const obstacle = obstacle_to(request);
     // Only the sole unfinished operation can be superseded.

@@ -29,6 +29,10 @@ struct OperationRequest {
     MigrationGoal goal = MigrationGoal::kraft;
     std::optional<Staged> staged = {};
     std::string parent = {};
+    std::string digest = {};  // of the request's body, if it has a key
+    bool accepts_scale = false;
+    bool accepts_metadata_changes = false;
+    std::string warning = {};  // for the operation's history
 };
 
 // Why an operation does not begin.
@@ -40,6 +44,8 @@ struct Refusal {
 
 // OPERATION_ACTIVE.
 Refusal refusal_by(const Operation& other);
+// KEY_REUSED.
+Refusal key_reused_by(const Operation& other);
 
 class OperationBook {
   public:

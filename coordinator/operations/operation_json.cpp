@@ -173,6 +173,9 @@ Json::Value to_json_value(const Operation& operation) {
     out["reason"] = operation.reason;
     out["by"] = operation.by;
     out["request_key"] = operation.request_key;
+    if (!operation.request_digest.empty()) {
+        out["request_digest"] = operation.request_digest;
+    }
     put_roll_options(operation.work.options, out["options"]);
     if (operation.work.kind == OperationKind::agent_upgrade) {
         out["options"]["binary"] = operation.work.agent.binary;
@@ -233,6 +236,7 @@ Result<Operation> read_operation(std::string_view json) {
     TRY(operation.reason, view.string("reason"));
     TRY(operation.by, view.string("by"));
     TRY(operation.request_key, view.string("request_key"));
+    TRY(operation.request_digest, view.string_or("request_digest", ""));
     TRY(const auto options, view.object("options"));
     TRY(operation.work.options, read_roll_options(root["options"]));
     TRY(operation.work.agent.binary, options.string_or("binary", ""));

@@ -19,6 +19,7 @@
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/move_questions.hpp"
 #include "coordinator/operations/next_document.hpp"
+#include "coordinator/operations/outdated.hpp"
 #include "coordinator/operations/preferred_leaders.hpp"
 #include "coordinator/operations/quorum_orders.hpp"
 #include "coordinator/operations/send_order.hpp"
@@ -178,7 +179,8 @@ struct OperationRunner::State {
     net::awaitable<void> take_step(std::string id) {
         co_await parts.catch_up();
         auto* const operation = book.worker();
-        if (changing || operation == nullptr || operation->id != id) {
+        if (changing || operation == nullptr || operation->id != id ||
+            !check_may_act(operation->work.kind, parts.view())) {
             co_return;  // it was taken away meanwhile, or may be
         }
         const auto before = *operation;
@@ -366,7 +368,12 @@ struct OperationRunner::State {
 
     net::awaitable<void> run() {
         while (!stopped) {
-            if (!changing) {
+            const auto* const worker = std::as_const(book).worker();
+            const auto kind = worker == nullptr ? OperationKind::roll : worker->work.kind;
+            if (const auto may = check_may_act(kind, parts.view()); !may) {
+                attention.excuse(parts.clock.steady());
+                step.waits = {{.code = may.error().code, .message = may.error().message}};
+            } else if (!changing) {
                 co_await take_turn();
             }
             co_await pause(times.step);

@@ -53,6 +53,8 @@ Result<Goal> read_goal(const Json::Value& operation) {
     TRY(goal.accepted_loss, view.strings("accepted_loss"));
     TRY(goal.eligible_leaders, view.boolean_or("eligible_leaders", false));
     TRY(goal.cordoned, view.strings("cordoned"));
+    TRY(goal.log_dir, view.string_or("log_dir", ""));
+    TRY(goal.exclude, view.strings("exclude"));
     return goal;
 }
 
@@ -113,6 +115,10 @@ Json::Value to_json_value(const Goal& goal) {
     out["accepted_loss"] = text_array(goal.accepted_loss);
     out["eligible_leaders"] = goal.eligible_leaders;
     out["cordoned"] = text_array(goal.cordoned);
+    if (!goal.log_dir.empty()) {
+        out["log_dir"] = goal.log_dir;
+        out["exclude"] = text_array(goal.exclude);
+    }
     return out;
 }
 

@@ -38,6 +38,8 @@ struct Goal {
     // The leaving brokers that this operation cordons. Each stays listed until its cordon is
     // lifted.
     std::vector<std::string> cordoned = {};
+    std::string log_dir = {};               // that is emptied
+    std::vector<std::string> exclude = {};  // topics that stay in it
 
     bool operator==(const Goal&) const = default;
 };

@@ -20,6 +20,21 @@ std::filesystem::path next_key(const ClusterFolder& folder) {
     return folder.pki() / "next-ca.key";
 }
 
+Result<void> trust_a_new_one(const ClusterFolder& folder, const std::string& cluster, WallTime now,
+                             FileCalls& calls) {
+    // Another name than that of the old one: some clients find an authority by it alone.
+    // A common name has at most 64 bytes, which leaves 29 for the cluster's name.
+    TRY(const auto authority,
+        tls::Authority::create(fmt::format("{:.29} {}", cluster, to_rfc3339(now))));
+    TRY(auto made, authority.credentials());
+    TRY(auto trusted, read_file(folder.ca_certificate()));
+    TRY_VOID(write_file_durably(next_key(folder), made.key, kPrivateFile, calls));
+    return write_file_durably(folder.ca_certificate(), trusted + made.certificate, kPrivateFile,
+                              calls);
+}
+
+}  // namespace
+
 std::vector<std::string> certificates_in(std::string_view text) {
     constexpr std::string_view kBegin = "-----BEGIN CERTIFICATE-----";
     std::vector<std::string> found;
@@ -30,20 +45,6 @@ std::vector<std::string> certificates_in(std::string_view text) {
     }
     return found;
 }
-
-Result<void> trust_a_new_one(const ClusterFolder& folder, const std::string& cluster, WallTime now,
-                             FileCalls& calls) {
-    // Another name than that of the old one: some clients find an authority by it alone.
-    TRY(const auto authority,
-        tls::Authority::create(fmt::format("{} {}", cluster, to_rfc3339(now))));
-    TRY(auto made, authority.credentials());
-    TRY(auto trusted, read_file(folder.ca_certificate()));
-    TRY_VOID(write_file_durably(next_key(folder), made.key, kPrivateFile, calls));
-    return write_file_durably(folder.ca_certificate(), trusted + made.certificate, kPrivateFile,
-                              calls);
-}
-
-}  // namespace
 
 Result<Authorities> read_authorities(const ClusterFolder& folder) {
     TRY(const auto text, read_file(folder.ca_certificate()));
@@ -117,6 +118,15 @@ bool is_of_any(std::string_view certificate, const std::vector<std::string>& aut
         const auto look = look_at_certificate(certificate, "", authority);
         return look && look->is_of_authority;
     });
+}
+
+std::string open_rotation_text(const ClusterFolder& folder) {
+    const auto next = next_authority_step(folder);
+    return next == AuthorityStep::trust ? ""
+                                        : fmt::format(
+                                              "a CA rotation is in progress: step {} of 3 is done, "
+                                              "and the old CA is still trusted",
+                                              std::to_underlying(next));
 }
 
 }  // namespace ballast

@@ -42,4 +42,11 @@ Result<tls::Credentials> credentials_of_next_authority(const ClusterFolder& fold
 // Whether this certificate is of one of `others`.
 bool is_of_any(std::string_view certificate, const std::vector<std::string>& authorities);
 
+// Splits a PEM file.
+std::vector<std::string> certificates_in(std::string_view text);
+
+inline constexpr const char* kCaRotationOpen = "CA_ROTATION_OPEN";
+// Says how far the rotation is. It is empty if none is in progress.
+std::string open_rotation_text(const ClusterFolder& folder);
+
 }  // namespace ballast

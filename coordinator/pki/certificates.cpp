@@ -11,6 +11,7 @@
 #include "common/document/listeners.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificate_look.hpp"
+#include "coordinator/state/helm_release.hpp"
 
 namespace ballast {
 namespace {
@@ -256,14 +257,19 @@ std::vector<std::string> ending_certificates(const ClusterFolder& folder, WallTi
         std::chrono::days early;
         std::string next;
     };
+    const bool is_workstation = is_on_machines(folder);
     const std::string renew =
-        "run `ballast up` to renew it, which also works while the cluster is running";
+        is_workstation
+            ? "run `ballast certificates refresh` to renew it"
+            : "run `ballast up` to renew it, which also works while the cluster is running";
     const Row rows[] = {
         {"the cluster's CA certificate", folder.ca_certificate(), kAuthorityToldEarly,
          "all certificates of the cluster expire with it; run `ballast certificates rotate --ca` "
          "to rotate the CA without downtime"},
         {"the operator's certificate", folder.operator_certificate(), kToldEarly, renew},
-        {"the coordinator's certificate", folder.coordinator().certificate(), kToldEarly, renew}};
+        // A workstation has at most an old copy of it.
+        {"the coordinator's certificate", is_workstation ? "" : folder.coordinator().certificate(),
+         kToldEarly, renew}};
     std::vector<std::string> lines;
     for (const auto& row : rows) {
         const auto ends = tls::certificate_expiry(row.file);

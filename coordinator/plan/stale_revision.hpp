@@ -6,6 +6,7 @@
 
 #include "common/base/result.hpp"
 #include "common/document/document.hpp"
+#include "coordinator/model/revision.hpp"
 
 namespace ballast::coordinator {
 
@@ -15,16 +16,19 @@ namespace ballast::coordinator {
 std::vector<std::string> overwritten_changes(const std::vector<document::Document>& history,
                                              const document::Document& wanted);
 
+// The same for the stored revisions from number `base` on. Errors: not_found, invalid.
+Result<std::vector<std::string>> overwritten_since(const std::vector<Revision>& revisions, int base,
+                                                   const document::Document& wanted);
+
 struct BaseRevision {
     int number = 0;
     std::string file;     // whose first line names it; empty if `--against` does
     std::string current;  // the current revision, in words
 };
 
-// Why `wanted` must not replace the current configuration. Empty if it already has every change
+// Why a configuration must not replace the current one. Empty if it already has every change
 // since its base. `--against` makes no such allowance.
 std::string why_stale(const BaseRevision& base,
-                      const Result<std::vector<document::Document>>& history,
-                      const document::Document& wanted);
+                      const Result<std::vector<std::string>>& overwritten);
 
 }  // namespace ballast::coordinator

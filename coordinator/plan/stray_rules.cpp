@@ -109,6 +109,11 @@ std::vector<Finding> stray_findings(const ClusterView& view) {
     for (const auto& [keys, nodes] : nodes_by_keys) {
         findings.push_back(stray_finding(nodes, keys));
     }
+    if (!view.strays.unknown.empty()) {
+        findings.push_back(stray_finding(view.strays.unknown, {}));
+        findings.back().next_step =
+            "upgrade the agents, so that the coordinator can read and compare their configuration";
+    }
     std::vector<std::string> settings;
     settings.reserve(view.strays.settings.size());
     for (const auto& setting : view.strays.settings) {

@@ -14,6 +14,7 @@
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evenness.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/generations.hpp"
 #include "coordinator/plan/node_rule.hpp"
 #include "coordinator/plan/roll_plan.hpp"
 #include "coordinator/plan/stray_rules.hpp"
@@ -353,6 +354,19 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
     std::ranges::move(stray_findings(view), std::back_inserter(found));
     for (const auto& node : view.nodes) {
         add_node(view, node, planned.contains(node), found);
+    }
+    std::ranges::move(coordinator_findings(view), std::back_inserter(found));
+    for (const auto& node : view.nodes) {
+        if (is_fresh(view, node.heard) && !node.unserved_certificate.empty()) {
+            found.push_back(
+                {.code = "CERTIFICATE_NOT_SERVED",
+                 .severity = Severity::warning,
+                 .message = node.name + ": " + node.unserved_certificate,
+                 .next_step = fmt::format(
+                     "run `ballast node show {}` for the remedy, which is usually a restart",
+                     node.name),
+                 .nodes = {node.name}});
+        }
     }
     for (const auto& notice : view.notices) {
         found.push_back({.code = notice.code,

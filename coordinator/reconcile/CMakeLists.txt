@@ -4,4 +4,7 @@ ballast_library(coordinator_reconcile SOURCES cordons.cpp member_goals.cpp recon
 file(GLOB actions CONFIGURE_DEPENDS actions/*.cpp)
 ballast_library(coordinator_stage_actions IO SOURCES ${actions}
   DEPS ballast_admin ballast_coordinator_reconcile)
-ballast_library(coordinator_reconciler IO SOURCES reconciler.cpp DEPS ballast_coordinator_api)
+file(GLOB gate CONFIGURE_DEPENDS gate/*.cpp)
+ballast_library(coordinator_gate IO SOURCES ${gate}
+  DEPS ballast_coordinator_operation_runner ballast_coordinator_stage_actions ballast_coordinator_version_check)
+ballast_library(coordinator_reconciler IO SOURCES reconciler.cpp DEPS ballast_coordinator_gate)

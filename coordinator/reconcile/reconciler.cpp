@@ -8,13 +8,13 @@
 
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
-#include "common/http/envelope.hpp"
 #include "common/net/await.hpp"
-#include "coordinator/api/operation_routes.hpp"
-#include "coordinator/api/rebalance_routes.hpp"
-#include "coordinator/api/staged_routes.hpp"
+#include "coordinator/operations/outdated.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/reconcile/cordons.hpp"
+#include "coordinator/reconcile/gate/rebalance_gate.hpp"
+#include "coordinator/reconcile/gate/staged_gate.hpp"
+#include "coordinator/reconcile/log_dir_stages.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 
@@ -25,7 +25,7 @@ namespace net = boost::asio;
 
 class Reconciler {
   public:
-    Reconciler(ApiParts& parts, std::function<net::awaitable<void>()> refresh_notices)
+    Reconciler(GateParts& parts, std::function<net::awaitable<void>()> refresh_notices)
         : parts_(parts), refresh_notices_(std::move(refresh_notices)) {}
 
     // True if an operation has advanced, so that its next step is due soon.
@@ -52,7 +52,7 @@ class Reconciler {
         Instances instances;
     };
 
-    ApiParts& parts_;
+    GateParts& parts_;
     std::function<net::awaitable<void>()> refresh_notices_;
     std::map<std::string, StageMemory> memories_;
     SteadyTime next_uncordon_;
@@ -76,6 +76,10 @@ class Reconciler {
         std::optional<Action> action;
         Operation decided;
         const auto changed = co_await parts_.operations.change(id, [&](Operation& operation) {
+            if (!check_may_act(operation.work.kind, *parts_.view())) {
+                memory = {};
+                return;
+            }
             if (!state) {
                 note_unobservable(operation, memory, state.error(), book(), parts_.clock.steady(),
                                   parts_.clock.wall());
@@ -132,8 +136,7 @@ class Reconciler {
     net::awaitable<Result<ActionReport>> act(const Operation& operation, const Action& action) {
         if (action.child) {
             const auto begun = co_await begin_operation(parts_, *action.child, Asker::cluster);
-            co_return begun ? Result<ActionReport>()
-                            : std::unexpected(http::to_error(begun.error()));
+            co_return begun ? Result<ActionReport>() : std::unexpected(to_error(begun.error()));
         }
         if (action.name == kPauseChild || action.name == kCancelChild) {
             const auto event =
@@ -143,6 +146,13 @@ class Reconciler {
         }
         if (action.name == kFindHeldReplicas) {
             co_return co_await find_held_replicas(action.nodes);
+        }
+        if (action.name == kFindPartitionsInLogDir) {
+            const auto plan =
+                co_await plan_rebalance_now(parts_, moves_out_of_log_dir(operation.staged->goal));
+            co_return ActionReport{
+                .pending = plan.refused.empty() ? "" : plan.refused.front().message,
+                .items = plan.held.names};
         }
         if (action.name == kFindReturnedBrokers) {
             co_await parts_.catch_up();
@@ -191,7 +201,7 @@ class Reconciler {
 
 }  // namespace
 
-net::awaitable<void> run_reconciler(ApiParts& parts,
+net::awaitable<void> run_reconciler(GateParts& parts,
                                     std::function<net::awaitable<void>()> refresh_notices) {
     using namespace std::chrono_literals;
     Reconciler reconciler(parts, std::move(refresh_notices));

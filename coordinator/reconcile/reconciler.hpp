@@ -5,13 +5,13 @@
 #include <boost/asio/awaitable.hpp>
 #include <functional>
 
-#include "coordinator/api/routes.hpp"
+#include "coordinator/reconcile/gate/gate.hpp"
 
 namespace ballast::coordinator {
 
 // Runs for as long as the event loop. `refresh_notices` waits until the view's notices about the
 // brokers' settings are up to date.
 boost::asio::awaitable<void> run_reconciler(
-    ApiParts& parts, std::function<boost::asio::awaitable<void>()> refresh_notices);
+    GateParts& parts, std::function<boost::asio::awaitable<void>()> refresh_notices);
 
 }  // namespace ballast::coordinator

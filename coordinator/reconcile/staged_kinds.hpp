@@ -24,4 +24,10 @@ std::vector<Stage> certificate_rotation_stages(const Goal& goal);
 std::vector<Stage> ca_rotation_stages(const Goal& goal);
 Decision cancel_rotation(const StageInput& input);
 
+std::vector<Stage> password_stages(const Goal& goal);
+Decision cancel_password_rotation(const StageInput& input);
+
+std::vector<Stage> log_dir_stages(const Goal& goal);
+Decision cancel_emptying(const StageInput& input);
+
 }  // namespace ballast::coordinator

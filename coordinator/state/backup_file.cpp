@@ -293,4 +293,15 @@ Result<Backup> parse_backup_payload(std::string_view payload) {
     return backup;
 }
 
+Result<void> check_new_passphrase(std::string_view passphrase) {
+    constexpr std::size_t kShortestPassphrase = 12;
+    if (!passphrase.empty() && passphrase.size() < kShortestPassphrase) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("the passphrase must have at least {} characters; `openssl rand "
+                                "-base64 32` creates a good one",
+                                kShortestPassphrase));
+    }
+    return {};
+}
+
 }  // namespace ballast

@@ -29,6 +29,9 @@ constexpr int kLeastScryptCost = 10;
 constexpr int kScryptCost = 17;
 constexpr int kMostScryptCost = 19;
 
+// Errors: invalid, if it is not empty but too short.
+Result<void> check_new_passphrase(std::string_view passphrase);
+
 // An empty passphrase means no encryption. Errors: invalid (it could not be read back), internal.
 Result<std::string> encode_backup(const Backup& backup, std::string_view passphrase,
                                   int cost = kScryptCost);

@@ -51,8 +51,7 @@ Result<ClusterRecord> read_record(const ClusterFolder& folder) {
     return record;
 }
 
-Result<void> write_record(const ClusterFolder& folder, const ClusterRecord& record,
-                          FileCalls& calls) {
+std::string to_json(const ClusterRecord& record) {
     Json::Value root;
     root["name"] = record.name;
     root["created"] = record.created;
@@ -63,8 +62,13 @@ Result<void> write_record(const ClusterFolder& folder, const ClusterRecord& reco
     if (record.purging) {
         root["purging"] = true;
     }
+    return to_json(root, true) + "\n";
+}
+
+Result<void> write_record(const ClusterFolder& folder, const ClusterRecord& record,
+                          FileCalls& calls) {
     TRY([[maybe_unused]] const bool written,
-        update_file_durably(folder.record(), to_json(root, true) + "\n", kPrivateFile, calls));
+        update_file_durably(folder.record(), to_json(record), kPrivateFile, calls));
     return {};
 }
 

@@ -60,6 +60,7 @@ struct ClusterRecord {
     bool purging = false;  // a purge began: the cluster may only be purged
 };
 
+std::string to_json(const ClusterRecord& record);
 // Errors: not_found where there is no cluster in the folder; invalid; io.
 Result<ClusterRecord> read_record(const ClusterFolder& folder);
 // Durable when it returns. Errors: io.

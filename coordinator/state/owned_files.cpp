@@ -14,6 +14,18 @@ namespace {
 
 constexpr std::size_t kLargestMovedJournal = std::size_t{16} << 20U;
 
+// The rename makes the removal durable. A user's directory goes with its last file.
+Result<void> remove_owned_file(const std::filesystem::path& file, FileCalls& calls) {
+    const auto removed = file.parent_path() / ".removed.tmp";
+    TRY_VOID(rename_durably(file, removed, calls));
+    std::error_code ignored;
+    std::filesystem::remove(removed, ignored);
+    std::filesystem::remove(file.parent_path(), ignored);
+    return {};
+}
+
+}  // namespace
+
 bool is_owned_file(const std::string& path) {
     return is_state_path(path) && !path.starts_with("pki/operator.") &&
            (path.starts_with("pki/") || path.starts_with("users/") || path.starts_with("hosts/") ||
@@ -26,18 +38,6 @@ Result<void> store_private_file(const std::filesystem::path& file, const std::st
     TRY_VOID(update_file_durably(file, content, kPrivateFile, calls));
     return {};
 }
-
-// The rename makes the removal durable. A user's directory goes with its last file.
-Result<void> remove_owned_file(const std::filesystem::path& file, FileCalls& calls) {
-    const auto removed = file.parent_path() / ".removed.tmp";
-    TRY_VOID(rename_durably(file, removed, calls));
-    std::error_code ignored;
-    std::filesystem::remove(removed, ignored);
-    std::filesystem::remove(file.parent_path(), ignored);
-    return {};
-}
-
-}  // namespace
 
 Json::Value encode_owned_files(const StateFiles& files) {
     Json::Value encoded;

@@ -14,6 +14,11 @@ namespace ballast {
 // The member of a moved journal that holds these files.
 inline constexpr const char* kOwnedFilesMember = "secrets";
 
+bool is_owned_file(const std::string& path);
+// Also creates the file's directory. It is durable when it returns. Errors: io.
+Result<void> store_private_file(const std::filesystem::path& file, const std::string& content,
+                                FileCalls& calls = system_files());
+
 // The body of GET /v1/secrets. It omits the files that the coordinator does not own.
 Json::Value encode_owned_files(const StateFiles& files);
 // Errors: invalid, also for the path of a file that the coordinator does not own.

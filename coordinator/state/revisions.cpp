@@ -74,14 +74,8 @@ Result<Revision> revision_in_force(const ClusterFolder& folder, int number) {
 
 Result<void> write_revision(const ClusterFolder& folder, const Revision& revision,
                             FileCalls& calls) {
-    Json::Value root;
-    root["revision"] = revision.id;
-    root["at"] = revision.note.at;
-    root["by"] = revision.note.by;
-    root["reason"] = revision.note.reason;
-    root["document"] = revision.text;
     TRY_VOID(make_folders(folder_of(folder), kPrivateFolder));
-    return write_file_durably(file_of(folder, revision.number), to_json(root, true) + "\n",
+    return write_file_durably(file_of(folder, revision.number), revision_file(revision).second,
                               kPrivateFile, calls);
 }
 
@@ -154,6 +148,24 @@ Result<void> change_document(const ClusterFolder& folder, const document::Docume
     }
     TRY_VOID(write_cluster_document(folder, document, calls));
     return keep_revision(folder, note, calls);
+}
+
+Result<void> change_document_to(const ClusterFolder& folder, const document::Document& document,
+                                int number, const RevisionNote& note, FileCalls& calls) {
+    TRY_VOID(keep_revision(folder, {}, calls));
+    TRY_VOID(write_cluster_document(folder, document, calls));
+    return write_revision(
+        folder, {number, document::revision(document), note, document::to_yaml(document)}, calls);
+}
+
+std::pair<std::string, std::string> revision_file(const Revision& revision) {
+    Json::Value root;
+    root["revision"] = revision.id;
+    root["at"] = revision.note.at;
+    root["by"] = revision.note.by;
+    root["reason"] = revision.note.reason;
+    root["document"] = revision.text;
+    return {file_of({}, revision.number), to_json(root, true) + "\n"};
 }
 
 }  // namespace ballast

@@ -34,4 +34,13 @@ Result<void> change_document(const ClusterFolder& folder, const document::Docume
                              const coordinator::RevisionNote& note,
                              FileCalls& calls = system_files());
 
+// Puts a configuration in force as the revision of that number, which is at least the current one.
+// After a crash at any step, the previous configuration has no higher number than before.
+Result<void> change_document_to(const ClusterFolder& folder, const document::Document& document,
+                                int number, const coordinator::RevisionNote& note,
+                                FileCalls& calls = system_files());
+
+// Returns the path below the cluster directory and the content of a revision's file.
+std::pair<std::string, std::string> revision_file(const coordinator::Revision& revision);
+
 }  // namespace ballast

@@ -17,15 +17,15 @@ constexpr std::size_t kLongestStateName = 250;  // leaves room for the name of t
 
 // Each pattern also excludes everything below it.
 constexpr std::array kNotState{// Kafka data, and what earlier commands set aside.
-                               "nodes/*/volume", "removed", kReplacedState,
+                               "nodes/*/volume", "removed", kReplacedState, "uninstalled",
                                // One person's API token, and one host's key.
                                "cli-token", "host-service",
                                // Logs.
                                "nodes/*/log", "coordinator/log",
                                // Run-time files, which the next start writes again.
-                               "up.lock", "state.lock", "users/.lock", "coordinator/run",
-                               "coordinator/stopped.json", "nodes/*/run", "nodes/*/config",
-                               "nodes/*/environment.json", "nodes/*/rack.json",
+                               "archives/*.jsa", "up.lock", "state.lock", "users/.lock",
+                               "coordinator/run", "coordinator/stopped.json", "nodes/*/run",
+                               "nodes/*/config", "nodes/*/environment.json", "nodes/*/rack.json",
                                "nodes/*/pki/replication.password",
                                // Dashboard sessions, which must stay ended once they have ended.
                                "coordinator/sessions.json",

@@ -11,6 +11,7 @@
 #include "common/net/blocking.hpp"
 #include "coordinator/admin/declared/declaration_pass.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/generations.hpp"
 #include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::coordinator {
@@ -82,6 +83,9 @@ net::awaitable<void> start_reassignment(const DeclarationParts& parts, Declarati
 
 // True if something is left for the next pass.
 net::awaitable<bool> run_declaration_pass(const DeclarationParts& parts) {
+    if (!check_state_current(parts.upkeep.views.view())) {
+        co_return true;
+    }
     DeclarationReport report;
     const auto ran = co_await parts.administer([&](const AdminCluster& cluster) {
         report = apply_declarations(cluster);

@@ -12,6 +12,7 @@
 #include "common/net/blocking.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/generations.hpp"
 #include "coordinator/upkeep/former_brokers.hpp"
 
 namespace ballast::coordinator {
@@ -28,6 +29,9 @@ class Registrations {
         const auto& view = parts_.views.view();
         if (!has_fresh_metadata(view) || !view.kafka.quorum.leader) {
             co_return Result<void>{};  // ZooKeeper forgets a stopped broker by itself
+        }
+        if (!check_state_current(view)) {
+            co_return Result<void>{};
         }
         std::erase_if(cleared_, [&](std::int32_t id) { return is_registered(view.kafka, id); });
         auto* const agent = parts_.views.agent(view.kafka.from);

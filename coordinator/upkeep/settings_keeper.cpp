@@ -9,6 +9,8 @@
 #include <ranges>
 #include <set>
 
+#include <json/value.h>
+#include "common/base/json.hpp"
 #include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
 #include "coordinator/agents/broker_settings.hpp"
@@ -16,6 +18,7 @@
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/generations.hpp"
 #include "coordinator/plan/rack_coverage.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 
@@ -69,12 +72,12 @@ bool SettingsKeeper::is_changing_document() const {
 
 // The published strays are out of date once this has changed.
 std::string SettingsKeeper::stray_basis() const {
-    auto text = operation_state();
+    auto text = operation_state() + parts_.views.view().own.revision;
     if (!is_changing_document()) {
         const auto& view = parts_.views.view();
         text += view.kafka.taken ? " with metadata" : " without metadata";
         for (const auto& node : view.nodes) {
-            text += " " + node.config_revision;
+            text += (node.generation ? " " : " old agent ") + node.config_revision;
         }
     }
     return text;
@@ -138,7 +141,8 @@ net::awaitable<void> SettingsKeeper::catch_up_on_strays() {
 }
 
 // The journal has the configurations of recent operations, including cancelled ones. The revision
-// history, where the platform keeps one, has those that came without an operation.
+// history, where the platform keeps one, has those that came without an operation. Agents have the
+// rest.
 net::awaitable<void> SettingsKeeper::learn_configurations(document::Document present) {
     const auto revision = document::revision(present);
     std::set<std::string> in_use{revision};
@@ -157,6 +161,20 @@ net::awaitable<void> SettingsKeeper::learn_configurations(document::Document pre
     for (const auto& operation : book_.all() | std::views::reverse) {
         const auto& change = operation.work.document;
         texts.insert(texts.end(), {change.text, change.reached, change.before});
+    }
+    std::map<std::string, std::string> holders;
+    for (const auto& node : parts_.views.view().nodes) {
+        if (in_use.contains(node.config_revision) && node.generation &&
+            is_fresh(parts_.views.view(), node.heard)) {
+            holders[node.config_revision] = node.name;
+        }
+    }
+    for (const auto& [held, name] : holders) {
+        const auto answer = co_await parts_.views.agent(name)->ask({.target = "/v1/desired-state"},
+                                                                   kSettingsAnswer);
+        if (const auto state = parse_json(answer.value_or(""), {.bytes = kLargestDesiredState})) {
+            texts.push_back(JsonView(*state).string("accepted").value_or(""));
+        }
     }
     auto found = co_await run_blocking(
         parts_.disk, [&platform = parts_.platform, in_use, all = std::move(texts)]() mutable {
@@ -250,6 +268,9 @@ net::awaitable<Result<bool>> SettingsKeeper::look() {
                               .recent = settings_given(book_, record.operation)};
     auto plan = plan_settings(facts);
     parts_.views.set_strays(find_stray_nodes(facts, plan, known_));
+    if (!check_state_current(view)) {
+        co_return false;
+    }
     if (has_change) {
         co_return true;  // It is paused or halted, and a request may supersede it.
     }

@@ -143,6 +143,8 @@ Strays find_stray_nodes(const SettingsFacts& facts, const SettingsPlan& plan,
             }
         } else if (has_joined_with_its_own(node, facts.view)) {
             strays.nodes.push_back({.name = node.name, .revision = node.config_revision});
+        } else {
+            strays.unknown.push_back(node.name);
         }
     }
     return strays;

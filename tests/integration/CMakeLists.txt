@@ -225,9 +225,11 @@ foreach(way born migrated)
   set_tests_properties(machines_quorum_test.${way} PROPERTIES LABELS "integration;slow" PROCESSORS 2
     TIMEOUT 1200 SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
 endforeach()
-add_test(NAME join_test COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/join_test)
-set_tests_properties(join_test PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200
-  SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
+foreach(test join_test lost_coordinator_test)
+  add_test(NAME ${test} COMMAND ${own_network} ${CMAKE_CURRENT_SOURCE_DIR}/${test})
+  set_tests_properties(${test} PROPERTIES LABELS "integration;slow" PROCESSORS 2 TIMEOUT 1200
+    SKIP_RETURN_CODE 77 ENVIRONMENT "BALLAST_BIN=${BALLAST_BIN}")
+endforeach()
 
 file(GLOB subjects CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
 list(TRANSFORM subjects REPLACE "/CMakeLists.txt" "")

@@ -33,6 +33,7 @@ check() {
     say "FAILED  $what"
     tail -n 30 "$work/said"
     failed=1
+    [ -z "${BALLAST_KEEP:-}" ] || exit 1
   fi
 }
 
@@ -93,6 +94,23 @@ join_host() { # MACHINE OPTION...
 
 join_new() { # MACHINE OPTION...
   new_token && join_host "$@"
+}
+
+refused() { # TEXT command...
+  local text=$1 code=0
+  shift
+  "$@" >"$work/refusal" 2>&1 || code=$?
+  cat "$work/refusal"
+  [ "$code" -eq 4 ] && grep -q -- "$text" "$work/refusal"
+}
+
+# eventually_prints PATTERN command...: within a minute, and whatever its exit code is.
+eventually_prints() {
+  local end=$((SECONDS + 60))
+  until { "${@:2}" 2>&1 || true; } | tee "$work/printed" | grep -E -- "$1"; do
+    [ "$SECONDS" -lt "$end" ] || { cat "$work/printed"; return 1; }
+    sleep 0.5
+  done
 }
 
 jvms() {

@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(install_declared pod_settings application rotate_ca)
+steps=(install_declared pod_settings application rotate_ca rotate_password)
 values=(--values "$here/applications_test.yaml")
 pods=4
 
@@ -92,6 +92,17 @@ rotate_ca() {
   check "the users' Secrets lose the old CA" says '^gone$' \
     eval "lacks '$(sed -n 3p <<<"$before")' secret_value demo-user-shop 'ca\.crt' && echo gone"
   check "an application produces with its new certificate" prints '"acked":1' produce_as shop
+  check "clients notice nothing" clients_noticed_nothing
+}
+
+rotate_password() {
+  local before
+  start_clients
+  before=$(secret_value demo-nodes 'replication\.password')
+  check "the inter-broker password is rotated" ballast secrets rotate --timeout 10m
+  check "the Secret has a new one" test "$before" != "$(secret_value demo-nodes 'replication\.password' | head -n 1)"
+  kube delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" >/dev/null
+  check "a new coordinator reads its state" says '^rotate-password-.*DONE' ballast operations list
   check "clients notice nothing" clients_noticed_nothing
 }
 

@@ -16,6 +16,7 @@ INCLUDES = [
     (r"agent/", r"coordinator/", None, "agent and coordinator never know each other"),
     (r"coordinator/", r"agent/", None, "agent and coordinator never know each other"),
     (r"coordinator/(?!cli/)", r"coordinator/cli/", None, "the server must not include the command line"),
+    (r"coordinator/reconcile/", r"coordinator/api/", None, "the API calls the gate and the reconciler, not the reverse"),
     (r"(agent/init/|common/init_protocol/protocol\.)", r"(common/(?!init_protocol/protocol\.)|agent/(?!init/)|boost|fmt|json)", None,
      "init is POSIX and std only"),
     (r"agent/(?!(api|commands|start|stop|watch)/|[^/]+$)", r"agent/api/", None, "only api/ and the program know api/"),

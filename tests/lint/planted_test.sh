@@ -80,6 +80,8 @@ finds 'co_await asked()' "$here/each_source.py" dropped_results "$root" "$root/b
 finds 'co_await asked()' "$here/each_source.py" dropped_results "$root" "$root/build" agent --recent
 plant agent/a.cpp <<<'#include "coordinator/cli/frame/args.hpp"'
 finds 'never know each other' "$here/check_sources.py" "$root"
+plant coordinator/reconcile/a.cpp <<<'#include "coordinator/api/routes.hpp"'
+finds 'the API calls the gate' "$here/check_sources.py" "$root"
 
 plant agent/a.sh <<<$'#!/usr/bin/env bash\necho "$1"'
 plant agent/a.cpp <<'CODE'

@@ -154,8 +154,8 @@ Result<void> check_nodes_have_new_certificates(const AdminCluster& cluster,
             return fail(ErrorKind::refused,
                         fmt::format("cannot remove the old CA: {} does not answer, so its host may "
                                     "not have fetched the new CA; start it first, or add "
-                                    "--allow-unavailable and run `ballast join` on that host when "
-                                    "it is back",
+                                    "--allow-unavailable and, when it is back, join it with a "
+                                    "token from `ballast join-token create --replace HOST`",
                                     certificate.whose),
                         kLocksOut);
         }
@@ -331,6 +331,14 @@ Result<int> complete_files(const AdminCluster& cluster) {
 
 Result<int> leave_old_authority(const AdminCluster& cluster) {
     return change_files(cluster, [&] { return issue_certificates(cluster, true); });
+}
+
+Result<int> renew_coordinator_certificate(const AdminCluster& cluster, WallTime now) {
+    TRY(const auto lock, lock_state(cluster.folder));
+    TRY(const auto address, coordinator_name(cluster.folder));
+    TRY(const int issued, ensure_coordinator_certificate(cluster.folder, address, now));
+    TRY_VOID(issued == 0 ? Result<void>() : cluster.save_secrets());
+    return issued;
 }
 
 RotationProgress compare_certificates(const std::vector<KeptCertificate>& certificates,

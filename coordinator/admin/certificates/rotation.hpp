@@ -49,6 +49,10 @@ Result<int> complete_files(const AdminCluster& cluster);
 // until the last step, so that hosts and workstations that lack the new CA can still fetch it.
 Result<int> leave_old_authority(const AdminCluster& cluster);
 
+// Renews only the coordinator's certificate, if that is due. Returns the number of new
+// certificates.
+Result<int> renew_coordinator_certificate(const AdminCluster& cluster, WallTime now);
+
 struct RotationProgress {
     std::vector<std::string> outdated;  // nodes that present or trust only what they had before
     std::vector<std::string> silent;    // nodes with a port that answered before and does not now

@@ -10,55 +10,19 @@
 #include "common/cluster/replication_password.hpp"
 #include "common/document/members.hpp"
 #include "common/net/address.hpp"
+#include "common/net/look_up.hpp"
+#include "common/net/run_here.hpp"
+#include "coordinator/admin/hosts/join_tokens.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"
+#include "coordinator/platform/hosts/first_nodes.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/hosts/host_placement.hpp"
 
 namespace ballast {
 namespace {
 
-constexpr std::size_t kJoinSecretBytes = 32;
-constexpr std::int64_t kUsualTokenSeconds = 3600;
-constexpr std::int64_t kMostTokenSeconds = 86400;
-constexpr std::size_t kMostJoinTokens = 2000;
 constexpr std::size_t kLongestRack = 255;
-
-struct JoinToken {
-    WallTime expires;
-    std::string replaces;  // the only host that may use it; empty: any that has not joined
-};
-
-// Backups leave this directory out, so a restore cannot bring a used token back.
-std::filesystem::path join_tokens(const ClusterFolder& folder) {
-    return folder.coordinator().run() / "join-tokens";
-}
-
-Result<JoinToken> read_join_token(const std::filesystem::path& file) {
-    TRY(const auto text, read_file(file));
-    TRY(const auto root, parse_json(text));
-    const JsonView view(root);
-    JoinToken token;
-    TRY(const auto expires, view.string("expires"));
-    TRY(token.expires, parse_rfc3339(expires));
-    TRY(token.replaces, view.string("replaces"));
-    return token.expires > SystemClock().wall() ? Result<JoinToken>(token)
-                                                : fail(ErrorKind::refused, "it has expired");
-}
-
-// Returns the number of tokens that are left.
-std::size_t drop_expired_tokens(const ClusterFolder& folder) {
-    std::size_t left = 0;
-    std::error_code ignored;
-    for (const auto& entry : std::filesystem::directory_iterator(join_tokens(folder), ignored)) {
-        if (read_join_token(entry.path())) {
-            ++left;
-        } else {
-            std::filesystem::remove(entry.path(), ignored);
-        }
-    }
-    return left;
-}
 
 // Only the public key is taken from the signing request. The caller decides the subject and names.
 Result<std::string> sign_request(const ClusterFolder& folder, tls::CertificateRequest wanted,
@@ -87,19 +51,46 @@ Result<JoinedHost> read_joining_host(const AdminRequest& request) {
     TRY(host.rack, view.string_or("rack", ""));
     TRY(const auto report, view.object("report"));
     TRY(host.report, parse_host_report(report));
-    if (!is_host_name(host.name)) {
-        return fail(ErrorKind::invalid,
-                    "the host name must have at most 63 characters from a-z, 0-9 and -; choose one "
-                    "with --host-name");
-    }
-    TRY_VOID(check_address(host.address));
-    if (host.rack.size() > kLongestRack || trim(host.rack) != host.rack ||
-        std::ranges::any_of(host.rack, [](unsigned char c) { return c < ' ' || c == 0x7F; })) {
-        return fail(ErrorKind::invalid,
-                    "the rack must have at most 255 characters, without control characters or "
-                    "surrounding spaces");
+    TRY_VOID(check_host_identity(host));
+    TRY(const bool resolves, view.boolean_or("check_address", false));
+    if (const auto found =
+            resolves ? run_here(look_up(host.address, std::chrono::seconds{5})) : Addresses();
+        !found) {
+        return fail(ErrorKind::refused,
+                    fmt::format("the coordinator cannot resolve this host's address ({}); correct "
+                                "--address or your DNS",
+                                found.error().message),
+                    "HOST_CHECK_FAILED");
     }
     return host;
+}
+
+// Whoever claims the address of a member gets its secrets, so that takes the member's key or a
+// token that was made for it. A token for a node becomes one for this host.
+Result<void> check_owns_nodes(const AdminCluster& cluster, const http::Peer& peer,
+                              const JoinedHost& host, JoinToken& token) {
+    const auto claimed = std::ranges::find(cluster.nodes, host.address, &NodeIdentity::address);
+    const auto is_there = [&](const std::string& name) {
+        const auto node = std::ranges::find(cluster.nodes, name, &NodeIdentity::name);
+        return node != cluster.nodes.end() && node->address == host.address;
+    };
+    if (read_host(cluster.folder, token.replaces)) {
+        return {};  // check_not_taken() keeps it to that host's address.
+    }
+    if (is_there(token.replaces)) {
+        token.replaces = host.name;
+        return {};
+    }
+    if (claimed == cluster.nodes.end() || (peer.role == http::Role::node && is_there(peer.name))) {
+        return {};
+    }
+    return fail(
+        ErrorKind::refused,
+        fmt::format(
+            "{0} is the address of {1}, and this host has not shown that node's key; check "
+            "--address and --dir, or use a token from `ballast join-token create --replace {1}`",
+            host.address, claimed->name),
+        "ADDRESS_TAKEN");
 }
 
 // A host that joins again keeps its rack and its open requests.
@@ -123,9 +114,12 @@ Result<void> check_not_taken(const ClusterFolder& folder, const JoinToken& token
                                     other.name, other.address));
         }
         if (other.address != host.address) {
-            return fail(ErrorKind::refused,
-                        fmt::format("the address of host {0} cannot change; add `--address {1}`",
-                                    other.name, other.address));
+            return fail(
+                ErrorKind::refused,
+                fmt::format(
+                    "the address of host {0} cannot change; add `--address {1}`, or if that "
+                    "address is wrong, run `ballast hosts remove {0}` and join with a new token",
+                    other.name, other.address));
         }
         host.requests = other.requests;
         host.rack = host.rack.empty() ? other.rack : host.rack;
@@ -248,67 +242,37 @@ Result<void> check_runs_on_hosts(const ClusterFolder& folder) {
     return coordinator::is_host_installation(folder)
                ? Result<void>()
                : fail(ErrorKind::refused,
-                      "this cluster was not installed from host bundles, so it has no hosts to "
+                      "this cluster does not run on several hosts, so it has no hosts to "
                       "join or list",
                       "NOT_ON_HOSTS");
+}
+
+Result<void> check_host_identity(const JoinedHost& host) {
+    if (!is_host_name(host.name)) {
+        return fail(ErrorKind::invalid,
+                    "the host name must have at most 63 characters from a-z, 0-9 and -; choose one "
+                    "with --host-name");
+    }
+    TRY_VOID(check_address(host.address));
+    if (host.rack.size() > kLongestRack || trim(host.rack) != host.rack ||
+        std::ranges::any_of(host.rack, [](unsigned char c) { return c < ' ' || c == 0x7F; })) {
+        return fail(ErrorKind::invalid,
+                    "the rack must have at most 255 characters, without control characters or "
+                    "surrounding spaces");
+    }
+    return {};
 }
 
 std::string authority_digest(const std::string& certificate) {
     return sha256_hex(trim(certificate));
 }
 
-Result<AdminAnswer> create_join_token(const AdminCluster& cluster, const AdminRequest& request) {
-    const auto& folder = cluster.folder;
-    const JsonView view(request.body);
-    TRY_VOID(view.only({"ttl_seconds", "replace"}));
-    TRY(const auto seconds, view.integer_or("ttl_seconds", kUsualTokenSeconds));
-    TRY(const auto replaces, view.string_or("replace", ""));
-    if (seconds < 1 || seconds > kMostTokenSeconds) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("/ttl_seconds: must be from 1 to {}", kMostTokenSeconds));
-    }
-    TRY_VOID(check_runs_on_hosts(folder));
-    if (!is_present(folder.ca_key())) {
-        return fail(ErrorKind::refused,
-                    "the coordinator does not have the CA key, so it cannot sign certificates for "
-                    "hosts; run `ballast secrets import` where you created the host bundles",
-                    "CA_KEY_MISSING");
-    }
-    TRY_VOID(load_authority(folder));
-    if (!replaces.empty()) {
-        TRY_VOID(read_host(folder, replaces));
-    }
-    TRY(const auto trusted, read_file(folder.ca_certificate()));
-    TRY(const auto members, read_members(folder));
-    TRY(const auto lock, lock_hosts(folder));
-    TRY_VOID(make_folders(join_tokens(folder), kPrivateFolder));
-    if (drop_expired_tokens(folder) >= kMostJoinTokens) {
-        return fail(ErrorKind::refused,
-                    fmt::format("{} join tokens are unused; use them or wait until they expire",
-                                kMostJoinTokens));
-    }
-    const auto secret = random_hex(kJoinSecretBytes);
-    const auto expires = to_rfc3339(SystemClock().wall() + std::chrono::seconds(seconds));
-    Json::Value stored;
-    stored["expires"] = expires;
-    stored["replaces"] = replaces;
-    TRY_VOID(write_file_durably(join_tokens(folder) / sha256_hex(secret), to_json(stored),
-                                kPrivateFile));
-    Json::Value out;
-    out["token"] = fmt::format("{}.{}", sha256_hex(trusted), secret);
-    out["url"] = "https://" + with_port(members.coordinator, ports::kCoordinatorTls);
-    out["expires"] = expires;
-    return AdminAnswer{
-        .body = std::move(out),
-        .event = fmt::format("created a join token{} that expires at {}",
-                             replaces.empty() ? "" : " for host " + replaces, expires)};
-}
-
-Result<AdminAnswer> get_join_authority(const AdminCluster& cluster,
-                                       const AdminRequest& /*request*/) {
+Result<AdminAnswer> get_join_authority(const AdminCluster& cluster, const AdminRequest& request) {
     TRY_VOID(check_runs_on_hosts(cluster.folder));
     Json::Value out;
     out["cluster"] = cluster.name;
+    out["time"] = to_rfc3339(SystemClock().wall(), true);
+    out["address"] = request.http.peer.address;
     const auto imported = read_file(cluster.folder.ca_certificate());
     TRY(out["trusted_cas"],
         imported ? imported : read_file(cluster.folder.coordinator().ca_certificate()));
@@ -318,36 +282,39 @@ Result<AdminAnswer> get_join_authority(const AdminCluster& cluster,
 Result<AdminAnswer> join_host(const AdminCluster& cluster, const AdminRequest& request) {
     const auto& folder = cluster.folder;
     const JsonView view(request.body);
-    TRY_VOID(
-        view.only({"secret", "host", "address", "rack", "installed", "signing_request", "report"}));
+    TRY_VOID(view.only({"secret", "host", "address", "rack", "installed", "signing_request",
+                        "report", "check_address"}));
     TRY_VOID(check_runs_on_hosts(folder));
     TRY(const auto secret, view.string("secret"));
-    const auto file = join_tokens(folder) / sha256_hex(secret);
-    TRY(const auto lock, lock_hosts(folder));
-    const auto token = read_join_token(file);
-    if (!token) {
-        return fail(ErrorKind::refused,
-                    "the join token is wrong, has expired or was already used; create a new one "
-                    "with `ballast join-token create`",
-                    "JOIN_TOKEN_INVALID");
-    }
+    TRY_VOID(find_join_token(folder, secret));
     TRY(auto host, read_joining_host(request));
+    TRY(const auto lock, lock_hosts(folder));
+    TRY(auto token, find_join_token(folder, secret));
     TRY(const bool installed, view.boolean_or("installed", false));
-    TRY_VOID(check_not_taken(folder, *token, host));
+    const auto owns_nodes = check_owns_nodes(cluster, request.http.peer, host, token);
+    TRY_VOID(check_not_taken(folder, token, host));
+    TRY_VOID(owns_nodes);
+    TRY_VOID(check_first_host(folder, host));
     TRY_VOID(adopt_members(cluster, installed, host));
-    host.subject = "host-" + random_hex(kJoinSecretBytes / 2);
+    host.subject = new_host_subject();
     Json::Value out;
     TRY(out["certificate"], certify_host(folder, host, view));
     out["host"] = host.name;
     out["address"] = host.address;
     out["rack"] = host.rack;
     // A refused request leaves the token usable. From here on, not even a crash does.
-    TRY_VOID(write_file_durably(file, "", kPrivateFile));
+    if (!token.is_reusable) {
+        TRY_VOID(use_up_join_token(folder, secret));
+    }
     TRY_VOID(save_report(folder, host.name, host.report));
     TRY_VOID(save_host(folder, host));
+    TRY(const auto joined, read_joined_hosts(folder));
+    if (const int expected = expected_hosts(folder); expected > 0) {
+        out["missing_hosts"] = std::max(0, expected - static_cast<int>(joined.size()));
+    }
     return AdminAnswer{.body = std::move(out),
                        .event = fmt::format("host {} joined{} with the address {}", host.name,
-                                            token->replaces.empty() ? "" : " again", host.address)};
+                                            token.replaces.empty() ? "" : " again", host.address)};
 }
 
 Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequest& request) {
@@ -370,6 +337,8 @@ Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequ
         forget_removed_nodes(host);
         TRY_VOID(save_host(folder, host));
     }
+    TRY(const bool has_placed,
+        expected_hosts(folder) == 0 ? false : place_first_nodes(folder, SystemClock().wall()));
     Json::Value out;
     // The version is taken first, so a change in between only causes one more transfer.
     const auto version = assignment_version(folder, host);
@@ -379,7 +348,9 @@ Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequ
     if (version != known) {
         TRY(out["assignment"], assignment_of(cluster, host));
     }
-    return AdminAnswer{.body = std::move(out)};
+    return AdminAnswer{
+        .body = std::move(out),
+        .event = has_placed ? "enough hosts have joined, so the nodes are starting" : ""};
 }
 
 Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminRequest& request) {

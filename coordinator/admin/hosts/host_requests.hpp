@@ -4,10 +4,10 @@
 #include <string>
 
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
 
 namespace ballast {
 
-Result<AdminAnswer> create_join_token(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> get_join_authority(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> join_host(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequest& request);
@@ -18,5 +18,8 @@ Result<void> check_runs_on_hosts(const ClusterFolder& folder);
 
 // Identifies a CA certificate in PEM.
 std::string authority_digest(const std::string& certificate);
+
+// Checks the name, address and rack. Errors: invalid.
+Result<void> check_host_identity(const JoinedHost& host);
 
 }  // namespace ballast

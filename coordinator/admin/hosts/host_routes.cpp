@@ -5,7 +5,9 @@
 
 #include "common/base/text.hpp"
 #include "coordinator/admin/hosts/host_requests.hpp"
+#include "coordinator/admin/hosts/join_tokens.hpp"
 #include "coordinator/pki/authorities.hpp"
+#include "coordinator/platform/hosts/first_nodes.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 
 namespace ballast {
@@ -63,6 +65,8 @@ Result<AdminAnswer> list_hosts(const AdminCluster& cluster, const AdminRequest& 
     const bool has_key = is_present(folder.ca_key());
     out["has_ca_key"] = has_key;
     out["node_control"] = has_key && all_joined ? "coordinator" : "bundles";
+    out["members"] = to_json(members);
+    out["missing_hosts"] = std::max(0, expected_hosts(folder) - static_cast<int>(hosts.size()));
     if (is_present(folder.root / kMembersChanged)) {
         out["changed_members"] = to_json(members);
     }
@@ -116,8 +120,9 @@ std::vector<AdminRoute> host_routes() {
                     "Lists the hosts with their nodes and software", "HostList"),
         std::move(removal),
         admin_route("POST", "/v1/join-tokens", create_join_token, "createJoinToken",
-                    "Creates a token with which one host can join", "JoinToken",
-                    "JoinTokenRequest"),
+                    "Creates a token with which hosts can join", "JoinToken", "JoinTokenRequest"),
+        admin_route("DELETE", "/v1/join-tokens", revoke_join_tokens, "revokeJoinTokens",
+                    "Revokes all join tokens", "RevokedJoinTokens"),
         open_to_hosts(admin_route("GET", "/v1/join", get_join_authority, "getJoinAuthority",
                                   "Returns the CA certificates that a join token pins",
                                   "JoinAuthority")),

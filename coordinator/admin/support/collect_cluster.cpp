@@ -143,7 +143,9 @@ std::vector<std::string> read_cluster_secrets(const ClusterFolder& folder,
         const auto own = read_secrets(node.secrets_dir);
         secrets.insert(own.begin(), own.end());
     }
-    secrets.emplace(trim(read_file(folder.pki() / kReplicationPassword).value_or("")));
+    const auto passwords =
+        parse_replication_passwords(read_file(folder.pki() / kReplicationPassword).value_or(""));
+    secrets.insert({passwords.current, passwords.also_accepted(), passwords.first});
     const auto tokens = read_file(folder.coordinator_token()).value_or("");
     for (const auto line : split(tokens, '\n')) {
         secrets.emplace(trim(line.substr(line.find(':') + 1)));  // ROLE:TOKEN

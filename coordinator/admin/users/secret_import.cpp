@@ -114,7 +114,8 @@ Result<ImportVerdict> judge_imported_key(const ClusterFolder& folder, const std:
 
 // The coordinator needs it for new nodes, and has it already if its own host has a node.
 ImportVerdict judge_replication_password(const ClusterFolder& folder, const std::string& password) {
-    if (const auto present = find_replication_password(folder); present && *present != password) {
+    if (const auto present = find_replication_password(folder);
+        present && first_password_file(*present) != first_password_file(password)) {
         return {"conflict", "the coordinator has a different one"};
     }
     if (trim(password).empty()) {

@@ -17,8 +17,6 @@
 namespace ballast::cli {
 namespace {
 
-constexpr std::size_t kShortestPassphrase = 12;
-
 // Fails instead of replacing a file that appeared after the check.
 class NeverReplacing final : public FileCalls {
   public:
@@ -109,12 +107,7 @@ Result<void> create_backup(const Reader& read, const ClusterChoice& choice, Term
                  ? check_standard_output(read, terminal)
                  : check_backup_file(read.argument(), folder, read.flag("overwrite")));
     TRY(const auto passphrase, read_passphrase(read));
-    if (!passphrase.empty() && passphrase.size() < kShortestPassphrase) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("the passphrase must have at least {} characters; `openssl rand "
-                                "-base64 32` creates a good one",
-                                kShortestPassphrase));
-    }
+    TRY_VOID(check_new_passphrase(passphrase));
     const CoordinatorGet get = [&folder](const std::string& path) -> Result<Json::Value> {
         TRY(const auto coordinator, find_coordinator(folder));
         return ask_coordinator(coordinator, {.target = path});
@@ -145,8 +138,8 @@ CommandSpec backup_spec() {
             "Saves the cluster configuration and its revisions, the members, the CA and all "
             "other keys, user credentials, API tokens, the operation journal and the saved "
             "inventories. The file has mode 0600 and contains no Kafka data.\n"
-            "The cluster can be running or stopped. With several hosts, run it where you ran "
-            "`ballast nodes prepare`. In Kubernetes it prints the kubectl commands to use "
+            "The cluster can be running or stopped. With several hosts, run it on any workstation. "
+            "In Kubernetes it prints the kubectl commands to use "
             "instead.",
         .arguments = {{.value = value(ValueKind::file, "FILE"),
                        .help = "The file to create, or - for standard output"}},

@@ -11,8 +11,10 @@
 #include "common/cluster/ports.hpp"
 #include "common/net/listener.hpp"
 #include "coordinator/cli/backup/stored_journal.hpp"
+#include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/platform/local/processes.hpp"
 #include "coordinator/state/file_lock.hpp"
+#include "coordinator/state/owned_files.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -26,8 +28,8 @@ bool path_exists(const std::filesystem::path& path) {
 Result<void> check_restore_target(const ClusterFolder& folder) {
     if (path_exists(folder.root / "machine.json")) {
         return fail(ErrorKind::refused,
-                    fmt::format("{} was created by `ballast node install`: restore the backup on "
-                                "the admin host, then install the host bundles created there",
+                    fmt::format("{} belongs to a host of the cluster: add --take-over to make this "
+                                "host the coordinator, or restore the backup on the admin host",
                                 folder.root.string()));
     }
     std::error_code error;
@@ -89,8 +91,9 @@ Result<std::vector<FileLock>> lock_for_restore(const ClusterFolder& folder) {
     return locks;
 }
 
-Result<PresentState> read_present_state(const ClusterFolder& folder, bool reads_journal) {
-    PresentState present;
+Result<PresentState> read_present_state(const ClusterFolder& folder, bool reads_journal,
+                                        WallTime now) {
+    PresentState present{.nodes = coordinator::read_node_states(folder), .now = now};
     TRY(present.files, read_state_files(folder));
     present.journal_files = stored_journal_files(folder);
     if (reads_journal) {
@@ -100,26 +103,10 @@ Result<PresentState> read_present_state(const ClusterFolder& folder, bool reads_
     for (const auto& entry : std::filesystem::directory_iterator(folder.nodes(), error)) {
         const NodeFolder node{entry.path()};
         if (path_exists(node.volume())) {
-            present.volumes[entry.path().filename()] = read_file(node.accepted()).value_or("");
+            present.volumes.insert(entry.path().filename());
         }
     }
     return present;
-}
-
-std::filesystem::path new_replaced_directory(const ClusterFolder& folder, WallTime now) {
-    auto time = to_rfc3339(now);
-    std::erase_if(time, [](char c) { return c == '-' || c == ':'; });
-    auto directory = folder.root / kReplacedState / time;
-    for (int next = 2; path_exists(directory); ++next) {
-        directory.replace_filename(fmt::format("{}-{}", time, next));
-    }
-    return directory;
-}
-
-Result<void> write_private(const std::filesystem::path& file, const std::string& content,
-                           FileCalls& calls) {
-    TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-    return write_file_durably(file, content, kPrivateFile, calls);
 }
 
 // The configuration comes first, because `nodes prepare` refuses it without hosts.yaml. A ca.crt
@@ -135,7 +122,7 @@ Result<void> write_restored_files(const RestorePlan& plan, const ClusterFolder& 
     });
     files.insert(files.end(), plan.seals.begin(), plan.seals.end());
     for (const auto& [path, content] : files) {
-        TRY_VOID(write_private(folder.root / path, content, calls));
+        TRY_VOID(store_private_file(folder.root / path, content, calls));
     }
     return {};
 }
@@ -144,7 +131,7 @@ Result<void> carry_out(const RestoreOutcome& outcome, const ClusterFolder& folde
                        FileCalls& calls) {
     const auto& plan = outcome.plan;
     for (const auto& [path, content] : plan.replaced) {
-        TRY_VOID(write_private(outcome.replaced / path, content, calls));
+        TRY_VOID(store_private_file(outcome.replaced / path, content, calls));
     }
     for (const auto& [path, content] : plan.seals) {
         // Writing the file again reuses this temporary name.
@@ -167,6 +154,16 @@ Result<void> carry_out(const RestoreOutcome& outcome, const ClusterFolder& folde
 
 }  // namespace
 
+std::filesystem::path new_replaced_directory(const ClusterFolder& folder, WallTime now) {
+    auto time = to_rfc3339(now);
+    std::erase_if(time, [](char c) { return c == '-' || c == ':'; });
+    auto directory = folder.root / kReplacedState / time;
+    for (int next = 2; path_exists(directory); ++next) {
+        directory.replace_filename(fmt::format("{}-{}", time, next));
+    }
+    return directory;
+}
+
 Result<RestoreOutcome> restore_backup(const Backup& backup, const ClusterFolder& folder,
                                       const RestoreRequest& request, FileCalls& calls) {
     TRY_VOID(check_restore_target(folder));
@@ -177,7 +174,7 @@ Result<RestoreOutcome> restore_backup(const Backup& backup, const ClusterFolder&
         TRY_VOID(stopped);
         TRY(locks, lock_for_restore(folder));
     }
-    TRY(const auto present, read_present_state(folder, stopped.has_value()));
+    TRY(const auto present, read_present_state(folder, stopped.has_value(), request.now));
     RestoreOutcome outcome;
     TRY(outcome.plan, plan_restore(backup, present, request.only));
     auto& plan = outcome.plan;

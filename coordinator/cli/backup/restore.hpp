@@ -28,4 +28,7 @@ Result<RestoreOutcome> restore_backup(const Backup& backup, const ClusterFolder&
                                       const RestoreRequest& request,
                                       FileCalls& calls = system_files());
 
+// Returns an unused directory for the files that a restore replaces.
+std::filesystem::path new_replaced_directory(const ClusterFolder& folder, WallTime now);
+
 }  // namespace ballast::cli

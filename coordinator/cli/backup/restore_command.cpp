@@ -8,7 +8,9 @@
 #include "coordinator/cli/backup/backup_options.hpp"
 #include "coordinator/cli/backup/restore.hpp"
 #include "coordinator/cli/backup/stored_journal.hpp"
+#include "coordinator/cli/backup/take_over.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/hosts/coordinator_host.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -42,8 +44,9 @@ Result<ClusterFolder> restore_target(const Backup& backup, const ClusterChoice& 
     const auto known = std::ranges::find(entries, backup.cluster, &IndexEntry::name);
     const ClusterFolder original{backup.directory};
     std::error_code error;
-    const bool original_remains = std::filesystem::exists(original.lock(), error) ||
-                                  std::filesystem::exists(original.nodes(), error);
+    const bool original_remains =
+        !backup.directory.empty() && (std::filesystem::exists(original.lock(), error) ||
+                                      std::filesystem::exists(original.nodes(), error));
     ClusterFolder folder{canonical_folder(!choice.dir.empty()      ? choice.dir
                                           : known != entries.end() ? known->dir
                                           : original_remains
@@ -161,8 +164,66 @@ Result<void> restore_from_file(const Reader& read, const ClusterChoice& choice,
     return {};
 }
 
+Result<void> take_over_from_file(const Reader& read, const ClusterChoice& choice,
+                                 Terminal& terminal) {
+    if (read.text("only")) {
+        return fail(ErrorKind::invalid, "--take-over restores the whole backup; omit --only");
+    }
+    TRY(const auto backup, read_backup(read));
+    TRY(const auto root, find_home(choice.name.empty() ? backup.cluster : choice.name, choice.dir));
+    TRY(const auto site, enter_home(backup.cluster, {.dir = root}));
+    const ClusterFolder home{root};
+    const auto now = SystemClock().wall();
+    TRY(const auto plan, plan_take_over(backup, home, now));
+    RestoreOutcome outcome;
+    outcome.plan.notes = plan.notes;
+    const std::string risk =
+        "the current coordinator still answers, and its users, tokens and operations that are "
+        "newer than the backup would be lost";
+    if (old_coordinator_answers(home)) {
+        outcome.plan.conflicts.push_back(risk);
+        print_warning(terminal, risk);
+    }
+    terminal.result() =
+        restore_result({.cluster = backup.cluster, .created = backup.created}, outcome);
+    terminal.result()["dir"] = root.string();
+    terminal.result()["dry_run"] = read.flag("dry-run");
+    terminal.result()["url"] = coordinator_url(plan.host.address);
+    for (const auto& note : plan.notes) {
+        print_warning(terminal, note);
+    }
+    if (read.flag("dry-run")) {
+        terminal.write(printable(fmt::format("host {} can take over with the backup from {}",
+                                             plan.host.name, backup.created)) +
+                       "\n");
+        return {};
+    }
+    if (!outcome.plan.conflicts.empty() && !read.flag("yes") &&
+        !terminal.confirm("This replaces a running coordinator.", backup.cluster)) {
+        return fail(ErrorKind::refused,
+                    "nothing was changed: to replace a running coordinator, create a fresh backup, "
+                    "and add --yes",
+                    "COORDINATOR_RUNNING");
+    }
+    // The host service would overwrite the configuration and the members.
+    TRY_VOID(stop_service(site, "host"));
+    TRY_VOID(stop_service(site, "coordinator"));
+    const auto written = write_taken_over_state(plan, backup, home, now);
+    const auto done = written ? start_as_coordinator(site, plan.host, plan.record) : written;
+    if (!done) {
+        return std::unexpected(
+            in_context(done.error(), "the takeover is incomplete, so run the same command again"));
+    }
+    terminal.write(fmt::format(
+        "host {} now runs the coordinator at {}\nThe previous one is fenced. Hosts and "
+        "workstations learn the new address from the agents.\nnext: ballast health --name {}\n",
+        plan.host.name, coordinator_url(plan.host.address), backup.cluster));
+    return {};
+}
+
 int run_restore(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto done = restore_from_file(read, choice, terminal);
+    const auto done =
+        (read.flag("take-over") ? take_over_from_file : restore_from_file)(read, choice, terminal);
     return done ? kExitDone : report_error(terminal, done.error());
 }
 
@@ -175,7 +236,8 @@ CommandSpec restore_spec() {
             "Restores the cluster directory from a file that `ballast backup` created. Nodes "
             "can keep running, and their volumes are never changed. A coordinator on this host "
             "must be stopped; `ballast up` starts it again.\n"
-            "If the directory has state that differs from the backup, the command lists what "
+            "If the nodes have a newer configuration or newer members, those stay in force. If the "
+            "directory has other state that differs from the backup, the command lists what "
             "would be lost and changes nothing. Operations that were unfinished in the backup "
             "are restored as cancelled. If interrupted, run the command again.",
         .arguments = {{.value = value(ValueKind::file, "FILE"),
@@ -184,6 +246,9 @@ CommandSpec restore_spec() {
                     {.name = "only",
                      .value = choice("PART", {"pki", "users"}),
                      .help = "Restore only the CA and the keys, or only the user credentials"},
+                    {.name = "take-over",
+                     .value = flag(),
+                     .help = "Make this joined host the coordinator, in place of the previous one"},
                     {.letter = 'y',
                      .name = "yes",
                      .value = flag(),
@@ -192,6 +257,7 @@ CommandSpec restore_spec() {
                     result_output()},
         .examples = {{"ballast restore demo.backup --dry-run",
                       "Check a backup and show its contents"},
+                     {"sudo ballast restore demo.backup --take-over", "Replace a lost coordinator"},
                      {"ballast restore demo.backup --only pki",
                       "Restore a lost CA key and keep the newer configuration"}},
         .exit_codes = {{0, "the backup was restored, or --dry-run could read it"},

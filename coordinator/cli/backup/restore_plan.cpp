@@ -10,7 +10,11 @@
 #include "common/base/clock.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/replication_password.hpp"
+#include "coordinator/cli/backup/newer_state.hpp"
+#include "coordinator/cli/backup/restored_credentials.hpp"
 #include "coordinator/cli/backup/stored_journal.hpp"
+#include "coordinator/state/backup_schedule.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -30,11 +34,6 @@ std::string json_member(const std::string& text, const char* member) {
 std::string node_of_path(const std::string& path) {
     const auto parts = split(path, '/');
     return parts.size() > 2 && parts[0] == "nodes" ? std::string(parts[1]) : "";
-}
-
-std::string revision_of_text(const std::string& text) {
-    const auto read = document::read_accepted(text, "cluster.yaml");
-    return read ? document::revision(*read) : "";
 }
 
 // What identifies a cluster in its files. Whatever is lost stays empty.
@@ -102,11 +101,15 @@ class RestorePlanner {
     Result<RestorePlan> run() {
         TRY_VOID(check_backup());
         TRY_VOID(check_same_cluster());
+        if (only_.empty()) {
+            keep_newer_state(backup_, present_, plan_);
+            saved_ = traces_in(backup_.files);
+        }
         compare_files();
+        describe_credentials();
         describe_losses();
         if (only_.empty()) {
             compare_members();
-            compare_accepted_configurations();
             TRY_VOID(compare_journals());
             add_seals();
         }
@@ -114,7 +117,7 @@ class RestorePlanner {
     }
 
   private:
-    const Backup& backup_;
+    Backup backup_;
     const PresentState& present_;
     const std::string& only_;
     ClusterTraces saved_;
@@ -197,6 +200,20 @@ class RestorePlanner {
 
     // With `--only pki`, certificates that were renewed under the same CA stay.
     bool stays(const std::string& path) const {
+        if (only_ == "pki" && present_.files.contains(path) &&
+            (path == "pki/tokens.json" || path == kBackupScheduleFile)) {
+            return true;
+        }
+        // These two only move forward.
+        const auto present = content_of(present_.files, path);
+        const auto saved = content_of(backup_.files, path);
+        if ((path == kPlacementFile &&
+             parse_placement(present).number > parse_placement(saved).number) ||
+            (path.ends_with(kReplicationPassword) &&
+             parse_replication_passwords(present).serial >
+                 parse_replication_passwords(saved).serial)) {
+            return true;
+        }
         const bool is_issued = !path.starts_with("pki/") || path.starts_with("pki/operator.");
         const auto directory = path.substr(0, path.rfind('/') + 1);
         return node_keeps(path) || (only_ == "pki" && is_issued && present_.files.contains(path) &&
@@ -223,6 +240,16 @@ class RestorePlanner {
                 plan_.removals.push_back(path);
             }
         }
+    }
+
+    void describe_credentials() {
+        auto after = plan_.writes;
+        after.insert(present_.files.begin(), present_.files.end());
+        for (const auto& path : plan_.removals) {
+            after.erase(path);
+        }
+        std::ranges::move(credential_notes(present_.files, std::move(after)),
+                          std::back_inserter(plan_.notes));
     }
 
     void describe_losses() {
@@ -282,32 +309,6 @@ class RestorePlanner {
                           : fmt::runtime("the directory has no volume of {}, and a backup has no "
                                          "Kafka data; put the volumes back before `ballast up`"),
                 first_few(returning)));
-        }
-    }
-
-    // If the coordinator's files are gone, only the nodes know of a newer revision.
-    void compare_accepted_configurations() {
-        if (content_of(present_.files, "cluster.yaml") == backup_.files.at("cluster.yaml")) {
-            return;
-        }
-        std::set<std::string> known{revision_of_text(backup_.files.at("cluster.yaml"))};
-        for (const auto& [path, content] : backup_.files) {
-            if (path.starts_with("coordinator/revisions/")) {
-                known.insert(revision_of_text(json_member(content, "document")));
-            }
-        }
-        std::set<std::string> newer;
-        for (const auto& [node, accepted] : present_.volumes) {
-            if (!accepted.empty() && !known.contains(revision_of_text(accepted))) {
-                newer.insert(node);
-            }
-        }
-        if (!newer.empty()) {
-            plan_.conflicts.push_back(fmt::format(
-                "nodes have a cluster configuration that is newer than the backup, and `ballast "
-                "up` would start them with the older one: {} (see "
-                "nodes/{}/volume/state/accepted.yaml)",
-                first_few(newer), *newer.begin()));
         }
     }
 

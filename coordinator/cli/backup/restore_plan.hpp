@@ -5,7 +5,9 @@
 #include <string>
 #include <vector>
 
+#include <set>
 #include "common/base/result.hpp"
+#include "coordinator/plan/generations.hpp"
 #include "coordinator/state/backup_file.hpp"
 
 namespace ballast::cli {
@@ -15,8 +17,9 @@ struct PresentState {
     StateFiles files;
     std::vector<std::string> journal_files;
     Result<std::string> journal;
-    // The nodes that have a volume here, with the configuration that each accepted last, if any.
-    std::map<std::string, std::string> volumes;
+    std::set<std::string> volumes;  // the nodes that have one here
+    coordinator::NodeStates nodes = {};
+    WallTime now = {};
 };
 
 struct RestorePlan {

@@ -10,9 +10,12 @@
 #include "common/document/members.hpp"
 #include "coordinator/cli/backup/stored_journal.hpp"
 #include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/platform/hosts/admin_files.hpp"
+#include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/state/file_lock.hpp"
 #include "coordinator/state/helm_release.hpp"
 #include "coordinator/state/owned_files.hpp"
+#include "coordinator/state/revisions.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 
 namespace ballast::cli {
@@ -39,25 +42,32 @@ Result<std::string> journal_for_backup(const ClusterFolder& folder, const Coordi
     return journal;
 }
 
-// The admin host's copy of the cluster configuration does not follow `ballast apply`.
-Result<void> add_current_configuration(const ClusterFolder& folder, Snapshot& snapshot) {
-    auto& backup = snapshot.backup;
-    TRY(const auto root, parse_json(backup.journal, {.bytes = backup.journal.size()}));
-    TRY(const auto revisions, JsonView(root).objects("revisions"));
+// The admin host's copy follows neither `ballast apply` nor `ballast scale`.
+Result<void> add_current_state(const ClusterFolder& folder, const CoordinatorGet& get,
+                               Backup& backup) {
+    TRY(const auto current, journaled_configuration(backup.journal));
     TRY(const auto prepared, read_cluster_document(folder));
-    const auto text = revisions.empty() ? "" : revisions.back().string("text").value_or("");
-    const auto current = document::read_accepted(text, "the current revision");
-    const auto has_same_nodes = [&](Role role) {
-        return ids_of(*current, role) == ids_of(prepared, role);
-    };
-    if (!text.empty() && current && std::ranges::all_of(kAllRoles, has_same_nodes)) {
-        backup.files["cluster.yaml"] = text;
-    } else {
-        snapshot.warnings.emplace_back(
-            "the coordinator does not report the nodes that were last prepared on this host, so "
-            "the backup has this host's cluster configuration: install the host bundles, then "
-            "create another backup");
+    const auto hosts = get("/v1/hosts");
+    if (!hosts && hosts.error().kind != ErrorKind::not_found) {
+        return std::unexpected(in_context(hosts.error(), "cannot save the members"));
     }
+    const auto listed = hosts.value_or(Json::Value());
+    const auto has_same_nodes = [&](Role role) {
+        return ids_of(current, role) == ids_of(prepared, role);
+    };
+    if (!listed.isMember("changed_members") && std::ranges::all_of(kAllRoles, has_same_nodes)) {
+        backup.files["cluster.yaml"] = document::to_yaml(current);
+        return {};
+    }
+    const auto members = coordinator::matching_members(
+        current, {listed["members"].asString(), listed["changed_members"].asString()});
+    if (!members) {
+        return fail(ErrorKind::refused,
+                    "no backup was written, because the coordinator's members do not match its "
+                    "configuration; if nodes are being added or removed, or host bundles are not "
+                    "installed yet, try again afterwards");
+    }
+    describe_members(backup.files, current, *members);
     return {};
 }
 
@@ -93,6 +103,11 @@ Result<void> add_remote_secrets(const CoordinatorGet& get, Backup& backup) {
     }
     TRY(auto files, decode_owned_files(*answer));
     TRY(backup.journal, with_owned_files(backup.journal, files));
+    // A restore on this host may have left hosts and tokens that were removed since.
+    std::erase_if(backup.files, [&](const auto& file) {
+        return files.contains("pki/ca.key") && is_owned_file(file.first) &&
+               !file.first.starts_with("users/");
+    });
     files.merge(backup.files);
     backup.files = std::move(files);
     return {};
@@ -148,10 +163,24 @@ Result<Snapshot> take_snapshot(const ClusterFolder& folder, const CoordinatorGet
                         "`ballast backup` on the host that has the key",
                         folder.ca_key().string()));
     }
+    if (!get) {
+        snapshot.warnings.emplace_back(
+            is_on_machines(folder)
+                ? "the coordinator was not asked, so the backup has this host's copy of the "
+                  "configuration, members, hosts, CA, users and tokens, which may be outdated"
+                : "the backup has no journal, and lacks the changes of an unfinished operation");
+    } else if (!is_on_machines(folder) && !is_locked(folder.coordinator().init_lock())) {
+        TRY(const auto revisions, read_revisions(folder));
+        if (newest_generation(coordinator::read_node_states(folder)) > revisions.back().number) {
+            snapshot.warnings.emplace_back(
+                "the configuration and members in the backup are outdated, because the nodes have "
+                "newer ones; run `ballast up`, then create another backup");
+        }
+    }
     if (!backup.journal.empty()) {
         TRY_VOID(without_unfinished_operations(backup.journal, now));  // as a restore will
         if (is_on_machines(folder)) {
-            TRY_VOID(add_current_configuration(folder, snapshot));
+            TRY_VOID(add_current_state(folder, get, backup));
             TRY_VOID(add_remote_inventories(get, snapshot));
         }
     }

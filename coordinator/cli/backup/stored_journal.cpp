@@ -6,8 +6,11 @@
 
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/outdated.hpp"
+#include "coordinator/state/file_lock.hpp"
 #include "coordinator/store/sqlite_journal.hpp"
 
 namespace ballast::cli {
@@ -87,6 +90,31 @@ Result<std::vector<std::string>> operations_not_in(const std::string& journal,
         }
     }
     return ids;
+}
+
+Result<std::string> current_journal(const ClusterFolder& folder) {
+    if (!is_locked(folder.coordinator().init_lock())) {
+        return read_stored_journal(folder);
+    }
+    TRY(const auto running, find_coordinator(folder));
+    TRY(const auto answer, ask_coordinator(running, {.target = "/v1/journal"}));
+    return to_json(answer);
+}
+
+std::set<std::string> incomplete_revisions_in(const std::string& journal) {
+    return incomplete_revisions(coordinator::OperationBook(
+        operations_in(journal).value_or(coordinator::KeptOperations{}).operations));
+}
+
+Result<document::Document> journaled_configuration(const std::string& journal) {
+    TRY(const auto root, parse_json(journal, {.bytes = journal.size()}));
+    TRY(const auto revisions, JsonView(root).objects("revisions"));
+    const auto text = revisions.empty() ? "" : revisions.back().string("text").value_or("");
+    const auto read = document::read_accepted(text, "the current revision");
+    return !text.empty() && read ? Result<document::Document>(*read)
+                                 : fail(ErrorKind::invalid,
+                                        "the coordinator did not report a configuration that this "
+                                        "version of Ballast can read");
 }
 
 }  // namespace ballast::cli

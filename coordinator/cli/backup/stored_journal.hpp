@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include <set>
 #include "common/base/clock.hpp"
 #include "common/base/result.hpp"
 #include "coordinator/state/cluster_folder.hpp"
@@ -30,5 +31,13 @@ Result<RestoredJournal> without_unfinished_operations(const std::string& journal
 // that `other` is too new to remember do not count. Either can be empty. Errors: invalid.
 Result<std::vector<std::string>> operations_not_in(const std::string& journal,
                                                    const std::string& other);
+
+// Asks the coordinator if it is running, and otherwise reads the stored journal.
+Result<std::string> current_journal(const ClusterFolder& folder);
+// As coordinator::incomplete_revisions(). A journal that cannot be read has none.
+std::set<std::string> incomplete_revisions_in(const std::string& journal);
+
+// Returns the newest revision in a journal that a coordinator has exported. Errors: invalid.
+Result<document::Document> journaled_configuration(const std::string& journal);
 
 }  // namespace ballast::cli

@@ -8,6 +8,8 @@
 #include "common/kafka/broker_client.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
+#include "coordinator/cli/install/bundle_secrets.hpp"
+#include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 
@@ -18,7 +20,15 @@ Result<BrokerAccess> broker_access(const ClusterFolder& folder,
     if (!clients.tls && clients.authentication.empty()) {
         return BrokerAccess{.bootstrap = bootstrap_of(nodes), .settings = {}};
     }
-    const auto password = read_file(folder.pki() / kReplicationPassword);
+    auto password = read_file(folder.pki() / kReplicationPassword);
+    // A workstation has no copy of it, or one from before a rotation.
+    if (const auto coordinator = find_coordinator(folder); coordinator && is_on_machines(folder)) {
+        const auto files = fetch_owned_files(*coordinator).value_or(StateFiles());
+        if (const auto current = files.find(std::string("pki/") + kReplicationPassword);
+            current != files.end()) {
+            password = current->second;
+        }
+    }
     if (!password) {
         return fail(
             ErrorKind::refused,
@@ -33,10 +43,10 @@ Result<BrokerAccess> broker_access(const ClusterFolder& folder,
             brokers.push_back(with_port(node.address, meeting.port));
         }
     }
-    return BrokerAccess{
-        .bootstrap = join(brokers, ","),
-        .settings = kafka::broker_client(
-            trim(*password), meeting.tls ? folder.ca_certificate().string() : std::string())};
+    return BrokerAccess{.bootstrap = join(brokers, ","),
+                        .settings = kafka::broker_client(
+                            parse_replication_passwords(*password).current,
+                            meeting.tls ? folder.ca_certificate().string() : std::string())};
 }
 
 std::string java_properties(const kafka::ClientSettings& settings) {

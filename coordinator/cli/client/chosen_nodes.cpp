@@ -49,6 +49,12 @@ Result<std::vector<NodeIdentity>> current_nodes(const ClusterFolder& folder) {
 Result<ChosenNodes> find_nodes(const ClusterChoice& choice, const std::vector<std::string>& names) {
     TRY(const ClusterFolder folder, find_cluster(choice.name, choice.dir));
     TRY(const auto all, current_nodes(folder));
+    if (all.empty() && is_on_machines(folder)) {
+        return fail(
+            ErrorKind::refused,
+            "the cluster has no nodes yet; `ballast hosts` shows how many hosts must still join",
+            "WAITING_FOR_HOSTS");
+    }
     TRY(auto nodes, choose_nodes(all, names));
     return ChosenNodes{.folder = folder, .nodes = std::move(nodes)};
 }

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/contexts.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -13,7 +14,10 @@
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/platform/hosts/admin_files.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -86,16 +90,89 @@ int run_context_list(const Reader& read, const ClusterChoice& /*choice*/, Termin
         return report_error(terminal, list.error());
     }
     terminal.write(render(*list, read.output(), terminal));
+    const auto known = ClusterIndex(user_folders().value_or(UserFolders{}).data)
+                           .list()
+                           .value_or(std::vector<IndexEntry>());
+    for (const auto& cluster : known) {
+        if (read.output() == OutputFormat::table && is_on_machines({cluster.dir})) {
+            terminal.write(fmt::format("{} runs on hosts; its keys are in {}\n", cluster.name,
+                                       cluster.dir.string()));
+        }
+    }
     return 0;
 }
 
+// A directory that has the CA key may be its only copy, so it is never deleted.
+Result<void> remove_context(const std::string& name) {
+    const auto folder = find_cluster(name, {});
+    if (!folder || !is_on_machines(*folder)) {
+        TRY(const auto contexts, own_contexts());
+        return contexts.remove(name);
+    }
+    TRY(const auto folders, user_folders());
+    ClusterIndex index(folders.data);
+    if (is_present(folder->ca_key()) ||
+        folder->root != canonical_folder(index.default_folder(name))) {
+        return fail(ErrorKind::refused,
+                    fmt::format("{} is the directory of an admin host, and may have the only copy "
+                                "of the CA key; back it up and delete it yourself",
+                                folder->root.string()));
+    }
+    std::error_code error;
+    std::filesystem::remove_all(folder->root, error);
+    return error ? std::unexpected(
+                       system_error("cannot remove " + folder->root.string(), error.value()))
+                 : index.remove(folder->root);
+}
+
 int run_context_remove(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
-    const auto contexts = own_contexts();
-    const auto removed =
-        contexts ? contexts->remove(read.argument()) : std::unexpected(contexts.error());
+    const auto removed = remove_context(read.argument());
     terminal.result()["name"] = read.argument();
     terminal.result()["removed"] = removed.has_value();
     return removed ? 0 : report_error(terminal, removed.error());
+}
+
+Result<void> export_context(const std::string& file, const ClusterChoice& choice) {
+    TRY(const auto cluster, find_nodes(choice, {}));
+    if (!is_on_machines(cluster.folder)) {
+        return fail(ErrorKind::refused,
+                    "only a cluster whose nodes run on several hosts has an operator bundle");
+    }
+    if (is_present(file)) {
+        return fail(ErrorKind::refused, file + " already exists; choose another name");
+    }
+    TRY(auto files, read_state_files(cluster.folder));
+    TRY(files["nodes.json"], read_file(cluster.folder.node(cluster.nodes.front().name).nodes()));
+    return write_machine_archive(file, cluster.nodes.front().cluster,
+                                 operator_files_in(std::move(files)));
+}
+
+int run_context_export(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (const auto written = export_context(read.argument(), choice); !written) {
+        return report_error(terminal, written.error());
+    }
+    terminal.result()["file"] = read.argument();
+    terminal.write(
+        fmt::format("wrote {}, which gives full control of the cluster; import it on another "
+                    "workstation with `ballast context add`\n",
+                    read.argument()));
+    return 0;
+}
+
+CommandSpec context_export_spec() {
+    return {
+        .path = "context export",
+        .run = run_context_export,
+        .summary = "Write an operator bundle for another workstation",
+        .text =
+            "For a cluster on several hosts. The bundle has this workstation's operator key and "
+            "the default API token, but not the CA key.",
+        .arguments = {{.value = value(ValueKind::file, "FILE"), .help = "The bundle to create"}},
+        .options = {result_output()},
+        .examples = {{"ballast context export demo-operator.tar.gz", "Create an operator bundle"}},
+        .exit_codes = {{0, "the bundle was written"},
+                       {1, "the cluster does not exist, or the file could not be written"},
+                       {4, "refused: FILE exists, or the cluster does not run on hosts"}}};
 }
 
 CommandSpec context_add_spec() {
@@ -110,25 +187,26 @@ CommandSpec context_add_spec() {
             "dedicated hosts, Ballast connects directly, using the keys in the operator bundle.",
         .arguments = {{.value = value(ValueKind::text, "NAME"),
                        .help = "The name to use with --name"}},
-        .options = {{.name = "kubernetes",
-                     .value = flag(),
-                     .help = "The cluster was installed with the Helm chart"},
-                    {.name = "archive",
-                     .value = value(ValueKind::file, "FILE"),
-                     .help = "For a cluster on dedicated hosts, the operator bundle "
-                             "NAME-operator.tar.gz from `ballast nodes prepare`"},
-                    {.letter = 'n',
-                     .name = "namespace",
-                     .value = value(ValueKind::text, "NAMESPACE"),
-                     .help = "Kubernetes namespace (default: kubectl's current namespace)"},
-                    {.name = "release",
-                     .value = value(ValueKind::text, "RELEASE"),
-                     .help = "Helm release name (default: NAME)"},
-                    {.name = "kubectl-context",
-                     .value = value(ValueKind::text, "CONTEXT"),
-                     .help =
-                         "The kubectl context to use (default: the current one at each command)"},
-                    result_output()},
+        .options =
+            {{.name = "kubernetes",
+              .value = flag(),
+              .help = "The cluster was installed with the Helm chart"},
+             {.name = "archive",
+              .value = value(ValueKind::file, "FILE"),
+              .help =
+                  "For a cluster on dedicated hosts, the operator bundle "
+                  "NAME-operator.tar.gz from `ballast context export` or `ballast nodes prepare`"},
+             {.letter = 'n',
+              .name = "namespace",
+              .value = value(ValueKind::text, "NAMESPACE"),
+              .help = "Kubernetes namespace (default: kubectl's current namespace)"},
+             {.name = "release",
+              .value = value(ValueKind::text, "RELEASE"),
+              .help = "Helm release name (default: NAME)"},
+             {.name = "kubectl-context",
+              .value = value(ValueKind::text, "CONTEXT"),
+              .help = "The kubectl context to use (default: the current one at each command)"},
+             result_output()},
         .examples = {{"ballast context add demo --kubernetes -n default",
                       "Register the Helm release demo"},
                      {"ballast context add demo --archive demo-operator.tar.gz",
@@ -143,10 +221,10 @@ CommandSpec context_add_spec() {
 CommandSpec context_list_spec() {
     return {.path = "context list",
             .run = run_context_list,
-            .summary = "List the registered Kubernetes clusters",
+            .summary = "List the registered remote clusters",
             .text =
-                "Lists the contexts that were added with --kubernetes. To list local clusters and "
-                "clusters on dedicated hosts, run `ballast names clusters`.",
+                "Lists the contexts that were added with --kubernetes. The table also names the "
+                "clusters on hosts. To list local clusters too, run `ballast names clusters`.",
             .options = {output({"table", "json", "yaml"})},
             .examples = {{"ballast context list", "List all Kubernetes contexts"}},
             .exit_codes = {{0, "the contexts were listed"}},
@@ -169,7 +247,7 @@ CommandSpec context_remove_spec() {
 }  // namespace
 
 std::vector<CommandSpec> context_rows() {
-    return {context_add_spec(), context_list_spec(), context_remove_spec()};
+    return {context_add_spec(), context_export_spec(), context_list_spec(), context_remove_spec()};
 }
 
 std::optional<int> run_in_context(const Invocation& invocation, std::span<const std::string> words,

@@ -8,15 +8,20 @@
 #include <cerrno>
 #include <utility>
 
+#include <algorithm>
+#include "common/agent_api/at_once.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/http/envelope.hpp"
 #include "common/net/address.hpp"
+#include "common/net/run_here.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
+#include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
@@ -60,14 +65,49 @@ Error explain_response(const http::Response& response, const Coordinator& coordi
     return error;
 }
 
+// The agents know where the coordinator runs. Returns it if that is another host by now.
+Result<Coordinator> find_moved(const Coordinator& asked) {
+    const auto& folder = asked.folder;
+    TRY(const auto nodes, read_nodes(folder));
+    auto newest = load_placement(folder.root);
+    for (const auto& report : agent_api::ask_nodes(agents_with(asked.context), nodes)) {
+        newest =
+            std::ranges::max(newest, parse_placement(report ? report->placement.value_or("") : ""),
+                             {}, &CoordinatorPlacement::number);
+    }
+    if (newest.number == 0 || newest.address == asked.endpoint.address) {
+        return fail(ErrorKind::not_found, "the coordinator has not moved");
+    }
+    TRY_VOID(store_placement(folder.root, newest));
+    TRY_VOID(point_to_coordinator(folder, newest.address));
+    TRY_VOID(write_coordinator(folder, asked.cluster, newest.address, nodes));
+    return find_coordinator(folder);
+}
+
+bool says_replaced(const http::Response& response, const std::string& target) {
+    return response.status >= 400
+               ? http::to_error(response).code == kCoordinatorReplaced
+               : target == "/v1/health" &&
+                     response.body.contains(fmt::format("\"{}\"", kCoordinatorReplaced));
+}
+
 Error explain(Error error, const Coordinator& coordinator) {
+    if (error.code == "TLS_FAILED") {
+        error.message = fmt::format(
+            "this workstation and the coordinator of {0} do not trust each other ({1}). If the CA "
+            "was rotated, run `ballast context export FILE` on a workstation that works, and "
+            "`ballast context add {0} --archive FILE` here",
+            coordinator.cluster, error.message);
+        return error;
+    }
     const bool silent = error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timed_out;
     if (silent && error.code != kStrangerListens) {
         error.kind = ErrorKind::unreachable;
         error.message = fmt::format(
             "the coordinator of {0} does not answer ({1}); {2}", coordinator.cluster, error.message,
             coordinator.context
-                ? fmt::format("on its host, run `systemctl status ballast-{}-coordinator`",
+                ? fmt::format("on its host, run `systemctl status ballast-{}-coordinator`; if that "
+                              "host is lost, run `ballast restore FILE --take-over` on another one",
                               coordinator.cluster)
                 : fmt::format("`ballast up --name {}` starts it", coordinator.cluster));
     }
@@ -113,6 +153,7 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
     if (is_on_machines(folder)) {
         coordinator.endpoint = {.address = address, .port = ports::kCoordinatorTls};
         TRY(coordinator.context, operator_context(folder));
+        coordinator.folder = folder;
     }
     // The coordinator takes no token file but its own user's, or root's.
     const auto token = folder.coordinator_token();
@@ -167,16 +208,15 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
         return std::unexpected(explain(checked.error(), coordinator));
     }
     request.headers.emplace_back("Authorization", "Bearer " + coordinator.token);
-    boost::asio::io_context io{1};
-    Result<http::Response> response = fail(ErrorKind::internal, "the request was not made");
-    boost::asio::co_spawn(
-        io, http::request(coordinator.endpoint, coordinator.context, std::move(request), limit),
-        [&](const std::exception_ptr& thrown, Result<http::Response> answer) {
-            if (!thrown) {
-                response = std::move(answer);
-            }
-        });
-    io.run();
+    auto response =
+        run_here(http::request(coordinator.endpoint, coordinator.context, request, limit));
+    // A replaced coordinator has changed nothing, so the request can be repeated.
+    if (!coordinator.folder.root.empty() &&
+        (!response || says_replaced(*response, request.target))) {
+        if (const auto moved = find_moved(coordinator)) {
+            response = run_here(http::request(moved->endpoint, moved->context, request, limit));
+        }
+    }
     if (!response) {
         return std::unexpected(explain(std::move(response).error(), coordinator));
     }

@@ -38,6 +38,7 @@ struct Coordinator {
     uid_t owner = 0;               // of the token file, who runs the coordinator
     std::string stopped;           // when `ballast down` stopped the cluster; empty: it did not
     bool has_named_token = false;  // `token` comes from cli_token_file()
+    ClusterFolder folder = {};     // of a workstation, which follows the coordinator if it moves
 };
 
 // Holds the secret that `ballast token use` stored. It takes precedence over the default token.

@@ -15,7 +15,6 @@
 #include "coordinator/cli/config/document_edit.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/config/principal_notes.hpp"
-#include "coordinator/cli/config/revision_text.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
@@ -23,8 +22,8 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/cli/scaling/scale_by_document.hpp"
 #include "coordinator/cli/scaling/scale_command.hpp"
+#include "coordinator/plan/revision_text.hpp"
 #include "coordinator/plan/stale_revision.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
@@ -124,42 +123,19 @@ std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
     return page;
 }
 
-// Every revision from `base` to the current one, oldest first.
-Result<std::vector<document::Document>> history_since(int base, const NumberedDocument& present,
-                                                      const Coordinator& coordinator) {
-    constexpr int kMostCompared = 20;
-    if (base > present.of) {
-        return fail(ErrorKind::not_found, fmt::format("there is no revision {}", base));
-    }
-    if (present.of - base > kMostCompared) {
-        return fail(ErrorKind::refused,
-                    fmt::format("there are more than {} newer revisions", kMostCompared));
-    }
-    std::vector<document::Document> history;
-    for (int number = base; number < present.of; ++number) {
-        TRY(const auto revision, get_revision(coordinator, number));
-        TRY(auto older, read_revision(revision));
-        history.push_back(std::move(older));
-    }
-    history.push_back(present.document);
-    return history;
-}
-
-// Empty if the configuration is based on the current revision, or overwrites no newer change.
-std::string check_base(const DocumentChoice& choice, const Coordinator& coordinator,
-                       const NumberedDocument& wanted, const NumberedDocument& present) {
-    if (wanted.of == present.of || present.of == 0) {
+// Puts the coordinator's finding into words. Empty if the configuration overwrites no newer change.
+std::string check_base(const DocumentChoice& choice, const Json::Value& diff, int base,
+                       int current) {
+    if (base == current || current == 0 || diff["changes"].empty()) {
         return {};
     }
-    auto current = std::to_string(present.of);
-    if (const auto revision = get_revision(coordinator, present.of)) {
-        current += fmt::format(" (applied at {} by {}: {})", (*revision)["at"].asString(),
-                               (*revision)["by"].asString(), (*revision)["reason"].asString());
-    }
-    return coordinator::why_stale({.number = wanted.of,
+    const auto& found = diff["base"];
+    const auto problem = found.get("not_compared", outdated_coordinator().message).asString();
+    return coordinator::why_stale({.number = base,
                                    .file = choice.against != 0 ? "" : shown_name(choice.file),
-                                   .current = current},
-                                  history_since(wanted.of, present, coordinator), wanted.document);
+                                   .current = found.get("current", current).asString()},
+                                  problem.empty() ? JsonView(found).strings("overwritten")
+                                                  : fail(ErrorKind::refused, problem));
 }
 
 struct Question {
@@ -179,26 +155,29 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     TRY(auto present, present_document(question.coordinator));
     TRY(present.document.declared, present_declarations(question.coordinator));
     TRY(const auto wanted, wanted_document(document, choice, present, terminal));
-    question.document["document"] = document::to_yaml(wanted.document);
+    question.document["document"] =
+        revision_text(wanted.of, "", document::to_yaml(wanted.document));
     // The coordinator still refuses if another revision is applied from here on.
     if (const int against = present.of != 0 ? present.of : wanted.of; against != 0) {
         question.document["against"] = against;
     }
-    TRY(question.diff, ask_coordinator(question.coordinator, {.method = "POST",
-                                                              .target = "/v1/diff",
-                                                              .body = to_json(question.document)}));
-    // The current configuration overwrites nothing, whatever revision its file names. It still has
-    // changes if some nodes run another one.
-    const bool is_current = document::differences(present.document, wanted.document).empty();
-    if (!question.diff["changes"].empty() && (!is_current || document.against != 0)) {
-        question.stale = check_base(document, question.coordinator, wanted, present);
+    const auto compare = [&] {
+        return ask_coordinator(
+            question.coordinator,
+            {.method = "POST", .target = "/v1/diff", .body = to_json(question.document)},
+            std::chrono::seconds{30});
+    };
+    TRY(question.diff, compare());
+    if (const auto scale = std::as_const(question.diff)["scale"]; !scale.isNull()) {
+        question.scale = {
+            .role = scale["role"] == "controller" ? "controllers" : scale["role"].asString(),
+            .count = scale["replicas"].asInt(),
+            .throttle = "auto"};
+        question.document["accept_scale"] = true;
+        TRY(question.diff, compare());
     }
+    question.stale = check_base(document, question.diff, wanted.of, present.of);
     add_principal_notes(question.diff, present.document, wanted.document, choice);
-    question.scale = scale_meant(question.diff, wanted.document);
-    if (question.scale) {
-        question.diff =
-            judged_as_scale(question.diff, *question.scale, check_scale(*question.scale, choice));
-    }
     question.changes_nodes = !question.diff["changes"].empty();
     const auto declared = declaration_diff(present.document.declared, wanted.document.declared);
     for (const auto& change : declared) {

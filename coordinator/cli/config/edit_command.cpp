@@ -16,11 +16,11 @@
 #include "coordinator/cli/client/pod_command.hpp"
 #include "coordinator/cli/config/apply_command.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
-#include "coordinator/cli/config/revision_text.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/plan/revision_text.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -5,11 +5,11 @@
 #include "common/document/document.hpp"
 #include "common/document/secrets.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
-#include "coordinator/cli/config/revision_text.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/plan/revision_text.hpp"
 
 namespace ballast::cli {
 namespace {

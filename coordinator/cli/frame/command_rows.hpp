@@ -46,6 +46,11 @@ std::vector<CommandSpec> node_replace_rows();
 std::vector<CommandSpec> node_rows();
 std::vector<CommandSpec> machine_rows();
 std::vector<CommandSpec> host_rows();
+std::vector<CommandSpec> join_rows();
+std::vector<CommandSpec> uninstall_rows();
+std::vector<CommandSpec> adopt_rows();
+std::vector<CommandSpec> password_rows();
+std::vector<CommandSpec> backup_schedule_rows();
 std::vector<CommandSpec> context_rows();
 std::vector<CommandSpec> agent_upgrade_rows();
 std::vector<CommandSpec> backup_rows();
@@ -64,7 +69,8 @@ inline constexpr std::array kCommandRows{
     operation_rows, scale_rows,         balance_rows,   apply_rows,       edit_rows,
     drift_rows,     revision_rows,      upgrade_rows,   migrate_rows,     metrics_rows,
     jmx_rows,       log_level_rows,     node_show_rows, node_order_rows,  node_replace_rows,
-    node_rows,      machine_rows,       host_rows,      context_rows,     agent_upgrade_rows,
+    node_rows,      machine_rows,       uninstall_rows, adopt_rows,       backup_schedule_rows,
+    password_rows,  join_rows,          host_rows,      context_rows,     agent_upgrade_rows,
     backup_rows,    restore_rows,       support_rows,   kafka_rows,       help_rows,
     version_rows};
 

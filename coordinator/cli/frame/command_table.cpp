@@ -28,7 +28,7 @@ std::span<const GroupSpec> command_groups() {
         GroupSpec{"user", "Manage users and their credentials"},
         GroupSpec{"acl", "Manage access control lists (ACLs)"},
         GroupSpec{"token", "Manage API tokens"},
-        GroupSpec{"secrets", "Give the coordinator keys and credentials that are kept elsewhere"},
+        GroupSpec{"secrets", "Import keys and credentials, and rotate the inter-broker password"},
         GroupSpec{"migrate", "Migrate from ZooKeeper to KRaft"},
         GroupSpec{"quota", "Manage client quotas"},
         GroupSpec{"canary", "Measure the impact on clients"},
@@ -38,7 +38,7 @@ std::span<const GroupSpec> command_groups() {
         GroupSpec{"nodes", "Prepare a cluster on several hosts"},
         GroupSpec{"hosts", "Manage the hosts that have joined", true},
         GroupSpec{"join-token", "Let a host join the cluster"},
-        GroupSpec{"coordinator", "Move the coordinator to another host"},
+        GroupSpec{"coordinator", "Move the coordinator, and protect its state"},
         GroupSpec{"context", "Manage connections to remote clusters", true},
         GroupSpec{"agent", "Upgrade the agents"}};
     return kGroups;
@@ -54,7 +54,7 @@ std::span<const SubjectSpec> command_subjects() {
         {"Upgrade and migrate", {"upgrade", "migrate", "agent"}},
         {"Security", {"user", "acl", "client-config", "certificates", "token", "secrets"}},
         {"Nodes and hosts",
-         {"node", "nodes", "hosts", "join-token", "join", "coordinator", "context"}},
+         {"node", "nodes", "hosts", "init", "join-token", "join", "coordinator", "context"}},
         {"Backup", {"backup", "restore"}},
         {"Troubleshoot", {"canary", "jmx", "log-level", "support"}},
         {"Other", {"help", "completion", "version"}}};

@@ -6,12 +6,16 @@
 #include <array>
 #include <cstdlib>
 
+#include <pwd.h>
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/tls/pinned_context.hpp"
 #include "common/tls/signing_request.hpp"
+#include "coordinator/admin/temporary_folder.hpp"
+#include "coordinator/cli/hosts/host_checks.hpp"
 #include "coordinator/cli/hosts/host_setup.hpp"
 #include "coordinator/cli/install/machine_install.hpp"
+#include "coordinator/pki/authorities.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/hosts/node_unit.hpp"
@@ -27,6 +31,8 @@ struct PinnedCoordinator {
     tls::Context context;
     std::string cluster;
     std::string trusted;
+    std::string seen_address;  // of this host; an older coordinator does not say
+    std::chrono::milliseconds clock_ahead{0};
 };
 
 // The first request verifies nothing and carries no secret. Only certificates that match the
@@ -49,12 +55,12 @@ Result<PinnedCoordinator> pin_coordinator(const std::string& url, std::string_vi
     TRY(pinned.context, tls::pinned_context(pinned.trusted));
     TRY(const auto verified, ask_over_tls(pinned.endpoint, pinned.context, "/v1/join", {}));
     TRY(pinned.cluster, JsonView(verified).string("cluster"));
+    TRY(pinned.seen_address, JsonView(verified).string_or("address", ""));
+    if (const auto time = parse_rfc3339(JsonView(verified).string("time").value_or(""))) {
+        pinned.clock_ahead =
+            std::chrono::floor<std::chrono::milliseconds>(SystemClock().wall() - *time);
+    }
     return pinned;
-}
-
-std::string own_host_name() {
-    std::array<char, 256> name{};
-    return ::gethostname(name.data(), name.size() - 1) == 0 ? to_lower(host_of(name.data())) : "";
 }
 
 // An installed host keeps its name.
@@ -88,6 +94,25 @@ Result<MachineRecord> record_for(const JoinOptions& options, const PinnedCoordin
     return record;
 }
 
+// The key of an installed node proves that its address is this host's.
+tls::Context context_with_proof(const PinnedCoordinator& pinned, const MachineRecord& record,
+                                const std::filesystem::path& home) {
+    const TemporaryFolder temporary;
+    const auto trusted = temporary.path() / "ca.crt";
+    for (const auto& node : record.nodes) {
+        const auto keys = home / "keys" / node;
+        const auto certificate = read_file(keys / "node.crt").value_or("");
+        if (is_of_any(certificate, certificates_in(pinned.trusted)) &&
+            tls::not_after(certificate).value_or(WallTime{}) > SystemClock().wall() &&
+            write_file_durably(trusted, pinned.trusted)) {
+            return tls::client_context(
+                       {.ca = trusted, .certificate = keys / "node.crt", .key = keys / "node.key"})
+                .value_or(pinned.context);
+        }
+    }
+    return pinned.context;
+}
+
 // Empty if the coordinator is to use the address from which the request comes.
 Result<std::string> address_for(const JoinOptions& options, const MachineRecord& record,
                                 const std::filesystem::path& home) {
@@ -103,6 +128,13 @@ Result<std::string> address_for(const JoinOptions& options, const MachineRecord&
                                 installed));
     }
     return installed.empty() ? options.address : installed;
+}
+
+}  // namespace
+
+std::string own_host_name() {
+    std::array<char, 256> name{};
+    return ::gethostname(name.data(), name.size() - 1) == 0 ? to_lower(host_of(name.data())) : "";
 }
 
 // The service does not get this shell's environment from systemd, so it needs them recorded.
@@ -144,7 +176,20 @@ Result<void> start_host_service(const JoinOutcome& joined) {
     return {};
 }
 
-}  // namespace
+Result<JoinOutcome> enter_home(const std::string& cluster, const JoinOptions& options) {
+    JoinOutcome joined{.cluster = cluster, .with_systemd = has_systemd()};
+    if (options.creates_user && options.user.empty()) {
+        return fail(ErrorKind::invalid, "--create-user needs --user");
+    }
+    TRY(joined.home, choose_home(cluster, options.dir, options.user));
+    if (options.creates_user && ::getpwnam(options.user.c_str()) == nullptr) {
+        TRY_VOID(run_tool({"/usr/sbin/useradd", "--system", "--create-home", "--", options.user}));
+    }
+    TRY(joined.user, choose_host_user(joined.home, options.user, joined.with_systemd));
+    TRY_VOID(make_home(joined.home, joined.user));
+    TRY_VOID(become_user(joined.user));
+    return joined;
+}
 
 Result<JoinOutcome> join_cluster(const JoinOptions& options) {
     constexpr std::size_t kDigestLength = 64;
@@ -155,18 +200,20 @@ Result<JoinOutcome> join_cluster(const JoinOptions& options) {
                     "join-token create` prints");
     }
     TRY(const auto pinned, pin_coordinator(options.url, token[0]));
-    JoinOutcome joined{.cluster = pinned.cluster, .with_systemd = has_systemd()};
-    TRY(joined.home, choose_home(pinned.cluster, options.dir, options.user));
+    TRY(auto joined, enter_home(pinned.cluster, options));
     const auto& home = joined.home;
-    TRY(const auto user, choose_host_user(home, options.user, joined.with_systemd));
-    TRY_VOID(make_home(home, user));
-    TRY_VOID(become_user(user));
     TRY(const auto record, record_for(options, pinned, home));
     TRY(const auto address, address_for(options, record, home));
     TRY(const auto homes, homes_for(options, home));
     TRY(const auto request, tls::make_signing_request({"host"}, tls::KeyKind::ec));
     HostReport report{.running = record.nodes};  // until the service has looked
     report_software(homes, report);
+    if (!options.skips_checks) {
+        TRY_VOID(check_host({.address = address.empty() ? pinned.seen_address : address,
+                             .software = report,
+                             .is_new = record.nodes.empty() && !record.coordinator,
+                             .clock_ahead = pinned.clock_ahead}));
+    }
     // This fails before the token is used up if the directory is not writable.
     TRY_VOID(write_file_durably(home / kInstalledHomes, homes_text(homes), kPrivateFile));
 
@@ -176,13 +223,20 @@ Result<JoinOutcome> join_cluster(const JoinOptions& options) {
     if (!address.empty()) {
         body["address"] = address;
     }
+    if (!options.skips_checks && !pinned.seen_address.empty()) {
+        body["check_address"] = true;
+    }
     body["rack"] = options.rack;
     body["installed"] = !record.nodes.empty();
     body["signing_request"] = request.text;
     body["report"] = to_json_value(report);
-    TRY(const auto answer, ask_over_tls(pinned.endpoint, pinned.context, "/v1/join", body));
+    TRY(const auto answer,
+        ask_over_tls(pinned.endpoint, context_with_proof(pinned, record, home), "/v1/join", body));
     const JsonView view(answer);
     joined.host = record.machine;
+    if (const auto missing = view.integer("missing_hosts")) {
+        joined.missing_hosts = static_cast<int>(*missing);
+    }
     TRY(joined.address, view.string("address"));
     TRY(const auto certificate, view.string("certificate"));
 

@@ -5,7 +5,9 @@
 #include <filesystem>
 #include <string>
 
+#include <optional>
 #include "common/base/result.hpp"
+#include "coordinator/cli/install/install_checks.hpp"
 
 namespace ballast::cli {
 
@@ -20,6 +22,8 @@ struct JoinOptions {
     std::filesystem::path kafka_home = {};
     std::filesystem::path java_home = {};
     std::filesystem::path dir = {};
+    bool creates_user = false;
+    bool skips_checks = false;
 };
 
 struct JoinOutcome {
@@ -28,9 +32,18 @@ struct JoinOutcome {
     std::string address;
     std::filesystem::path home;
     bool with_systemd = false;
+    HostUser user = {};
+    std::optional<int> missing_hosts = {};  // until the nodes of a new cluster start
 };
 
 // It changes no node. Errors: invalid, not_found, refused, unreachable, io.
 Result<JoinOutcome> join_cluster(const JoinOptions& options);
+
+// `ballast init` shares the following steps.
+// Creates the cluster directory, and continues as the nodes' user.
+Result<JoinOutcome> enter_home(const std::string& cluster, const JoinOptions& options);
+std::string own_host_name();
+Result<SoftwareHomes> homes_for(const JoinOptions& options, const std::filesystem::path& home);
+Result<void> start_host_service(const JoinOutcome& joined);
 
 }  // namespace ballast::cli

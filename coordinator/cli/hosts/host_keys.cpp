@@ -29,7 +29,10 @@ Result<void> update_running_node(const ClusterFolder& folder, const std::string&
     if (!is_present(live)) {
         return {};
     }
-    for (const auto* name : {"ca.crt", "node.key", "node.crt"}) {
+    for (const auto* name : {"ca.crt", "node.key", "node.crt", kReplicationPassword}) {
+        if (!is_present(folder.root / "keys" / node / name)) {
+            continue;
+        }
         TRY(const auto content, read_file(folder.root / "keys" / node / name));
         TRY_VOID(update_file_durably(live / name, content, kPrivateFile));
     }
@@ -85,7 +88,10 @@ Result<bool> keep_node_key(const ClusterFolder& folder, const std::string& node,
     const auto keys = folder.root / "keys" / node;
     TRY_VOID(make_folders(keys, kPrivateFolder));
     TRY_VOID(update_file_durably(keys / "ca.crt", trust.trusted, kPrivateFile));
-    if (trust.replication_password && !is_present(keys / kReplicationPassword)) {
+    if (trust.replication_password &&
+        (!is_present(keys / kReplicationPassword) ||
+         parse_replication_passwords(*trust.replication_password).serial >
+             password_serial(keys / kReplicationPassword))) {
         TRY_VOID(write_file_durably(keys / kReplicationPassword, *trust.replication_password,
                                     kPrivateFile));
     }

@@ -10,6 +10,7 @@
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
+#include "coordinator/platform/local/log_directory.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/removed_nodes.hpp"

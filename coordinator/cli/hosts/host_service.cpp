@@ -104,6 +104,26 @@ Result<HostService::Assignment> HostService::parse_assignment(const JsonView& vi
     return read;
 }
 
+// A coordinator on a new host calls the agents, which store its placement.
+Result<void> HostService::follow_coordinator() {
+    const auto placement = newest_placement(folder_);
+    const HostServiceFiles files(folder_.root);
+    if (placement.number <= load_placement(files.root).number) {
+        return {};
+    }
+    if (record_.coordinator &&
+        read_members(folder_).value_or(ClusterNodes{}).coordinator != placement.address) {
+        record_.coordinator = false;
+        TRY_VOID(
+            write_file_durably(folder_.root / "machine.json", to_json_text(record_), kPrivateFile));
+    }
+    TRY_VOID(store_placement(folder_.root, placement));
+    TRY_VOID(point_to_coordinator(folder_, placement.address));
+    TRY_VOID(write_file_durably(files.url(), coordinator_url(placement.address), kPrivateFile));
+    log_("the coordinator has moved to " + placement.address);
+    return store_placement(files.root, placement);
+}
+
 Result<std::chrono::milliseconds> HostService::pull() {
     const auto now = SystemClock().steady();
     if (now >= next_scan_) {
@@ -111,6 +131,7 @@ Result<std::chrono::milliseconds> HostService::pull() {
         next_scan_ = now + kSoftwareScan;
     }
     TRY(record_, read_machine_record(folder_.root));
+    TRY_VOID(follow_coordinator());
     std::set<std::string> known(record_.nodes.begin(), record_.nodes.end());
     for (const auto& entry : assignment_.requests) {
         known.insert(entry.first);

@@ -53,6 +53,7 @@ class HostService {
     SteadyTime next_review_;
 
     static Result<Assignment> parse_assignment(const JsonView& view);
+    Result<void> follow_coordinator();
     Result<std::chrono::milliseconds> pull();
     Result<void> work();
     Result<void> store_members();

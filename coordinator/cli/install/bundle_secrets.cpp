@@ -3,6 +3,7 @@
 #include <json/value.h>
 
 #include "common/base/json.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"
@@ -10,7 +11,6 @@
 #include "coordinator/state/owned_files.hpp"
 
 namespace ballast::cli {
-namespace {
 
 Result<void> fetch_current_ca(const ClusterFolder& folder) {
     TRY(const auto coordinator, find_coordinator(folder));
@@ -19,10 +19,13 @@ Result<void> fetch_current_ca(const ClusterFolder& folder) {
         return fail(ErrorKind::refused, "the coordinator does not have the CA key");
     }
     TRY_VOID(update_file_durably(folder.ca_certificate(), files.at("pki/ca.crt"), kPrivateFile));
+    if (const auto password = files.find(std::string("pki/") + kReplicationPassword);
+        password != files.end()) {
+        TRY_VOID(
+            update_file_durably(folder.root / password->first, password->second, kPrivateFile));
+    }
     return write_file_durably(folder.ca_key(), files.at("pki/ca.key"), kPrivateFile);
 }
-
-}  // namespace
 
 Result<StateFiles> fetch_owned_files(const Coordinator& coordinator) {
     const auto answer = ask_coordinator(coordinator, {.target = "/v1/secrets"});

@@ -11,6 +11,9 @@ namespace ballast::cli {
 // A coordinator of an earlier release has none. Errors: as ask_coordinator().
 Result<StateFiles> fetch_owned_files(const Coordinator& coordinator);
 
+// Copies the coordinator's CA, its key and the inter-broker password into the directory.
+Result<void> fetch_current_ca(const ClusterFolder& folder);
+
 // After a CA rotation, this replaces the directory's outdated CA key with the coordinator's and
 // drops the certificates of the old CA. A directory without a key does not get one. Errors:
 // refused, io.

@@ -12,6 +12,7 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/replication_password.hpp"
 #include "common/net/address.hpp"
 #include "common/tls/authority.hpp"
 #include "coordinator/cli/hosts/host_setup.hpp"
@@ -33,7 +34,8 @@ Result<void> check_same(const MachineRecord& record, const std::filesystem::path
                ? Result<void>()
                : fail(ErrorKind::refused,
                       fmt::format("{} belongs to host {} of cluster {}, but the bundle is for host "
-                                  "{} of cluster {}: use the matching bundle, or choose another "
+                                  "{} of cluster {}: use the matching bundle, run `ballast node "
+                                  "uninstall` first, or choose another "
                                   "directory with --dir",
                                   home.string(), present.machine, present.cluster, record.machine,
                                   record.cluster));
@@ -79,11 +81,26 @@ Result<void> check_keeps_members(const MachineFiles& bundle, const ClusterFolder
                      "changes, create new bundles with `ballast nodes prepare`");
 }
 
+Result<void> check_keeps_placement(const MachineFiles& bundle, const ClusterFolder& folder) {
+    const auto known = newest_placement(folder);
+    const auto offered = bundle.find(kPlacementFile);
+    if (known.number <= (offered == bundle.end() ? 0 : parse_placement(offered->second).number)) {
+        return {};
+    }
+    return fail(
+        ErrorKind::refused,
+        fmt::format(
+            "nothing was changed: the coordinator has moved to {}, and this bundle would undo "
+            "that; name that host as the coordinator in hosts.yaml, and create new bundles",
+            known.address));
+}
+
 // The coordinator renews certificates and rotates the CA, so those of a bundle can be outdated.
 void keep_renewed_certificates(MachineFiles& bundle, const std::filesystem::path& home) {
     std::vector<std::string> outdated;
     for (const auto& [name, content] : bundle) {
-        if (name.ends_with("ca.crt") && is_present(home / name)) {
+        if ((name.ends_with("ca.crt") || name.ends_with(kReplicationPassword)) &&
+            is_present(home / name)) {
             outdated.push_back(name);
         } else if (name.ends_with("/node.crt")) {
             const auto installed = tls::validity(read_file(home / name).value_or(""));
@@ -107,8 +124,7 @@ Result<void> redirect_host_service(MachineFiles& bundle, const ClusterFolder& fo
     }
     TRY(const auto offered, cluster_in(bundle));
     if (read_members(folder).value_or(ClusterNodes{}).coordinator != offered.coordinator) {
-        bundle[url.lexically_relative(folder.root)] =
-            "https://" + with_port(offered.coordinator, ports::kCoordinatorTls);
+        bundle[url.lexically_relative(folder.root)] = coordinator_url(offered.coordinator);
     }
     return {};
 }
@@ -148,6 +164,7 @@ Result<MachineFiles> files_to_install(MachineFiles bundle, const std::filesystem
     if (!has_other_ca(bundle, home)) {
         TRY_VOID(check_not_older(offered, installed));
         TRY_VOID(check_keeps_members(bundle, folder));
+        TRY_VOID(check_keeps_placement(bundle, folder));
         if (coordinator_has_ca) {
             keep_renewed_certificates(bundle, home);
         }
@@ -156,7 +173,7 @@ Result<MachineFiles> files_to_install(MachineFiles bundle, const std::filesystem
             ErrorKind::refused,
             "nothing was changed: the bundle has another CA than this host, whose "
             "certificates come from the coordinator. The bundle belongs to another cluster, "
-            "or its cluster directory predates a CA rotation; see docs/install-hosts.md");
+            "or its cluster directory predates a CA rotation; see docs/host-bundles.md");
     } else if (!replace_ca) {
         return fail(
             ErrorKind::refused,

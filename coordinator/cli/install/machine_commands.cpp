@@ -7,6 +7,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/confirm_change.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/hosts/host_checks.hpp"
 #include "coordinator/cli/install/machine_install.hpp"
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"
@@ -105,17 +106,20 @@ int run_nodes_prepare(const Reader& read, const ClusterChoice& choice, Terminal&
                                         .in_force = ask_in_force,
                                         .confirm = confirm,
                                         .generation = read.integer("generation").value_or(0),
-                                        .changed_members = ask_changed_members});
+                                        .changed_members = ask_changed_members,
+                                        .fetches_ca_key = read.flag("fetch-ca-key")});
     if (!made) {
         return report_error(terminal, made.error());
     }
     report_bundles(*made, terminal);
     terminal.write(fmt::format(
-        "\nOn each host, install its bundle:  ballast node install ARCHIVE\nThen check from here:  "
+        "\nOn each host, install its bundle:  sudo ballast node install ARCHIVE --user USER\nThen "
+        "check from here:  "
         "ballast status --name {0}\nTo manage the cluster from elsewhere:  ballast context add {0} "
         "--archive {1}\nThe bundles contain private keys. Hosts and clients use the ports listed "
         "in docs/install-hosts.md. Kafka and ZooKeeper traffic is plaintext unless you configure "
-        "TLS, so restrict access to that network.\n",
+        "TLS, so restrict access to that network.\nHosts that have joined need no more bundles; "
+        "see docs/host-bundles.md.\n",
         made->layout.cluster.cluster, made->archives.back().filename().string()));
     return 0;
 }
@@ -146,10 +150,9 @@ int run_coordinator_move(const Reader& read, const ClusterChoice& choice, Termin
     }
     report_bundles(*made, terminal);
     terminal.write(fmt::format(
-        "\nTo move the coordinator, run `ballast node install ARCHIVE` first on its current host, "
-        "then on {}, then on the other hosts.\nOn other operator workstations, run: ballast "
-        "context add {} --archive {}\n",
-        read.argument(), made->layout.cluster.cluster, made->archives.back().filename().string()));
+        "\nTo move the coordinator, run `ballast node install ARCHIVE` first on {}{}, then on the "
+        "other hosts.\nOther workstations learn the new address from the agents.\n",
+        read.flag("without-journal") ? "" : "its current host, then on ", read.argument()));
     return 0;
 }
 
@@ -165,7 +168,13 @@ int run_node_install(const Reader& read, const ClusterChoice& choice, Terminal& 
     }
     terminal.result() = installed_result(*made);
     terminal.write(in_words(*made));
-    if (!made->kept_by_systemd && made->has_part) {
+    if (const auto own = made->address.empty() ? std::string() : resolve_own_address(made->address);
+        !own) {
+        print_warning(terminal,
+                      own.error().message +
+                          "; if this is another host's bundle, run `ballast node uninstall`");
+    }
+    if (!made->kept_by_systemd && made->has_part && !is_present(made->home / kHostServiceFolder)) {
         terminal.write(
             "This host does not run systemd, so the services will not start at boot. Run this "
             "command again after each reboot.\n");
@@ -200,6 +209,10 @@ CommandSpec nodes_prepare_spec() {
                      .value = integer("N", 1, kMaxGeneration),
                      .help = "Generation of the bundles, if this cluster directory is behind the "
                              "hosts (default: its last one plus 1)"},
+                    {.name = "fetch-ca-key",
+                     .value = flag(),
+                     .help =
+                         "First copy the CA key from the coordinator into this cluster directory"},
                     result_output("output-format")},
         .examples = {{"ballast nodes prepare cluster.yaml hosts.yaml",
                       "Write the bundles to the current directory"}},

@@ -6,8 +6,6 @@
 
 #include "common/base/clock.hpp"
 #include "common/base/text.hpp"
-#include "common/cluster/partition_name.hpp"
-#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/local/log_directory.hpp"
@@ -54,21 +52,6 @@ Result<std::vector<NodeIdentity>> former_nodes(const std::filesystem::path& home
 }
 
 }  // namespace
-
-std::vector<std::string> partitions_on(const NodeFolder& node, const document::Document& document) {
-    const auto own = fmt::format("{}-", kafka::kCanaryTopic);
-    std::vector<std::string> names;
-    for (const auto& dir : document.kafka.storage_dirs) {
-        for (const auto& folder : look_at_log_directory(node.volume() / dir).partitions) {
-            const auto name = folder.filename().string();
-            // Not those that Kafka is deleting: "orders-3.UUID-delete".
-            if (names_partition(name) && name != kMetadataLog && !name.starts_with(own)) {
-                names.push_back(name);
-            }
-        }
-    }
-    return names;
-}
 
 Result<void> check_former_brokers(const std::filesystem::path& home, const ClusterNodes& cluster,
                                   const document::Document& document) {

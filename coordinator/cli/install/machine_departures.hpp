@@ -12,9 +12,6 @@
 
 namespace ballast::cli {
 
-// Of a broker, as they are on its disks; without Ballast's own topic.
-std::vector<std::string> partitions_on(const NodeFolder& node, const document::Document& document);
-
 // Changes nothing. Errors: refused (a broker that is not in `cluster` still has partitions), io.
 Result<void> check_former_brokers(const std::filesystem::path& home, const ClusterNodes& cluster,
                                   const document::Document& document);

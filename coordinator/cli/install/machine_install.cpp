@@ -293,6 +293,10 @@ Result<InstalledMachine> update_nodes(const Installation& made, Processes& proce
                           .has_part = !made.services.empty(),
                           .kept_by_systemd = has_systemd(),
                           .generation = made.generation};
+    if (const auto* const node =
+            made.cluster.named(made.record.nodes.empty() ? "" : made.record.nodes.front())) {
+        done.address = node->address;
+    }
     TRY(done.ended, end_former_nodes(made.home, made.cluster, made.document, processes));
     TRY_VOID(end_former_coordinator(made.home, made.record, processes));
     if (made.generation > 0) {  // nobody confirmed the settings of an earlier release's bundle

@@ -78,6 +78,7 @@ struct InstalledMachine {
     bool kept_by_systemd = false;           // else they have to be started again after a boot
     std::int64_t generation = 0;
     std::vector<std::string> outdated = {};  // see deliver_startup_keys()
+    std::string address = {};                // of its nodes
 };
 
 // All of the above. Errors: those; not_found (Java or Kafka).

@@ -276,6 +276,14 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     }
     TRY_VOID(make_folders(folder.root, kPrivateFolder));
     add_former_machines(folder, layout);
+    if (inputs.fetches_ca_key) {
+        TRY_VOID(fetch_current_ca(folder));
+    } else if (is_present(folder.ca_certificate()) && !is_present(folder.ca_key())) {
+        return fail(ErrorKind::not_found,
+                    fmt::format("no bundles were written, because {} does not exist; `ballast "
+                                "nodes prepare --fetch-ca-key` copies it from the coordinator",
+                                folder.ca_key().string()));
+    }
     TRY_VOID(follow_ca_rotation(folder));
     TRY(const auto dropped, drop_outdated_secrets(folder, source.warning.empty()));
     made.warning += dropped;
@@ -286,6 +294,11 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs) {
     TRY([[maybe_unused]] const bool kept,
         update_file_durably(folder.hosts(), hosts.text, kPrivateFile));
     TRY_VOID(write_file_durably(folder.root / kBundleFile, to_json(set), kPrivateFile));
+    if (set.coordinator_since == set.generation) {
+        TRY_VOID(store_placement(
+            folder.root, next_placement(load_placement(folder.root), layout.cluster.coordinator,
+                                        SystemClock().wall())));
+    }
     TRY_VOID(write_placed_cluster(folder, layout.document, layout.cluster));
     TRY_VOID(make_credentials(folder, layout.cluster));
     TRY_VOID(certify_wanted_listeners(source, layout.cluster));
@@ -325,10 +338,17 @@ Result<void> add_cluster_of(const std::filesystem::path& archive, const std::str
             fmt::format("{} belongs to cluster {}: run `ballast context add {} --archive {}`",
                         archive.string(), cluster.cluster, cluster.cluster, archive.string()));
     }
+    return add_cluster_from(files);
+}
+
+Result<void> add_cluster_from(const MachineFiles& files) {
+    TRY(const auto cluster, cluster_in(files));
+    const auto& name = cluster.cluster;
     TRY(const auto document, document_in(files));
     TRY(const auto folders, user_folders());
     ClusterIndex index(folders.data);
-    const ClusterFolder folder{canonical_folder(index.default_folder(name))};
+    const auto folder = find_cluster(name, {}).value_or(
+        ClusterFolder{canonical_folder(index.default_folder(name))});
     // The authority's own machine has seen to the rest.
     TRY_VOID(has_machines(folder));
     for (const auto& [file, content] : files) {

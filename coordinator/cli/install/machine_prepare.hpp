@@ -34,6 +34,7 @@ struct PrepareInputs {
     std::int64_t generation = 0;  // 0: the next one
     // Asks for the members if the coordinator has changed them. Bundles must keep those.
     std::function<std::optional<ClusterNodes>(const ClusterFolder&)> changed_members = {};
+    bool fetches_ca_key = false;
 };
 
 struct PreparedMachines {
@@ -53,5 +54,8 @@ Result<PreparedMachines> prepare_machines(const PrepareInputs& inputs);
 // Takes the keys of a cluster from its operator's archive. Errors: invalid, refused (the name is
 // another cluster's), io.
 Result<void> add_cluster_of(const std::filesystem::path& archive, const std::string& name);
+
+// The same for the files of such an archive.
+Result<void> add_cluster_from(const MachineFiles& files);
 
 }  // namespace ballast::cli

@@ -67,7 +67,9 @@ Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice&
     };
     auto plan = ask_once();
     const bool is_outdated =
-        !plan && plan.error().code == "NOT_FOUND" && plan.error().message.contains(kStagedPlanPath);
+        !plan &&
+        ((plan.error().code == "NOT_FOUND" && plan.error().message.contains(kStagedPlanPath)) ||
+         plan.error().message.starts_with("/kind: "));
     if (is_outdated) {
         TRY_VOID(replace_outdated_coordinator(choice));
     }

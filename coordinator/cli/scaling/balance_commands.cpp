@@ -8,11 +8,12 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_exit_codes.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/scaling/balance_requests.hpp"
 #include "coordinator/cli/scaling/reassignment_file.hpp"
-#include "coordinator/cli/scaling/remaining_metadata.hpp"
+#include "coordinator/reconcile/log_dir_stages.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -73,27 +74,29 @@ Result<Json::Value> request_of(const RebalanceOptions& options) {
     return request;
 }
 
-// Kafka puts new partitions there meanwhile, since it has the fewest.
-int empty_directory(const Json::Value& request, const RebalanceOptions& options,
-                    const ClusterChoice& choice, Terminal& terminal) {
-    for (int round = 1; round <= kMostRounds; ++round) {
-        if (const int code = begin_rebalance(request, true, options.deadline.followed_by(kRunAgain),
-                                             choice, terminal);
-            code != kExitDone) {
-            return code;
-        }
-        const auto plan = ask_for_plan(request, choice);
-        if (!plan) {
-            return report_error(terminal, plan.error());
-        }
-        if ((*plan)["held"].empty() && (*plan)["refused"].empty()) {
-            return report_remaining_metadata(options.empty, choice, terminal);
-        }
+int empty_directory(const RebalanceOptions& options, const ClusterChoice& choice,
+                    Terminal& terminal) {
+    Json::Value request;
+    request["kind"] = "empty-log-dir";
+    request["log_dir"] = options.empty;
+    request["exclude"] = text_array(options.exclude);
+    request["throttle"] = parse_throttle(options.throttle).value_or("auto");
+    request["reason"] = fmt::format(
+        "{} --empty {}", options.reason.empty() ? "ballast rebalance" : options.reason + ":",
+        options.empty);
+    if (const auto plan = plan_staged(request, choice); !plan) {
+        return report_error(terminal, plan.error());
     }
-    return report_error(terminal, {ErrorKind::refused,
-                                   options.empty + " is not empty, because Kafka keeps placing new "
-                                                   "replicas in it; run this command again",
-                                   {}});
+    const int code = run_staged(request, choice, options.deadline, terminal);
+    // The result is the last round of moves, or null if nothing had to move.
+    const auto whole = std::exchange(terminal.result()["operation"], Json::Value());
+    if (const auto moves = whole["stages"][0]["operation"].asString(); !moves.empty()) {
+        terminal.result()["operation"] =
+            ask(choice, {.target = "/v1/operations/" + moves}).value_or(whole);
+    }
+    return whole["code"] == coordinator::kMetadataLogRemains || whole["code"] == "TOO_MANY_ATTEMPTS"
+               ? kExitRefused
+               : code;
 }
 
 // Any other exit code than kExitDone means that the rebalance must not begin.
@@ -140,7 +143,10 @@ int run_rebalance(const Reader& read, const ClusterChoice& choice, Terminal& ter
         return report_error(terminal, request.error());
     }
     if (options.dry_run && !options.empty.empty()) {
-        warn_of_remaining_metadata(options.empty, choice, terminal);
+        if (const auto plan = ask_for_plan(*request, choice);
+            plan && plan->isMember("remaining_metadata")) {
+            print_warning(terminal, (*plan)["remaining_metadata"].asString());
+        }
     }
     if (options.dry_run) {
         return plan_rebalance(*request, options.output, choice, terminal);
@@ -158,7 +164,7 @@ int run_rebalance(const Reader& read, const ClusterChoice& choice, Terminal& ter
     const int code = options.empty.empty()
                          ? begin_rebalance(*std::move(request), options.wait || options.disks,
                                            options.deadline, choice, terminal)
-                         : empty_directory(*request, options, choice, terminal);
+                         : empty_directory(options, choice, terminal);
     flatten_operation_result(terminal);
     return code;
 }

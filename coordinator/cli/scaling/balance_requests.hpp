@@ -16,9 +16,6 @@
 
 namespace ballast::cli {
 
-// The most attempts to drain a broker or a log directory that keeps getting new partitions.
-inline constexpr int kMostRounds = 5;
-
 // `--throttle`, which `rebalance` and `scale` share.
 OptionSpec throttle_option();
 

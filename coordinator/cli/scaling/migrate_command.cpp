@@ -6,7 +6,6 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/document/migration.hpp"
-#include "coordinator/cli/client/any_broker.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
@@ -14,9 +13,6 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/scaling/host_bundles.hpp"
-#include "coordinator/inventory/inventory_changes.hpp"
-#include "coordinator/inventory/inventory_json.hpp"
-#include "coordinator/inventory/read_inventory.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -43,7 +39,7 @@ struct Migration {
 
     Result<Json::Value> request() const;
     std::string helm_upgrade(const Json::Value& goal) const;
-    Result<std::string> comparison() const;
+    Result<Json::Value> comparison() const;
     void tell_comparison() const;
     Result<void> tell_steps() const;
     int confirm() const;
@@ -57,6 +53,14 @@ Result<Json::Value> Migration::request() const {
     request["goal"] = options.goal;
     request["reason"] = "ballast migrate " + options.goal;
     request["allow_unavailable"] = options.allow_unavailable;
+    // confirm() shows the differences. An older coordinator has neither the route nor the member.
+    if (options.goal == "finalize") {
+        if (const auto compared = comparison();
+            compared ? (*compared)["differences"].asUInt64() > 0
+                     : compared.error().kind != ErrorKind::not_found) {
+            request["accept_metadata_changes"] = true;
+        }
+    }
     TRY_VOID(put_placement(options.placement, request));
     return request;
 }
@@ -86,35 +90,16 @@ Result<void> Migration::tell_steps() const {
     return {};
 }
 
-// What ZooKeeper had before the copy, against what brokers have from the controllers.
-Result<std::string> Migration::comparison() const {
-    constexpr std::size_t kNamed = 20;
-    const auto kept = ask(choice, {.target = "/v1/operations/migration/inventory"});
-    // An earlier Ballast kept it in the cluster's folder.
-    TRY(const auto text, kept ? to_json(*kept) : read_file(folder.root / "before-migration.json"));
-    TRY(const auto before, coordinator::parse_inventory(text));
-    TRY(const auto present, ask_any_broker<coordinator::Inventory>(
-                                choice, coordinator::read_inventory, kMigrationFacts));
-    auto lost = coordinator::lost_since(before, present);
-    if (lost.empty()) {
-        return fmt::format(
-            "the controllers have all the metadata that ZooKeeper had: {} topics with their "
-            "configurations, {} quotas, {} ACLs, {} SCRAM credentials",
-            before.topics.size(), before.quotas.size(), before.acls ? before.acls->size() : 0,
-            before.logins.size());
-    }
-    const auto count = lost.size();
-    lost.resize(std::min(count, kNamed));
-    return fmt::format(
-        "warning: {} items were deleted or changed since the migration started (`ballast export "
-        "--before migration` prints their earlier state):\n  {}",
-        count, join(lost, "\n  "));
+Result<Json::Value> Migration::comparison() const {
+    TRY(const auto coordinator, coordinator_of(choice));
+    return ask_coordinator(coordinator, {.target = "/v1/migration/comparison"}, kMigrationFacts);
 }
 
 void Migration::tell_comparison() const {
     const auto words = comparison();
     terminal.write(
-        (words ? *words
+        (words ? ((*words)["differences"].asUInt64() == 0 ? "" : "warning: ") +
+                     (*words)["summary"].asString()
                : "warning: cannot compare the metadata with its state before the migration: " +
                      words.error().message) +
         "\n");

@@ -178,12 +178,6 @@ int scale_cluster(const ScaleOptions& options, const ClusterChoice& choice, Term
 
 }  // namespace
 
-Result<void> check_scale(const ScaleOptions& options, const ClusterChoice& choice) {
-    TRY(const auto request, scale_request(options));
-    TRY(const auto plan, plan_scale(options, request, choice));
-    return check_staged_plan(plan);
-}
-
 int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal) {
     terminal.collect_result();
     start_operation_result(options.dry_run, terminal);

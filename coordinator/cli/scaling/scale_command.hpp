@@ -27,8 +27,6 @@ struct ScaleOptions {
     Deadline deadline = {};
 };
 
-// Errors: why run_scale() would not begin.
-Result<void> check_scale(const ScaleOptions& options, const ClusterChoice& choice);
 int run_scale(const ScaleOptions& options, const ClusterChoice& choice, Terminal& terminal);
 
 }  // namespace ballast::cli

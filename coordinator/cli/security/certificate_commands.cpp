@@ -100,23 +100,34 @@ int run_certificates_refresh(const Reader& /*read*/, const ClusterChoice& choice
     return kExitDone;
 }
 
-std::string authority_step_text(AuthorityStep step, const ClusterFolder& folder) {
+// keytool imports only the first certificate of a file, so the new CA gets one of its own.
+std::filesystem::path new_ca_file(const ClusterFolder& folder) {
+    return folder.pki() / "new-ca.crt";
+}
+
+std::string authority_step_text(AuthorityStep step, const ClusterFolder& folder,
+                                std::string_view nodes) {
     switch (step) {
         case AuthorityStep::trust:
             return fmt::format(
-                "Step 1 of 3: all nodes trust both the new CA and the old CA. Add {} to the "
-                "truststore of every TLS client, then run this command again.\n",
-                folder.ca_certificate().string());
+                "Step 1 of 3: {} trust both the new CA and the old CA. Add the new CA to the "
+                "truststore of every TLS client:\n"
+                "  PEM:            use {}, which has both\n"
+                "  JKS or PKCS12:  keytool -importcert -alias NEW-ALIAS -keystore STORE -file {}\n"
+                "In KRaft mode with inter-broker TLS, also run `ballast roll --wait`, which needs "
+                "all nodes. Then run this command again.\n",
+                nodes, folder.ca_certificate().string(), new_ca_file(folder).string());
         case AuthorityStep::sign:
             return fmt::format(
-                "Step 2 of 3: all nodes have certificates signed by the new CA. Reissue each "
-                "client certificate with `ballast user rotate NAME`, {}then run this command "
-                "again.\n",
+                "Step 2 of 3: {} have certificates signed by the new CA. Reissue each client "
+                "certificate with `ballast user rotate NAME`, {}then run this command again.\n",
+                nodes,
                 is_on_machines(folder)
                     ? "run `ballast certificates refresh` on every other workstation, "
                     : "");
         case AuthorityStep::forget:
-            return "Step 3 of 3: the old CA is no longer trusted.\n";
+            return "Step 3 of 3: the old CA is no longer trusted. Create a new backup, because "
+                   "older ones may lack the new CA.\n";
     }
     std::unreachable();
 }
@@ -145,6 +156,7 @@ class RotateCommand {
     ClusterFolder folder_;
     Terminal& terminal_;
     std::optional<AuthorityStep> step_;
+    std::vector<std::string> left_out_;  // the nodes that did not answer
 
     std::chrono::milliseconds limit() const {
         return read_deadline(read_).timeout.value_or(kRotationWait);
@@ -155,18 +167,35 @@ class RotateCommand {
         result["issued"] = issued;
         result["ca_step"] = step_ ? Json::Value(std::to_underlying(*step_) + 1) : Json::Value();
         result["ca_file"] = folder_.ca_certificate().string();
+        result["left_out"] = text_array(left_out_);
+        if (!left_out_.empty()) {
+            print_warning(terminal_,
+                          "these nodes did not answer and were left out; they get the change when "
+                          "they are back: " +
+                              join(left_out_, ", "));
+        }
+        const auto trusted = certificates_in(read_file(folder_.ca_certificate()).value_or(""));
+        if (step_ == AuthorityStep::trust && trusted.size() > 1) {
+            if (const auto written =
+                    write_file_durably(new_ca_file(folder_), trusted.back(), kPrivateFile);
+                !written) {
+                print_warning(terminal_, written.error().message);
+            }
+            result["new_ca_file"] = new_ca_file(folder_).string();
+        }
     }
 
     void report_rotated(int issued) {
         set_result(issued);
-        terminal_.write(step_ ? authority_step_text(*step_, folder_)
-                              : fmt::format("issued {}; {} (check with `ballast "
-                                            "certificates`)\n",
-                                            counted(issued, "new certificate"),
-                                            runs_in_pods(folder_)
-                                                ? "pods load them in a rolling restart"
-                                                : "agents and brokers load them within "
-                                                  "seconds, without a restart"));
+        terminal_.write(
+            step_ ? authority_step_text(*step_, folder_,
+                                        left_out_.empty() ? "all nodes" : "the other nodes")
+                  : fmt::format("issued {}; {} (check with `ballast "
+                                "certificates`)\n",
+                                counted(issued, "new certificate"),
+                                runs_in_pods(folder_) ? "pods load them in a rolling restart"
+                                                      : "agents and brokers load them within "
+                                                        "seconds, without a restart"));
     }
 
     Result<int> end_wait(bool in_use, const std::string& next) {
@@ -174,7 +203,8 @@ class RotateCommand {
         terminal_.result()["in_use"] = in_use;
         terminal_.result()["certificates"] = state["certificates"];
         if (in_use) {
-            terminal_.write("every port presents its current certificate\n");
+            terminal_.write(fmt::format("every port {}presents its current certificate\n",
+                                        left_out_.empty() ? "" : "that answers "));
             return kExitDone;
         }
         print(state, OutputFormat::table, certificates_page, terminal_);
@@ -197,6 +227,11 @@ class RotateCommand {
                                 .nodes = step_ ? std::vector<std::string>() : read_.texts("node")};
         TRY(const auto baseline, read_baseline(cluster, rotation));
         TRY(const int issued, rotate_files(cluster, rotation, baseline));
+        for (const auto& [name, node] : baseline) {
+            if (node.ports.empty()) {
+                left_out_.push_back(name);
+            }
+        }
         report_rotated(issued);
         if (!read_wait(read_)) {
             return kExitDone;
@@ -270,6 +305,12 @@ class RotateCommand {
                          "ballast operations explain " + id);
             return kExitNo;
         }
+        for (const auto& item : (*end)["stages"][0]["items"]) {  // Each is "NODE KEY PORT...".
+            if (const auto text = item.asString(); split(text, ' ').size() == 2) {
+                left_out_.push_back(text.substr(0, text.find(' ')));
+            }
+        }
+        const auto followed = follow_authority();
         const auto issued = issued_by(*end);
         const auto watch = "ballast operations watch " + id;
         if (issued && (is_done || !step_)) {
@@ -280,7 +321,7 @@ class RotateCommand {
         if (!is_done) {
             terminal_.write(fmt::format("{} is still running; follow it with `{}`\n", id, watch));
         }
-        TRY_VOID(follow_authority());
+        TRY_VOID(followed);
         if (!read_wait(read_)) {
             return kExitDone;
         }

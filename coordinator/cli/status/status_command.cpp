@@ -14,15 +14,18 @@
 #include "coordinator/cli/output/suggestion.hpp"
 #include "coordinator/cli/status/status_output.hpp"
 #include "coordinator/cli/status/system_inits.hpp"
+#include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
 namespace {
 
 // Where the coordinator answers and its verdict; empty where the cluster has none.
-std::string coordinator_line(const ClusterFolder& folder, const std::string& cluster) {
+std::string coordinator_line(const ClusterFolder& folder, const std::string& cluster,
+                             std::vector<std::string>& notes) {
     constexpr std::chrono::milliseconds kLimit{1000};
     const auto coordinator = find_coordinator(folder);
     if (!coordinator) {
@@ -43,6 +46,12 @@ std::string coordinator_line(const ClusterFolder& folder, const std::string& clu
                                            name_option(cluster))
                        : health.error().message);
     }
+    for (const auto& finding : (*health)["findings"]) {
+        if ((finding["code"] == kCaRotationOpen && is_on_machines(folder)) ||
+            finding["code"] == "WAITING_FOR_HOSTS") {
+            notes.push_back(finding["message"].asString());
+        }
+    }
     return fmt::format(
         "{}: {}{}", at, (*health)["verdict"].asString(),
         (*health)["verdict"] == "OK"
@@ -57,15 +66,19 @@ Result<ClusterStatus> look(const ClusterFolder& folder, OutputFormat output) {
     TRY(const auto agents, agents_of(folder));
     auto status = cluster_status(record.name, nodes, agents, SystemInits(folder));
     if (output == OutputFormat::table || output == OutputFormat::wide) {
+        status.notes = ending_certificates(folder, SystemClock().wall());
+        if (const auto open = is_on_machines(folder) ? "" : open_rotation_text(folder);
+            !open.empty()) {
+            status.notes.push_back(open);
+        }
         const auto is_stopped = [](const NodeStatus& node) {
             return node.state == "STOPPED" && !node.known();
         };
         if (!status.nodes.empty() && std::ranges::all_of(status.nodes, is_stopped)) {
             status.stopped = stopped_words(record.name, status.nodes.front().since);
         } else {
-            status.coordinator = coordinator_line(folder, record.name);
+            status.coordinator = coordinator_line(folder, record.name, status.notes);
         }
-        status.notes = ending_certificates(folder, SystemClock().wall());
     }
     return status;
 }

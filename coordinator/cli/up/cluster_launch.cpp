@@ -74,7 +74,7 @@ Result<void> ClusterStart::accept_document(const std::function<bool()>& broken_o
                 names[i], outcomes[i] ? outcomes[i]->output : outcomes[i].error().message);
         }
     }
-    return refusals.empty() ? Result<void>() : fail(ErrorKind::refused, refusals);
+    return refusals.empty() ? store_state_on_nodes() : fail(ErrorKind::refused, refusals);
 }
 
 Result<void> ClusterStart::start_node(const std::string& name) {

@@ -11,10 +11,10 @@
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/cli/config/document_file.hpp"
-#include "coordinator/cli/config/revision_text.hpp"
 #include "coordinator/cli/up/facts.hpp"
 #include "coordinator/cli/up/offline_change.hpp"
 #include "coordinator/pki/certificates.hpp"
+#include "coordinator/plan/revision_text.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/birth.hpp"
@@ -61,6 +61,7 @@ Result<void> ClusterStart::open() {
         record_ = record ? *std::move(record) : ClusterRecord{.name = place_.name};
         if (!is_new_) {
             TRY(present_, read_cluster_document(place_.folder));
+            TRY_VOID(compare_with_nodes());
         }
         document::Reading base{.document = present_.value_or(document::new_document(
                                    options_.kafka.value_or(document::Kafka{}.version))),
@@ -160,17 +161,32 @@ Result<void> ClusterStart::decide() {
     }
     facts.has_ca = std::filesystem::exists(place_.folder.ca_certificate());
     plan_ = plan_start(facts, wanted_, names);
+    plan_with_node_states();
     return read_variables();
 }
 
 Result<coordinator::DocumentChange> ClusterStart::change() const {
-    if (!present_ || plan_.differences.empty()) {
-        return coordinator::DocumentChange{};
+    if (conflict_ && !options_.confirmed.yes && starts() > 0) {
+        return fail(ErrorKind::refused,
+                    "nothing was changed: " + conflict_->message +
+                        "; to continue with the coordinator's, add --yes",
+                    conflict_->code);
     }
-    TRY(const auto revisions, read_revisions(place_.folder));
-    TRY_VOID(check_base_revision(revisions, wanted_, file_revision_, options_));
+    if (present_ && !plan_.differences.empty()) {
+        TRY(auto revisions, read_revisions(place_.folder));
+        if (newer_) {
+            revisions.push_back(
+                {.number = newer_->state.generation, .text = newer_->state.configuration});
+        }
+        TRY_VOID(check_base_revision(revisions, wanted_, file_revision_, options_));
+    }
+    if (!overruled_.empty() && starts() > 0) {
+        return coordinator::change_on_nodes(overruled_, wanted_);
+    }
     // Its refusals concern a running cluster; plan() has those of a stopped one.
-    return coordinator::compare_documents(*present_, wanted_, {});
+    return present_ && !plan_.differences.empty()
+               ? coordinator::compare_documents(*present_, wanted_, {})
+               : coordinator::DocumentChange{};
 }
 
 const NodePlan* ClusterStart::plan_of(const std::string& name) const {
@@ -240,6 +256,7 @@ Result<int> ClusterStart::write_files() {
     // The document before the record: a folder with a record always has its document. Its
     // revision after it: a folder without a record has nothing else.
     if (!is_new_) {
+        TRY_VOID(overtake_nodes());
         TRY_VOID(keep_revision(place_.folder, {}));
     }
     TRY_VOID(write_cluster_document(place_.folder, wanted_));

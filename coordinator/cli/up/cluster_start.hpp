@@ -16,6 +16,7 @@
 #include "coordinator/cli/up/variable_changes.hpp"
 #include "coordinator/cli/up/wanted_cluster.hpp"
 #include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/generations.hpp"
 #include "coordinator/platform/local/addresses.hpp"
 #include "coordinator/platform/local/machine.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
@@ -125,6 +126,15 @@ class ClusterStart {
     std::vector<NodeVariables> variables_;  // of the same, in their order
     std::vector<std::pair<std::string, ProcessIdentity>> started_;
     bool started_coordinator_ = false;
+    std::optional<coordinator::NodeState> newer_;  // If it is set, present_ is its configuration.
+    std::optional<Error> conflict_;
+    coordinator::NodeStates overruled_;  // No confirmed change leads from these to present_.
+
+    // These are in node_states.cpp.
+    Result<void> compare_with_nodes();
+    void plan_with_node_states();
+    Result<void> overtake_nodes();
+    Result<void> store_state_on_nodes();
 
     const NodePlan* plan_of(const std::string& name) const;
     NodeAction action_of(const std::string& name) const;

@@ -8,28 +8,6 @@
 #include "coordinator/plan/stale_revision.hpp"
 
 namespace ballast::cli {
-namespace {
-
-// The configuration of every revision from `base` to the current one, oldest first.
-Result<std::vector<document::Document>> stored_history(
-    const std::vector<coordinator::Revision>& revisions, int base) {
-    auto revision = std::ranges::find(revisions, base, &coordinator::Revision::number);
-    if (revision == revisions.end()) {
-        return fail(ErrorKind::not_found, fmt::format("there is no revision {}", base));
-    }
-    std::vector<document::Document> history;
-    for (; revision != revisions.end(); ++revision) {
-        auto stored = document::read_accepted(revision->text, "revision");
-        if (!stored) {
-            return fail(ErrorKind::invalid,
-                        fmt::format("revision {} cannot be read", revision->number));
-        }
-        history.push_back(*std::move(stored));
-    }
-    return history;
-}
-
-}  // namespace
 
 Result<void> check_base_revision(const std::vector<coordinator::Revision>& revisions,
                                  const document::Document& wanted, int file_revision,
@@ -43,7 +21,7 @@ Result<void> check_base_revision(const std::vector<coordinator::Revision>& revis
         coordinator::why_stale({.number = base,
                                 .file = options.against != 0 ? "" : shown_name(options.file),
                                 .current = std::to_string(current)},
-                               stored_history(revisions, base), wanted);
+                               coordinator::overwritten_since(revisions, base, wanted));
     if (words.empty()) {
         return {};
     }

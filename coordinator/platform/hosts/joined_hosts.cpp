@@ -10,6 +10,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
 #include "common/cluster/replication_password.hpp"
+#include "common/net/address.hpp"
 #include "coordinator/platform/hosts/hosts_file.hpp"
 
 namespace ballast {
@@ -27,18 +28,6 @@ std::filesystem::path record_file(const ClusterFolder& folder, const std::string
 // The time at which this file was last modified is the time of the last contact.
 std::filesystem::path report_file(const ClusterFolder& folder, const std::string& name) {
     return folder.coordinator().run() / "hosts" / (name + ".json");
-}
-
-Result<JoinedHost> parse_joined_host(const std::string& name, const std::string& text) {
-    TRY(const auto root, parse_json(text));
-    const JsonView view(root);
-    JoinedHost host{.name = name, .address = {}};
-    TRY(host.address, view.string("address"));
-    TRY(host.rack, view.string("rack"));
-    TRY(host.subject, view.string("subject"));
-    TRY(host.issuer, view.string("issuer"));
-    TRY(host.requests, requests_in(view, "requests"));
-    return host;
 }
 
 }  // namespace
@@ -100,6 +89,28 @@ Result<HostReport> parse_host_report(const JsonView& view) {
     }
     report.java_version = static_cast<int>(java);
     return report;
+}
+
+Result<JoinedHost> parse_joined_host(const std::string& name, const std::string& text) {
+    TRY(const auto root, parse_json(text));
+    const JsonView view(root);
+    JoinedHost host{.name = name, .address = {}};
+    TRY(host.address, view.string("address"));
+    TRY(host.rack, view.string("rack"));
+    TRY(host.subject, view.string("subject"));
+    TRY(host.issuer, view.string("issuer"));
+    TRY(host.requests, requests_in(view, "requests"));
+    return host;
+}
+
+std::string to_json(const JoinedHost& host) {
+    Json::Value root;
+    root["address"] = host.address;
+    root["rack"] = host.rack;
+    root["subject"] = host.subject;
+    root["issuer"] = host.issuer;
+    root["requests"] = to_json_value(host.requests);
+    return to_json(root, true) + "\n";
 }
 
 bool JoinedHost::has_done(const std::string& node) const {
@@ -165,15 +176,9 @@ Result<std::vector<JoinedHost>> read_joined_hosts(const ClusterFolder& folder) {
 }
 
 Result<void> save_host(const ClusterFolder& folder, const JoinedHost& host) {
-    Json::Value root;
-    root["address"] = host.address;
-    root["rack"] = host.rack;
-    root["subject"] = host.subject;
-    root["issuer"] = host.issuer;
-    root["requests"] = to_json_value(host.requests);
     const auto file = record_file(folder, host.name);
     TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
-    TRY_VOID(update_file_durably(file, to_json(root, true) + "\n", kPrivateFile));
+    TRY_VOID(update_file_durably(file, to_json(host), kPrivateFile));
     return {};
 }
 
@@ -245,6 +250,40 @@ std::string new_request_id() {
 bool is_present(const std::filesystem::path& path) {
     std::error_code error;
     return std::filesystem::exists(path, error);
+}
+
+std::string new_host_subject() {
+    constexpr std::size_t kSubjectBytes = 16;
+    return "host-" + random_hex(kSubjectBytes);
+}
+
+std::string coordinator_url(const std::string& address) {
+    return "https://" + with_port(address, ports::kCoordinatorTls);
+}
+
+Result<void> point_to_coordinator(const ClusterFolder& folder, const std::string& address) {
+    std::error_code absent;
+    std::vector<std::filesystem::path> directories(
+        std::filesystem::directory_iterator(folder.nodes(), absent), {});
+    directories.push_back(folder.root);
+    for (const auto& directory : directories) {
+        if (auto members = read_members({directory})) {
+            members->coordinator = address;
+            TRY_VOID(
+                update_file_durably(directory / "nodes.json", to_json(*members), kPrivateFile));
+        }
+    }
+    return {};
+}
+
+CoordinatorPlacement newest_placement(const ClusterFolder& folder) {
+    auto newest = load_placement(folder.root);
+    std::error_code absent;
+    for (const auto& node : std::filesystem::directory_iterator(folder.nodes(), absent)) {
+        newest = std::ranges::max(newest, load_placement(NodeFolder{node.path()}.state()), {},
+                                  &CoordinatorPlacement::number);
+    }
+    return newest;
 }
 
 }  // namespace ballast

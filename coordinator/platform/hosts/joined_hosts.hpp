@@ -13,6 +13,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/cluster_nodes.hpp"
+#include "common/cluster/desired_state.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 #include "coordinator/state/file_lock.hpp"
 
@@ -70,6 +71,10 @@ struct JoinedHost {
     bool is_responding(WallTime now) const;
 };
 
+// The content of hosts/NAME.json. Errors: invalid.
+Result<JoinedHost> parse_joined_host(const std::string& name, const std::string& text);
+std::string to_json(const JoinedHost& host);
+
 // Held while a host's record is read and written back. It may be taken after lock_state().
 Result<FileLock> lock_hosts(const ClusterFolder& folder);
 
@@ -97,5 +102,14 @@ Result<std::string> find_replication_password(const ClusterFolder& folder);
 // A new value for an ID of NodeRequests.
 std::string new_request_id();
 bool is_present(const std::filesystem::path& path);
+
+// Returns a value for JoinedHost::subject.
+std::string new_host_subject();
+
+std::string coordinator_url(const std::string& address);
+// Puts the address into the nodes.json of the directory and into that of each node. Errors: io.
+Result<void> point_to_coordinator(const ClusterFolder& folder, const std::string& address);
+// Returns the highest placement that the directory or one of its nodes has stored.
+CoordinatorPlacement newest_placement(const ClusterFolder& folder);
 
 }  // namespace ballast

@@ -11,6 +11,7 @@
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/cluster/desired_state.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
@@ -45,9 +46,13 @@ Result<void> add_all(MachineFiles& files, const std::string& prefix,
 
 Result<MachineFiles> common_files(const ClusterFolder& folder, const MachineLayout& layout) {
     TRY(const auto set, read_bundle_set(folder.root));
-    return MachineFiles{{"cluster.yaml", document::to_yaml(layout.document)},
-                        {"nodes.json", to_json(layout.cluster)},
-                        {kBundleFile, to_json(set)}};
+    MachineFiles files{{"cluster.yaml", document::to_yaml(layout.document)},
+                       {"nodes.json", to_json(layout.cluster)},
+                       {kBundleFile, to_json(set)}};
+    if (const auto placement = read_file(folder.root / kPlacementFile)) {
+        files[kPlacementFile] = *placement;
+    }
+    return files;
 }
 
 // "demo/keys/kafka-0/node.key" -> "keys/kafka-0/node.key"; empty where it would lead elsewhere.

@@ -157,7 +157,7 @@ net::awaitable<std::optional<Notice>> ChartWish::look(document::Document present
     auto begun = co_await coordinator.begin(apply_request(wanted, key));
     // Each upgrade brings a new coordinator, which refuses whatever it cannot check yet.
     if (!begun && begun.error().kind == ErrorKind::refused && !knew_cluster) {
-        begun.error().code = "NOT_KNOWN";
+        begun = fail(ErrorKind::refused, begun.error().message, "NOT_KNOWN");
     }
     notice_ = judge_wish(begun, differences, clock.wall());
     if (!begun && begun.error().code == "NOT_KNOWN") {

@@ -33,8 +33,14 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(const ClusterFiles& pre
         document.declared.users = wanted->document.declared.users;
     }
     notices_ = co_await user_secrets_.publish(std::move(document), coordinator.disk);
+    // `helm --wait` fails if an object of the release disappears before it sees this pod Ready.
+    constexpr std::chrono::seconds kHelmHasFinished{30};
+    if (!status_.is_ready()) {
+        last_unready_ = now;
+    }
+    const bool may_delete = wanted && now - last_unready_ >= kHelmHasFinished;
     CO_TRY(const auto deleted,
-           co_await keep_needed_objects(api_, present, wanted ? &*wanted : nullptr));
+           co_await keep_needed_objects(api_, present, may_delete ? &*wanted : nullptr));
     for (const auto& object : deleted) {
         coordinator.tell("deleted " + object + ", which the cluster no longer needs");
     }

@@ -41,6 +41,7 @@ class ReleaseKeeper {
     ReleaseStatus status_;
     UserSecrets user_secrets_;
     SteadyTime objects_seen_;
+    SteadyTime last_unready_{};
     bool has_published_ = false;  // the Secrets of all declared users
     std::vector<Notice> notices_;
 };

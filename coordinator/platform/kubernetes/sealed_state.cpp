@@ -32,7 +32,8 @@ std::optional<std::string> masked_document(const std::string& text) {
 
 net::awaitable<Result<std::string>> fetch_sealing_key(KubernetesApi api, std::string cluster) {
     CO_TRY(const auto secret, co_await api.find(kSecrets, cluster + "-nodes"));
-    co_return from_base64(secret["data"][kReplicationPassword].asString()).value_or("");
+    co_return first_password_file(
+        from_base64(secret["data"][kReplicationPassword].asString()).value_or(""));
 }
 
 bool has_literal_secret(const Json::Value& value) {

@@ -11,6 +11,7 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <utility>
 
+#include <algorithm>
 #include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
@@ -31,8 +32,10 @@ std::string new_token_line() {
     return "operator:" + random_hex(kTokenBytes) + "\n";
 }
 
-std::string identity_of(const std::string& cluster, const std::string& address,
-                        const std::vector<NodeIdentity>& nodes) {
+}  // namespace
+
+std::string coordinator_identity_text(const std::string& cluster, const std::string& address,
+                                      const std::vector<NodeIdentity>& nodes) {
     Json::Value identity;
     identity["cluster"] = cluster;
     identity["address"] = address;
@@ -41,14 +44,13 @@ std::string identity_of(const std::string& cluster, const std::string& address,
     for (const auto& node : nodes) {
         identity["nodes"].append(
             to_json_value({node.name, node.role, node.id, node.address, node.ports}));
-        if (node.address == address) {
-            identity["metrics_port"] = kSecondAgent.metrics + 1;
-        }
+    }
+    // The first host of a new cluster is about to get a node.
+    if (nodes.empty() || std::ranges::count(nodes, address, &NodeIdentity::address) > 0) {
+        identity["metrics_port"] = kSecondAgent.metrics + 1;
     }
     return to_json(identity, true);
 }
-
-}  // namespace
 
 Result<bool> write_coordinator(const ClusterFolder& folder, const std::string& cluster,
                                const std::string& address, const std::vector<NodeIdentity>& nodes) {
@@ -56,8 +58,8 @@ Result<bool> write_coordinator(const ClusterFolder& folder, const std::string& c
     if (!std::filesystem::exists(folder.coordinator_token())) {
         TRY_VOID(write_file_durably(folder.coordinator_token(), new_token_line(), kPrivateFile));
     }
-    return update_file_durably(folder.coordinator_identity(), identity_of(cluster, address, nodes),
-                               kPrivateFile);
+    return update_file_durably(folder.coordinator_identity(),
+                               coordinator_identity_text(cluster, address, nodes), kPrivateFile);
 }
 
 Result<void> renew_token(const ClusterFolder& folder) {

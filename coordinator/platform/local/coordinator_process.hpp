@@ -39,4 +39,8 @@ boost::asio::awaitable<Result<void>> await_coordinator(std::string address, cons
 Result<void> stop_init(const NodeFolder& folder, const std::string& name, Processes& processes,
                        const Clock& clock, SteadyTime deadline);
 
+// Returns the content of coordinator.json.
+std::string coordinator_identity_text(const std::string& cluster, const std::string& address,
+                                      const std::vector<NodeIdentity>& nodes);
+
 }  // namespace ballast

@@ -9,11 +9,13 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/local/addresses.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
+#include "coordinator/platform/local/log_directory.hpp"
 #include "coordinator/platform/local/new_nodes.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/file_lock.hpp"
@@ -54,6 +56,7 @@ class LocalNodes final : public NodePlatform {
         }
         TRY(const auto present, read_cluster_document(folder_));
         TRY(const auto members, lay_out_members(folder_, change));
+        TRY_VOID(check_no_data_in_the_way(present, change.document));
         return check_room(folder_, present, change.document, members);
     }
 
@@ -178,9 +181,28 @@ class LocalNodes final : public NodePlatform {
                       [&](const ProcessIdentity& init) { return processes_.ended(init); });
     }
 
+    Result<void> check_no_data_in_the_way(const document::Document& present,
+                                          const document::Document& wanted) const {
+        for (const auto& name : nodes_only_in(wanted, present, Role::kafka)) {
+            if (const auto held = partitions_on(folder_.node(name), wanted);
+                has_directory(name) && !held.empty()) {
+                return fail(
+                    ErrorKind::refused,
+                    fmt::format("{} already exists and has {}, such as {}; to make that broker a "
+                                "member again, run `ballast coordinator adopt {}`, or move the "
+                                "directory away if other brokers have this data",
+                                folder_.node(name).root.string(), counted(held.size(), "partition"),
+                                held.front(), name),
+                    "NODE_HAS_DATA");
+            }
+        }
+        return {};
+    }
+
     // A leaving broker must be down, and a new node must not inherit the data of a former one.
     Result<void> clear_the_way(const document::Document& present,
                                const document::Document& wanted) {
+        TRY_VOID(check_no_data_in_the_way(present, wanted));
         auto must_be_down = nodes_only_in(present, wanted, Role::kafka);
         std::vector<std::string> left_over;
         for (const auto role : kAllRoles) {

@@ -4,9 +4,11 @@
 #include <array>
 #include <string_view>
 
+#include <fmt/format.h>
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/partition_name.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 
 namespace ballast {
 namespace {
@@ -106,6 +108,21 @@ LogDirectory look_at_log_directory(const fs::path& path) {
         return std::pair(made.filename() == kMeta, made);
     });
     return out;
+}
+
+std::vector<std::string> partitions_on(const NodeFolder& node, const document::Document& document) {
+    const auto own = fmt::format("{}-", kafka::kCanaryTopic);
+    std::vector<std::string> names;
+    for (const auto& dir : document.kafka.storage_dirs) {
+        for (const auto& folder : look_at_log_directory(node.volume() / dir).partitions) {
+            const auto name = folder.filename().string();
+            // Not those that Kafka is deleting: "orders-3.UUID-delete".
+            if (names_partition(name) && name != kMetadataLog && !name.starts_with(own)) {
+                names.push_back(name);
+            }
+        }
+    }
+    return names;
 }
 
 }  // namespace ballast

@@ -5,6 +5,8 @@
 #include <optional>
 #include <string>
 #include <vector>
+#include "common/cluster/node_folder.hpp"
+#include "common/document/document.hpp"
 
 namespace ballast {
 
@@ -26,5 +28,8 @@ struct LogDirectory {
 
 // Nothing is followed: a link is one of `others`. A folder that is missing holds nothing.
 LogDirectory look_at_log_directory(const std::filesystem::path& path);
+
+// Of a broker, as they are on its disks; without Ballast's own topic.
+std::vector<std::string> partitions_on(const NodeFolder& node, const document::Document& document);
 
 }  // namespace ballast

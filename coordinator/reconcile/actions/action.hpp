@@ -70,4 +70,10 @@ Result<PreparedGoal> prepare_certificate_rotation(const ActionContext& context,
                                                   const Json::Value& request);
 Result<PreparedGoal> prepare_ca_rotation(const ActionContext& context, const Json::Value& request);
 
+std::vector<ActionRow> password_actions();
+Result<PreparedGoal> prepare_password_rotation(const ActionContext& context,
+                                               const Json::Value& request);
+std::vector<ActionRow> log_dir_actions();
+Result<PreparedGoal> prepare_emptying(const ActionContext& context, const Json::Value& request);
+
 }  // namespace ballast::coordinator

@@ -273,7 +273,7 @@ Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Val
 
 Result<PreparedGoal> prepare_migration(const ActionContext& context, const Json::Value& request) {
     const JsonView view(request);
-    TRY_VOID(view.only({"goal", "allow_unavailable", "hosts"}));
+    TRY_VOID(view.only({"goal", "allow_unavailable", "hosts", "accept_metadata_changes"}));
     Goal asked;
     TRY(asked.step, view.string("goal"));
     TRY(asked.allow_unavailable, view.boolean_or("allow_unavailable", false));

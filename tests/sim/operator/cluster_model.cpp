@@ -40,10 +40,10 @@ ClusterModel::ClusterModel(std::uint64_t seed)
         first.kafka.version = "4.4.0";
     }
     store_document(std::move(first));
-    const auto ids = ids_of(document_, quorum_role_);
+    const auto ids = ids_of(files_.document, quorum_role_);
     voters_ = {ids.begin(), ids.begin() + 3};
     up();
-    while (std::ssize(sessions_) < document_.kafka.replicas ||
+    while (std::ssize(sessions_) < files_.document.kafka.replicas ||
            !std::ranges::all_of(nodes_, [](const auto& entry) { return entry.second.is_up(); })) {
         pass_second();
     }
@@ -193,7 +193,7 @@ void ClusterModel::create_topic() {
 
 // Its agent restarts it after its session has expired.
 void ClusterModel::kill_broker(std::uint64_t choice) {
-    const auto ids = ids_of(document_, Role::kafka);
+    const auto ids = ids_of(files_.document, Role::kafka);
     const auto found = nodes_.find(name_of(Role::kafka, ids[choice % ids.size()]));
     if (found != nodes_.end() && found->second.is_up()) {
         start_jvm(found->second);
@@ -213,24 +213,18 @@ void ClusterModel::down() {
 
 void ClusterModel::up() {
     list_members();
-    for (const auto& name : listed_) {
+    for (const auto& name : files_.listed) {
         (void)ensure_node(name);
     }
-}
-
-void ClusterModel::store_document(document::Document document) {
-    for (const auto& name : nodes_only_in(document_, document, Role::kafka)) {
-        check_empty(name);
-    }
-    document_ = std::move(document);
+    publish_state();
 }
 
 void ClusterModel::list_members() {
-    listed_.clear();
+    files_.listed.clear();
     for (const auto role : kAllRoles) {
-        for (const int id : ids_of(document_, role)) {
-            listed_.push_back(name_of(role, id));
-            nodes_.try_emplace(listed_.back(), Node{.role = role, .id = id});
+        for (const int id : ids_of(files_.document, role)) {
+            files_.listed.push_back(name_of(role, id));
+            nodes_.try_emplace(files_.listed.back(), Node{.role = role, .id = id});
         }
     }
 }
@@ -252,7 +246,8 @@ Result<void> ClusterModel::ensure_node(const std::string& name) {
         return fail(ErrorKind::not_found, "there is no node " + name);
     }
     if (auto& node = found->second; !node.runs) {
-        node.next_revision = revision_of(document::to_yaml(document_));
+        check_not_outdated();
+        node.next_revision = files_.revision;
         start_jvm(node);
     }
     return {};
@@ -306,6 +301,7 @@ void ClusterModel::remove_node(const std::string& name) {
 
 void ClusterModel::offer(const std::string& name, const std::string& text) {
     if (const auto found = nodes_.find(name); found != nodes_.end() && found->second.runs) {
+        check_not_outdated();
         found->second.next_revision = revision_of(text);
     }
 }
@@ -407,6 +403,7 @@ Result<OrderState> ClusterModel::obey(const Order& order, std::uint64_t epoch) {
         return fail(ErrorKind::unreachable, "connection refused");
     }
     auto& node = found->second;
+    check_not_replaced();
     if (order.kind == OrderKind::claim) {
         node.epoch = epoch;
     } else if (order.kind == OrderKind::offer) {
@@ -436,7 +433,7 @@ Result<OrderState> ClusterModel::obey(const Order& order, std::uint64_t epoch) {
 void ClusterModel::check_settled() {
     std::size_t members = 0;
     for (const auto role : kAllRoles) {
-        for (const int id : ids_of(document_, role)) {
+        for (const int id : ids_of(files_.document, role)) {
             ++members;
             const auto name = name_of(role, id);
             const auto found = nodes_.find(name);
@@ -447,10 +444,11 @@ void ClusterModel::check_settled() {
             // A revision also covers the members and other roles, which need no restart.
             const auto is_current = [&](const std::string& revision) {
                 const auto& other = configurations_.at(revision);
-                return other.logging.level == document_.logging.level &&
-                       (role != Role::kafka || other.kafka.config == document_.kafka.config) &&
+                return other.logging.level == files_.document.logging.level &&
+                       (role != Role::kafka ||
+                        other.kafka.config == files_.document.kafka.config) &&
                        (role != Role::zookeeper ||
-                        other.zookeeper.config == document_.zookeeper.config);
+                        other.zookeeper.config == files_.document.zookeeper.config);
             };
             require(is_current(found->second.revision), "one_revision",
                     name + " runs another configuration");
@@ -469,7 +467,7 @@ void ClusterModel::check_settled() {
         for (const auto& partition : partitions) {
             require(!partition.is_running(), "operations_end", name + " is being reassigned");
             for (const int id : partition.replicas) {
-                require(has_node(document_, Role::kafka, id), "removed_empty",
+                require(has_node(files_.document, Role::kafka, id), "removed_empty",
                         fmt::format("kafka-{} has a replica of {}", id, name));
             }
         }

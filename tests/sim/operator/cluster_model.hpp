@@ -11,6 +11,7 @@
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/model/instances.hpp"
 #include "coordinator/operations/advance.hpp"
+#include "coordinator/plan/generations.hpp"
 #include "coordinator/upkeep/stray_nodes.hpp"
 #include "tests/sim/agent/random.hpp"
 #include "tests/sim/coordinator/kafka_reassignment.hpp"
@@ -29,8 +30,21 @@ class ClusterModel {
         std::uint64_t epoch = 0;
         std::string revision = {};       // of the running JVM
         std::string next_revision = {};  // for its next start
+        int generation = 0;
+        std::string desired_revision = {};
+        std::int64_t placement = 0;
 
         bool is_up() const { return runs && starts_in == 0 && stops_in == 0; }
+    };
+
+    // What a coordinator has on its disk, apart from the journal.
+    struct CoordinatorFiles {
+        document::Document document = {};
+        std::string revision = {};
+        int generation = 0;
+        std::int64_t placement = 0;
+        std::vector<std::string> listed = {};  // the nodes that it watches
+        std::set<int> changes = {};  // Only the invariants know which changes led to the document.
     };
 
     // The seed chooses ZooKeeper, dedicated controllers or combined mode, and the cluster's size.
@@ -47,7 +61,7 @@ class ClusterModel {
     void up();
 
     // The platform.
-    const document::Document& document() const { return document_; }
+    const document::Document& document() const { return files_.document; }
     void store_document(document::Document document);
     // The second write of a member change: it creates the new nodes and the coordinator's list.
     void list_members();
@@ -55,6 +69,17 @@ class ClusterModel {
     Result<void> ensure_node(const std::string& name);
     void stop_node(const std::string& name);
     void remove_node(const std::string& name);
+
+    // Backups, generations and placements are in state_model.cpp.
+    const CoordinatorFiles& files() const { return files_; }
+    void use_files(CoordinatorFiles files) { files_ = std::move(files); }
+    void raise_placement() { files_.placement = ++placement_; }
+    // Adopts a newer state from the running nodes, or from all volumes. Returns whether it did.
+    bool adopt_newer_state(bool reads_volumes);
+    void publish_state();
+    // Each `up --file` raises one setting, which only a confirmed change may lower again.
+    void edit_file();
+    void confirm(const document::Document& wanted);
 
     // A rotation writes several files, and it must not end between them.
     void set_certificates_complete(bool are_complete) { has_all_certificates_ = are_complete; }
@@ -66,7 +91,7 @@ class ClusterModel {
     void offer(const std::string& name, const std::string& text);
     bool unregister_broker(int id);
     // Half of the KRaft clusters run a Kafka that has cordons.
-    bool can_cordon() const { return document_.kafka.version.starts_with("4."); }
+    bool can_cordon() const { return files_.document.kafka.version.starts_with("4."); }
     // Returns false if the broker does not serve.
     bool set_cordon(const std::string& name, bool is_cordoned);
     // Returns false if ZooKeeper or Kafka refuses the change.
@@ -94,11 +119,14 @@ class ClusterModel {
     Role quorum_role_;
     Quorum quorum_;
     int replication_factor_;
-    document::Document document_;
+    CoordinatorFiles files_;
+    int last_change_ = 0;
+    std::map<int, std::set<int>> published_changes_;  // for each generation that a node has stored
+    int confirmed_edit_ = 0;
+    std::int64_t placement_ = 0;  // of the current coordinator
     coordinator::KnownConfigurations configurations_;
     std::map<std::string, std::string> revisions_;  // by the text of the configuration
     std::map<std::string, Node> nodes_;             // that the platform has
-    std::vector<std::string> listed_;               // that the coordinator watches
     std::set<int> voters_;
     std::map<int, int> sessions_;  // the seconds left to each live broker without a heartbeat
     std::set<int> registered_;     // KRaft also places new replicas on the fenced ones
@@ -119,6 +147,8 @@ class ClusterModel {
     void leave_isr(Partition& partition) const;
     void replicate(Partition& partition);
     void check_may_stop(const std::string& name);
+    void check_not_outdated();
+    void check_not_replaced();
     void check_empty(const std::string& name);
     void add_quorum(coordinator::ClusterView& view) const;
     void add_metadata(coordinator::KafkaView& kafka) const;

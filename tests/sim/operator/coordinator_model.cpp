@@ -13,6 +13,7 @@
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/operations/operation_json.hpp"
+#include "coordinator/operations/outdated.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/reconcile/cordons.hpp"
@@ -67,6 +68,52 @@ void CoordinatorModel::restart() {
     process_ = {.book = OperationBook(std::move(kept))};
 }
 
+void CoordinatorModel::restore_journal(const CoordinatorModel& backup) {
+    stored_epoch_ = backup.stored_epoch_;
+    journal_ = backup.journal_;
+    for (auto& [number, text] : journal_) {
+        if (auto operation = read_operation(text).value(); !is_over(operation.state)) {
+            coordinator::apply(operation, OperationEvent::cancel, cluster_.wall(), "restored");
+            coordinator::apply(operation, OperationEvent::idle, cluster_.wall(), "restored");
+            text = to_json(to_json_value(operation));
+        }
+    }
+}
+
+bool CoordinatorModel::has_work_to_finish() const {
+    return std::ranges::any_of(journal_, [](const auto& entry) {
+        const auto operation = read_operation(entry.second).value();
+        return (!is_over(operation.state) && operation.work.kind != OperationKind::apply) ||
+               operation.moves.limited_topics || !operation.moves.limited_brokers.empty() ||
+               (operation.staged && !operation.staged->goal.cordoned.empty());
+    });
+}
+
+// As the state keeper does. Returns false if this coordinator was replaced.
+bool CoordinatorModel::keep_state() {
+    if (process_.checked_generation == 0 && setting_.plant != Plant::placement_ignored &&
+        !check_not_replaced(cluster_.view())) {
+        ++counts_["coordinator fenced"];
+        return false;
+    }
+    if (setting_.plant != Plant::nodes_not_compared && cluster_.adopt_newer_state(false)) {
+        ++counts_["newer state adopted"];
+    }
+    const int generation = cluster_.files().generation;
+    if (std::exchange(process_.checked_generation, generation) != generation &&
+        setting_.plant != Plant::outdated_operation_continues) {
+        for (const auto& known : book().all()) {
+            if (!is_over(known.state) && is_based_on_older_state(known, cluster_.document())) {
+                const auto before = known;
+                cancel_as_outdated(*process_.book.find_to_change(known.id), cluster_.wall());
+                keep_if_changed(before);
+            }
+        }
+    }
+    cluster_.publish_state();
+    return true;
+}
+
 // As in OperationRunner, the cluster configuration is written before the journal.
 void CoordinatorModel::keep(const Operation& operation) {
     crash_point();
@@ -110,6 +157,7 @@ RebalancePlan CoordinatorModel::plan_moves(const RebalanceOptions& options) cons
 }
 
 Result<void> CoordinatorModel::begin(OperationRequest request) {
+    TRY_VOID(check_may_act(request.work.kind, cluster_.view()));
     if (request.work.kind == OperationKind::rebalance) {
         auto plan = plan_moves(request.rebalance);
         if (!plan.refused.empty()) {
@@ -161,7 +209,11 @@ Result<void> CoordinatorModel::roll_back() {
     const auto last = std::find_if(all.rbegin(), all.rend(), [](const Operation& operation) {
         return operation.work.kind == OperationKind::apply;
     });
-    return last == all.rend() ? nothing_to_do() : apply(last->work.document.before);
+    if (last == all.rend()) {
+        return nothing_to_do();
+    }
+    cluster_.confirm(document::read_accepted(last->work.document.before, "before").value());
+    return apply(last->work.document.before);
 }
 
 Result<void> CoordinatorModel::scale(Goal asked) {
@@ -292,6 +344,9 @@ void CoordinatorModel::run_due_action() {
 }
 
 void CoordinatorModel::step() {
+    if (!keep_state()) {
+        return;
+    }
     run_due_action();
     auto* const worker = process_.book.worker();
     if (worker != nullptr && acts(worker->state)) {

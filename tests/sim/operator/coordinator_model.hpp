@@ -27,6 +27,8 @@ class CoordinatorModel {
     void fail_platform_until(SteadyTime time) { platform_fails_until_ = time; }
     // Reloads the journal and forgets everything else.
     void restart();
+    // Takes the journal of a copy, as `ballast restore` does.
+    void restore_journal(const CoordinatorModel& backup);
     void step();
 
     // Errors: the refusals of the API.
@@ -37,6 +39,8 @@ class CoordinatorModel {
     Result<void> steer(const std::string& id, coordinator::OperationEvent event);
 
     const coordinator::OperationBook& book() const { return process_.book; }
+    // Whether the journal has work that applying the configuration again would not make up for.
+    bool has_work_to_finish() const;
 
   private:
     struct DueAction {
@@ -48,6 +52,7 @@ class CoordinatorModel {
         coordinator::Attention attention = {};
         std::map<std::string, coordinator::StageMemory> memories = {};
         std::uint64_t epoch = 0;
+        int checked_generation = 0;
         std::optional<DueAction> due = {};  // decided and journaled, but not yet run
     };
 
@@ -62,6 +67,7 @@ class CoordinatorModel {
     SteadyTime platform_fails_until_{};
 
     void crash_point();
+    bool keep_state();
     void keep(const coordinator::Operation& operation);
     void keep_if_changed(const coordinator::Operation& before);
     coordinator::ClusterView view_with_strays() const;

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include <optional>
 #include "common/document/members.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"
@@ -91,7 +92,58 @@ class History {
 
     // On a running cluster, it starts the members that are stopped.
     Result<void> up(std::uint64_t /*choice*/) {
+        if (setting_.plant != Plant::nodes_not_compared) {
+            cluster_.adopt_newer_state(true);
+        }
+        if (std::exchange(has_edited_file_, false)) {
+            cluster_.edit_file();
+        }
         cluster_.up();
+        return {};
+    }
+
+    Result<void> up_with_file(std::uint64_t choice) {
+        has_edited_file_ = true;
+        return down(choice);
+    }
+
+    Result<void> back_up(std::uint64_t /*choice*/) {
+        backups_.push_back({cluster_.files(), coordinator_});
+        return {};
+    }
+
+    // It restores any earlier backup: on another host, or in place while the cluster is down.
+    Result<void> restore(std::uint64_t choice) {
+        has_lost_work_ = has_lost_work_ || coordinator_.has_work_to_finish();
+        const Copy present{cluster_.files(), coordinator_};
+        const auto& backup = backups_.at(choice / 2 % backups_.size());
+        auto files = backup.files;
+        files.placement = present.files.placement;
+        cluster_.use_files(std::move(files));
+        coordinator_.restore_journal(backup.coordinator);
+        if (choice % 2 == 0) {
+            return down(choice);
+        }
+        replaced_.emplace(present);
+        cluster_.raise_placement();
+        coordinator_away_ = 2;
+        return {};
+    }
+
+    // It runs with its own files and journal, and its operator tries to use it.
+    Result<void> revive_old_coordinator(std::uint64_t choice) {
+        if (!replaced_) {
+            return fail(ErrorKind::not_found, "no coordinator was replaced");
+        }
+        const auto current = cluster_.files();
+        cluster_.use_files(replaced_->files);
+        auto& old = replaced_->coordinator;
+        old.kill_after(0);
+        old.restart();
+        cluster_.require(!old.scale({.replicas = 2 + static_cast<int>(choice % 5)}), "fenced",
+                         "a replaced coordinator accepted a request");
+        old.step();
+        cluster_.use_files(current);
         return {};
     }
 
@@ -116,6 +168,11 @@ class History {
     }
 
   private:
+    struct Copy {
+        ClusterModel::CoordinatorFiles files;
+        CoordinatorModel coordinator;
+    };
+
     const Setting& setting_;
     Counts& counts_;
     ClusterModel cluster_;
@@ -123,6 +180,11 @@ class History {
     int second_ = 0;
     int coordinator_away_ = 0;  // seconds until it starts again
     bool is_down_ = false;      // `ballast up` follows when that time is over
+    bool has_edited_file_ = false;
+    std::vector<Copy> backups_{{cluster_.files(), coordinator_}};
+    std::optional<Copy> replaced_;
+    // A restore has dropped an unfinished operation, so nothing cleans up after it.
+    bool has_lost_work_ = false;
 
     void trace(std::string_view what) const {
         if (setting_.traces) {
@@ -144,7 +206,7 @@ class History {
                 return;
             }
             if (std::exchange(is_down_, false)) {
-                cluster_.up();
+                (void)up(0);
             }
             coordinator_.restart();
         }
@@ -191,6 +253,9 @@ class History {
                     (void)coordinator_.steer(
                         active->id, resume ? OperationEvent::resume : OperationEvent::cancel);
                 }
+            } else if (has_lost_work_) {
+                ++counts_["ended without the final checks, because a restore dropped an operation"];
+                return;
             } else if (++quiet % kQuiet == 0) {
                 const auto repaired = repair();
                 if (!repaired && repaired.error().code == "NOTHING_TO_DO") {
@@ -212,7 +277,7 @@ struct EventKind {
     bool needs_coordinator = true;
 };
 
-constexpr std::array<EventKind, 16> kEventKinds{{
+constexpr std::array<EventKind, 20> kEventKinds{{
     {"apply", &History::apply, 3},
     {"rollback", &History::roll_back, 1},
     {"pause", &History::steer<OperationEvent::pause>, 1},
@@ -225,6 +290,10 @@ constexpr std::array<EventKind, 16> kEventKinds{{
     {"rotate", &History::rotate, 2},
     {"down and up", &History::down, 1, false},
     {"up", &History::up, 1, false},
+    {"down and up --file", &History::up_with_file, 1, false},
+    {"backup", &History::back_up, 2},
+    {"restore", &History::restore, 2, false},
+    {"revive the old coordinator", &History::revive_old_coordinator, 2},
     {"create a topic", &History::create_topic, 4, false},
     {"the platform fails", &History::fail_platform, 1, false},
     {"kill a broker", &History::kill_broker, 2, false},

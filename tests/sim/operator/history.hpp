@@ -16,6 +16,9 @@ enum class Plant : std::uint8_t {
     strays_unseen,
     ensemble_unchanged,
     cordons_stay,
+    nodes_not_compared,
+    outdated_operation_continues,
+    placement_ignored,
 };
 
 struct Setting {

@@ -16,7 +16,7 @@ struct PlantedBug {
     const char* invariant;
 };
 
-constexpr std::array<PlantedBug, 6> kPlantedBugs{{
+constexpr std::array<PlantedBug, 9> kPlantedBugs{{
     {Plant::late_replicas_unseen, "replicas that arrive after the drain are not seen",
      "removed_empty"},
     {Plant::cancel_starts_nothing, "a cancel does not start the stopped nodes", "members_run"},
@@ -25,6 +25,10 @@ constexpr std::array<PlantedBug, 6> kPlantedBugs{{
     {Plant::ensemble_unchanged, "ZooKeeper servers stop before they leave the ensemble",
      "majority"},
     {Plant::cordons_stay, "a cancelled scale-in leaves its cordons", "no_cordon_left"},
+    {Plant::nodes_not_compared, "a restored coordinator ignores the nodes' generation",
+     "never_back"},
+    {Plant::outdated_operation_continues, "an apply continues after `up --file`", "never_back"},
+    {Plant::placement_ignored, "a replaced coordinator ignores the placement", "fenced"},
 }};
 
 int find_planted_bugs() {

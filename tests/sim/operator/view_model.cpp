@@ -65,10 +65,16 @@ void ClusterModel::add_metadata(KafkaView& kafka) const {
 }
 
 ClusterView ClusterModel::view() const {
-    ClusterView view{.cluster = document_.name, .now = now_, .wall = wall()};
+    ClusterView view{.cluster = files_.document.name, .now = now_, .wall = wall()};
     const bool has_leader = has_majority();
-    view.nodes.reserve(listed_.size());
-    for (const auto& name : listed_) {
+    view.own = {.placement = files_.placement,
+                .generation = files_.generation,
+                .revision = files_.revision};
+    view.nodes.reserve(files_.listed.size());
+    for (const auto& name : files_.listed) {
+        if (!nodes_.contains(name)) {
+            continue;  // An outdated coordinator lists nodes that were removed since.
+        }
         const auto& node = nodes_.at(name);
         auto& seen =
             view.nodes.emplace_back(NodeView{.name = name, .role = node.role, .id = node.id});
@@ -83,6 +89,9 @@ ClusterView ClusterModel::view() const {
         seen.incarnation = std::to_string(node.incarnation);
         seen.epoch = node.epoch;
         seen.config_revision = node.revision;
+        seen.generation = node.generation;
+        seen.desired_revision = node.desired_revision;
+        seen.placement.number = node.placement;
         seen.clients_wait = std::chrono::milliseconds{0};
     }
     if (has_leader && !sessions_.empty()) {

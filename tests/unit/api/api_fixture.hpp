@@ -66,7 +66,7 @@ class Api {
                               .path = path,
                               .query = std::move(query),
                               .parameters = match->parameters,
-                              .headers = {},
+                              .headers = headers,
                               .body = body,
                               .peer = {.address = "127.0.0.1", .name = "alice", .role = role}};
         boost::asio::io_context loop;
@@ -93,6 +93,7 @@ class Api {
         return response;
     }
 
+    std::map<std::string, std::string> headers;
     NodeSimulation sim;
     Result<void> kept;  // what keeping the journal answers
     int keeps = 0;

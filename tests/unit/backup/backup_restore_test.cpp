@@ -218,7 +218,7 @@ TEST_F(BackupAndRestore, RefusesAnotherClusterAndOtherDirectories) {
     put("cluster-id", "second\n");
     EXPECT_THAT(refusal(backup, true), HasSubstr("OTHER_CLUSTER"));
     put("machine.json", "{}");
-    EXPECT_THAT(refusal(backup, true), HasSubstr("ballast node install"));
+    EXPECT_THAT(refusal(backup, true), HasSubstr("--take-over"));
     fs::remove_all(folder_.root);
     put("notes.txt", "x");
     EXPECT_THAT(refusal(backup, true), HasSubstr("is not a cluster directory"));
@@ -264,7 +264,18 @@ TEST_F(BackupAndRestore, NodesRevealNewerStateWhenTheCoordinatorsIsGone) {
     fs::remove_all(folder_.node("kafka-1").root);
     put("nodes/kafka-0/volume/state/accepted.yaml", document::to_yaml(configuration_with(2)));
     EXPECT_THAT(refusal(backup), AllOf(HasSubstr("would be members again: kafka-1"),
-                                       HasSubstr("newer than the backup")));
+                                       HasSubstr("log.retention.hours: 1 -> 2")));
+}
+
+TEST_F(BackupAndRestore, AHigherGenerationOnTheNodesStaysInForce) {
+    const auto backup = saved();
+    lose_coordinator();
+    const auto newer = document::to_yaml(configuration_with(720));
+    ASSERT_TRUE(make_folders(folder_.node("kafka-0").state()));
+    ASSERT_TRUE(store_desired_state(folder_.node("kafka-0"), {7, newer}));
+    ASSERT_TRUE(restore_backup(backup, folder_, {.confirmed = true}));
+    EXPECT_EQ(state().at("cluster.yaml"), newer);
+    EXPECT_EQ(read_revisions(folder_).value().back().number, 7);
 }
 
 TEST_F(BackupAndRestore, OnlyPkiKeepsNewerState) {

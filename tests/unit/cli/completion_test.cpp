@@ -86,7 +86,7 @@ TEST_F(BashCompletion, OffersEveryCommand) {
                     "jmx", "metrics", "context", "nodes", "coordinator", "diff", "apply", "drift",
                     "upgrade", "edit", "revisions", "quota", "export", "import", "user", "acl",
                     "client-config", "certificates", "scale", "rebalance", "migrate", "backup",
-                    "restore", "token", "secrets", "join", "join-token", "hosts"));
+                    "restore", "token", "secrets", "init", "join", "join-token", "hosts"));
     EXPECT_THAT(offered({"agent", ""}), UnorderedElementsAre("upgrade"));
     EXPECT_THAT(offered({"st"}), UnorderedElementsAre("status"));
     EXPECT_THAT(offered({"topic", ""}),

@@ -1,4 +1,4 @@
-#include "coordinator/cli/config/revision_text.hpp"
+#include "coordinator/plan/revision_text.hpp"
 
 #include <gtest/gtest.h>
 

@@ -20,7 +20,7 @@ const WrongLine kWrongLines[] = {
      "client-config, acl, certificates, token, secrets, export, import, health, top, may-stop, "
      "dashboard, canary, "
      "plan, roll, operations, scale, rebalance, diff, apply, edit, drift, revisions, upgrade, "
-     "migrate, metrics, jmx, log-level, node, nodes, coordinator, join, join-token, hosts, "
+     "migrate, metrics, jmx, log-level, node, nodes, coordinator, init, join, join-token, hosts, "
      "context, agent, backup, restore, "
      "support, kafka, help, completion, version"},
     {{""}, "unknown command ''"},

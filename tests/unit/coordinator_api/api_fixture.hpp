@@ -211,22 +211,26 @@ class Api {
                                 .log = [](const std::string&) {}},
                                {}};
     Departures departures;
-    ApiParts parts{.view = [this] { return view_of_cluster; },
-                   .catch_up = [this] { return catch_up(); },
-                   .clock = clock,
-                   .access = access,
-                   .events = events,
-                   .metrics = metrics,
-                   .operations = operations,
-                   .departures = departures,
-                   .rack_of = [this](std::string node) { return rack_of(std::move(node)); },
-                   .version = "1.2.3",
-                   .document = [this]() -> boost::asio::awaitable<Result<document::Document>> {
-                       co_return document;
-                   },
-                   .administer = [](AdminWork) -> boost::asio::awaitable<Result<void>> {
-                       co_return fail(ErrorKind::unreachable, "this test has no agents");
-                   }};
+    ApiParts parts{{.view = [this] { return view_of_cluster; },
+                    .catch_up = [this] { return catch_up(); },
+                    .clock = clock,
+                    .operations = operations,
+                    .count_refusal = [this](std::string_view code) { metrics.count_refusal(code); },
+                    .document = [this]() -> boost::asio::awaitable<Result<document::Document>> {
+                        co_return document;
+                    },
+                    .inventory = [](std::string) -> boost::asio::awaitable<Result<std::string>> {
+                        co_return fail(ErrorKind::not_found, "this test keeps no inventories");
+                    },
+                    .administer = [](AdminWork) -> boost::asio::awaitable<Result<void>> {
+                        co_return fail(ErrorKind::unreachable, "this test has no agents");
+                    }},
+                   access,
+                   events,
+                   metrics,
+                   departures,
+                   [this](std::string node) { return rack_of(std::move(node)); },
+                   "1.2.3"};
     std::optional<http::Router> routes;  // made at the first call
 };
 

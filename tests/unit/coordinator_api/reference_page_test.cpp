@@ -55,7 +55,7 @@ The roles are, from least to most privileged, `node`, `viewer`, `operator` and `
 
 Send an `Idempotency-Key` header with `POST /v1/operations` to make it safe to retry. If an operation was already started with that key, the coordinator returns it and starts nothing new. The coordinator remembers the keys of the last 100 operations.
 
-Use a new key for each new request. Reusing a key for a different request is usually refused with `KEY_REUSED`, but the contents of an `apply`, `rebalance` or `migrate` request are not compared, so such a request can return the earlier operation instead.
+Use a new key for each new request. A key is bound to the body of its request, and another body is refused with `KEY_REUSED`.
 
 ## Errors
 

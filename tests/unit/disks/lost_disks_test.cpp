@@ -1,7 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "coordinator/cli/node/metadata_log.hpp"
+#include "coordinator/admin/topics/metadata_log.hpp"
 #include "coordinator/reconcile/actions/lost_replicas.hpp"
 
 namespace ballast::cli {

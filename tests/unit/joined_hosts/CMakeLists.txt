@@ -1,1 +1,2 @@
-ballast_test(joined_hosts_test SOURCES joined_hosts_test.cpp DEPS ballast_cli jsoncpp_lib)
+ballast_test(joined_hosts_test SOURCES joined_hosts_test.cpp
+  DEPS ballast_cli ballast_coordinator_upkeep jsoncpp_lib)

@@ -8,6 +8,9 @@
 #include "common/document/members.hpp"
 #include "common/tls/signing_request.hpp"
 #include "coordinator/admin/hosts/host_requests.hpp"
+#include "coordinator/admin/hosts/join_tokens.hpp"
+#include "coordinator/cli/backup/take_over.hpp"
+#include "coordinator/cli/hosts/host_checks.hpp"
 #include "coordinator/cli/hosts/host_service.hpp"
 #include "coordinator/cli/hosts/host_setup.hpp"
 #include "coordinator/cli/install/machine_install.hpp"
@@ -15,7 +18,9 @@
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/platform/hosts/host_certificates.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
+#include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
+#include "coordinator/upkeep/certificate_keeper.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {
@@ -37,6 +42,7 @@ class JoinedHosts : public testing::Test {
     ClusterFolder home_ = host("a");
     std::unique_ptr<coordinator::NodePlatform> platform_ = coordinator::make_host_nodes(home_);
     SystemProcesses processes_;
+    bool shows_node_key_ = true;
 
     void SetUp() override {
         const auto path = root_.path();
@@ -66,14 +72,19 @@ class JoinedHosts : public testing::Test {
         return unpack(files, record, host(name).root);
     }
 
+    AdminCluster cluster() const {
+        return {.name = "demo",
+                .folder = home_,
+                .nodes = node_identities(read_members(home_).value()),
+                .document = [this] { return read_cluster_document(home_); }};
+    }
+
     Result<Json::Value> call(AdminHandler handler, Json::Value body,
                              const std::string& subject = "") const {
-        const AdminCluster cluster{.name = "demo",
-                                   .folder = home_,
-                                   .nodes = node_identities(read_members(home_).value()),
-                                   .document = [this] { return read_cluster_document(home_); }};
-        const http::Request request{.peer = {.name = subject}};
-        TRY(auto answer, handler(cluster, {.http = request, .body = std::move(body)}));
+        const http::Request request{
+            .peer = {.name = subject,
+                     .role = subject.starts_with("kafka-") ? http::Role::node : http::Role::none}};
+        TRY(auto answer, handler(cluster(), {.http = request, .body = std::move(body)}));
         return answer.body;
     }
 
@@ -96,7 +107,9 @@ class JoinedHosts : public testing::Test {
         body["installed"] = !is_new;
         body["signing_request"] = request.text;
         body["report"] = to_json_value(HostReport{.kafka_versions = {version}, .java_version = 17});
-        TRY(const auto answer, call(join_host, body));
+        TRY(const auto answer,
+            call(join_host, body,
+                 shows_node_key_ && !is_new ? fmt::format("kafka-{}", name[0] - 'a') : ""));
         const HostServiceFiles files(host(name).root);
         TRY_VOID(make_folders(files.root));
         if (is_new) {
@@ -260,6 +273,86 @@ TEST_F(JoinedHosts, KeysChangeOnRequestAndWithTheCa) {
     EXPECT_FALSE(needs_certificate(own, signing, {}, now));
     EXPECT_TRUE(needs_certificate(own, signing, {"other.example"}, now));
     EXPECT_TRUE(needs_certificate(own, signing, {}, now + std::chrono::days(700)));
+}
+
+TEST_F(JoinedHosts, ATokenDoesNotClaimTheNodesOfAHostThatHasNotJoined) {
+    shows_node_key_ = false;
+    EXPECT_THAT(error_of(join_as("b", secret())), HasSubstr("has not shown that node's key"));
+    EXPECT_FALSE(join_as("b", secret("kafka-2")));
+    EXPECT_EQ(error_of(join_as("b", secret("kafka-1"))), "");
+}
+
+TEST_F(JoinedHosts, AReusableTokenWorksUntilItIsRevoked) {
+    Json::Value body;
+    body["reusable"] = true;
+    auto token = call(create_join_token, body).value()["token"].asString();
+    token.erase(0, token.find('.') + 1);
+    EXPECT_TRUE(join_as("d", token));
+    EXPECT_TRUE(join_as("e", token));
+    EXPECT_FALSE(join_as("e", token));
+    ASSERT_TRUE(call(revoke_join_tokens, Json::objectValue));
+    EXPECT_FALSE(join_as("f", token));
+}
+
+TEST_F(JoinedHosts, TheCoordinatorRenewsItsCertificateOrSaysThatItCannot) {
+    const auto now = SystemClock().wall();
+    const auto before = read_file(home_.coordinator().certificate()).value();
+    EXPECT_FALSE(coordinator::review_own_certificate(cluster(), now).was_renewed);
+    const auto renewed =
+        coordinator::review_own_certificate(cluster(), now + std::chrono::days(710));
+    EXPECT_TRUE(renewed.was_renewed);
+    EXPECT_NE(read_file(home_.coordinator().certificate()).value(), before);
+    std::filesystem::remove(home_.ca_key());
+    EXPECT_EQ(coordinator::review_own_certificate(cluster(), now + std::chrono::days(710))
+                  .notices.at(0)
+                  .code,
+              "COORDINATOR_CERTIFICATE_EXPIRING");
+}
+
+TEST_F(JoinedHosts, ATakeoverKeepsNewerMembersAndNeedsTheCurrentCa) {
+    const auto now = SystemClock().wall();
+    join_all({"a", "b", "c"});
+    const Backup backup{"demo", to_rfc3339(now), "", read_state_files(home_).value(), ""};
+    join_all({"d"});
+    ASSERT_TRUE(platform_->set_members(brokers(4)));
+    serve("b");
+    const auto node = host("b").node("kafka-1");
+    ASSERT_TRUE(make_folders(node.state()));
+    ASSERT_TRUE(store_desired_state(
+        node, {9, read_file(home_.document()).value(), to_json(read_members(home_).value())}));
+    for (int repeated = 0; repeated < 2; ++repeated) {
+        const auto plan = plan_take_over(backup, host("b"), now);
+        ASSERT_EQ(error_of(plan), "");
+        EXPECT_THAT(plan->notes, Contains(HasSubstr("does not know the host of kafka-3")));
+        ASSERT_EQ(error_of(write_taken_over_state(*plan, backup, host("b"), now)), "");
+        EXPECT_EQ(read_cluster_document(host("b")).value().kafka.replicas, 4);
+        EXPECT_EQ(load_placement(host("b").root).address, "b.example");
+    }
+    ASSERT_TRUE(take_authority_step(home_, "demo", now));
+    ASSERT_TRUE(take_authority_step(home_, "demo", now));
+    serve("c");
+    EXPECT_THAT(error_of(plan_take_over(backup, host("c"), now)),
+                HasSubstr("older than the last CA rotation"));
+}
+
+TEST_F(JoinedHosts, ACoordinatorAdoptsTheMembersOfANewerState) {
+    join_all({"a", "b", "c", "d"});
+    const ClusterFolder restored{root_.path() / "restored"};
+    std::filesystem::copy(home_.root, restored.root, std::filesystem::copy_options::recursive);
+    ASSERT_TRUE(platform_->set_members(brokers(4)));
+    const coordinator::NodeState newer{
+        {.generation = 9, .members = to_json(read_members(home_).value())},
+        read_cluster_document(home_).value()};
+    ASSERT_EQ(error_of(coordinator::adopt_state(restored, newer, {})), "");
+    EXPECT_EQ(read_file(restored.document()), read_file(home_.document()).value());
+    EXPECT_THAT(read_file(restored.coordinator_identity()).value(), HasSubstr("d.example"));
+}
+
+TEST(HostChecks, NameEveryProblemAtOnce) {
+    EXPECT_THAT(
+        error_of(check_host(
+            {.address = "127.0.0.1", .software = {}, .clock_ahead = std::chrono::seconds{-10}})),
+        testing::AllOf(HasSubstr("loopback"), HasSubstr("10s behind"), HasSubstr("Java")));
 }
 
 TEST(CoordinatorUrl, HasAnAddressAndAnOptionalPort) {

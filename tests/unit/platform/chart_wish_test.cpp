@@ -3,6 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/use_future.hpp>
 #include "coordinator/plan/stray_rules.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
@@ -49,6 +52,34 @@ TEST(ChartWish, UpdatesBrokersFromOldVolumesOnlyIfNothingElseDiffers) {
     EXPECT_THAT(returned_brokers(view), ::testing::ElementsAre("kafka-3"));
     view.strays.nodes.push_back({.name = "kafka-0", .revision = ""});
     EXPECT_TRUE(returned_brokers(view).empty());
+}
+
+TEST(ChartWish, IsRetriedIfANewCoordinatorDidNotKnowTheClusterYet) {
+    boost::asio::thread_pool disk{1};
+    const ClusterView view;
+    const OperationBook book;
+    int requests = 0;
+    const Platform::Coordinator coordinator{
+        .disk = disk,
+        .view = [&]() -> const ClusterView& { return view; },
+        .begin = [&](OperationRequest) -> boost::asio::awaitable<Result<Operation>> {
+            ++requests;
+            co_return fail(ErrorKind::refused, "no broker is serving", "VERSION_REFUSES_CONFIG");
+        },
+        .active = [] { return nullptr; },
+        .book = [&]() -> const OperationBook& { return book; }};
+    document::Document wanted;
+    wanted.kafka.config["queued.max.requests"] = "601";
+    ChartWish wish(std::nullopt);
+    for (int look = 1; look <= 2; ++look) {
+        boost::asio::io_context loop;
+        auto looked = boost::asio::co_spawn(loop, wish.look({}, wanted, "1", coordinator),
+                                            boost::asio::use_future);
+        loop.run();
+        const auto notice = looked.get();
+        EXPECT_TRUE(!notice || notice->outlook != Notice::Outlook::refused);
+        EXPECT_EQ(requests, look);
+    }
 }
 
 TEST(ChartWish, ThatIsRefusedSaysWhatWouldDoIt) {

@@ -5,23 +5,24 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/api/routes.hpp"
 #include "coordinator/plan/version_check.hpp"
+#include "coordinator/reconcile/gate/gate.hpp"
 
 namespace ballast::coordinator {
 
 // True if the feature levels are beyond what the Kafka of `to` can read, or cannot be determined.
 // While no broker serves, they are read from the controllers' disks.
-boost::asio::awaitable<bool> is_upgrade_finalized(ApiParts& parts, document::Document to);
+boost::asio::awaitable<bool> is_upgrade_finalized(GateParts& parts, document::Document to);
 
 // An upgrade is refused if the topic configurations cannot be read. A downgrade is not, because it
 // may be what brings the brokers back.
-boost::asio::awaitable<VersionCheck> check_running_cluster(ApiParts& parts, document::Document from,
+boost::asio::awaitable<VersionCheck> check_running_cluster(GateParts& parts,
+                                                           document::Document from,
                                                            document::Document to);
 
 // One line for each group of nodes that lacks this version. Nodes that do not answer are left out:
 // each node checks again before it stops.
-boost::asio::awaitable<std::vector<std::string>> find_missing_installations(ApiParts& parts,
+boost::asio::awaitable<std::vector<std::string>> find_missing_installations(GateParts& parts,
                                                                             std::string version);
 
 }  // namespace ballast::coordinator

@@ -1,18 +1,14 @@
-#include "coordinator/cli/scaling/remaining_metadata.hpp"
+#include "coordinator/admin/topics/remaining_metadata.hpp"
 
 #include <fmt/format.h>
-
 #include "common/cluster/partition_name.hpp"
 #include "common/kafka/broker_questions.hpp"
-#include "coordinator/cli/client/broker_agents.hpp"
-#include "coordinator/cli/node/metadata_log.hpp"
-#include "coordinator/cli/output/errors.hpp"
-#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/admin/topics/metadata_log.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
-constexpr std::chrono::seconds kMetadataDirLimit{10};
+constexpr std::chrono::seconds kMetadataDirLimit{5};
 constexpr std::string_view kHowToReplaceTheDisk =
     "replace the disk on one node at a time: run `ballast node stop NODE`, copy everything that is "
     "left in the directory to the new disk (cp -a), mount the new disk at the same path, and run "
@@ -32,11 +28,11 @@ boost::asio::awaitable<Result<std::vector<kafka::ConfigEntry>>> ask_metadata_log
     co_return std::move(configs.front().entries);
 }
 
-// Empty if no broker keeps its metadata log in that directory.
+}  // namespace
+
 Result<std::string> describe_remaining_metadata(const std::string& dir,
-                                                const ClusterChoice& choice) {
-    TRY(auto agents, broker_agents(choice));
-    AskedBrokers brokers(std::move(agents), kMetadataDirLimit);
+                                                const AdminCluster& cluster) {
+    AskedBrokers brokers(broker_agents(cluster), kMetadataDirLimit);
     const auto all = brokers.all();
     const auto answers =
         brokers.ask_each<std::vector<kafka::ConfigEntry>>(all, ask_metadata_log_settings);
@@ -57,33 +53,8 @@ Result<std::string> describe_remaining_metadata(const std::string& dir,
     return lines.empty() ? lines
                          : fmt::format(
                                "the KRaft metadata log ({}) stays in {}, because Kafka cannot move "
-                               "it:{}",
-                               kMetadataLog, dir, lines);
+                               "it:{}\nAfter the partitions have moved, {}",
+                               kMetadataLog, dir, lines, kHowToReplaceTheDisk);
 }
 
-}  // namespace
-
-int report_remaining_metadata(const std::string& dir, const ClusterChoice& choice,
-                              Terminal& terminal) {
-    const auto remaining = describe_remaining_metadata(dir, choice);
-    if (!remaining) {
-        return report_error(terminal, remaining.error());
-    }
-    if (remaining->empty()) {
-        return kExitDone;
-    }
-    return report_error(terminal,
-                        {ErrorKind::refused, "all partitions have moved, but " + *remaining, {}},
-                        kHowToReplaceTheDisk);
-}
-
-void warn_of_remaining_metadata(const std::string& dir, const ClusterChoice& choice,
-                                Terminal& terminal) {
-    if (const auto remaining = describe_remaining_metadata(dir, choice);
-        remaining && !remaining->empty()) {
-        print_warning(terminal, fmt::format("{}\nAfter the partitions have moved, {}", *remaining,
-                                            kHowToReplaceTheDisk));
-    }
-}
-
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace ballast::cli {
+namespace ballast {
 
 // `more` ends the line; `text` follows it. 0: it has no number.
 std::string revision_text(int number, std::string_view more, std::string_view text);
@@ -13,4 +13,4 @@ std::string revision_text(int number, std::string_view more, std::string_view te
 // 0: its first line names none.
 int revision_named_in(std::string_view text);
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,4 +1,4 @@
-#include "coordinator/cli/config/revision_text.hpp"
+#include "coordinator/plan/revision_text.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 
 #include "common/base/text.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 namespace {
 
 constexpr std::string_view kFirstWords = "# revision ";
@@ -33,4 +33,4 @@ int revision_named_in(std::string_view text) {
     return number && *number <= std::numeric_limits<int>::max() ? static_cast<int>(*number) : 0;
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,4 +1,4 @@
-#include "coordinator/api/version_change.hpp"
+#include "coordinator/reconcile/gate/version_change.hpp"
 
 #include <fmt/format.h>
 
@@ -22,7 +22,7 @@ constexpr std::chrono::seconds kVersionQuestion{8};
 constexpr int kMostCombinedControllers = 3;
 
 // A copy, because the view changes while an agent is asked.
-ClusterView copy_of_nodes(const ApiParts& parts) {
+ClusterView copy_of_nodes(const GateParts& parts) {
     const auto view = parts.view();
     ClusterView copy;
     if (view && parts.agent) {
@@ -36,7 +36,7 @@ ClusterView copy_of_nodes(const ApiParts& parts) {
 }
 
 // A feature level that was raised is in the logs of a majority of the controllers.
-net::awaitable<bool> is_finalized_on_disks(ApiParts& parts, document::Document to) {
+net::awaitable<bool> is_finalized_on_disks(GateParts& parts, document::Document to) {
     const auto cluster = copy_of_nodes(parts);
     auto controllers = nodes_of(cluster, ballast::Role::controller);
     if (controllers.empty()) {
@@ -59,7 +59,7 @@ net::awaitable<bool> is_finalized_on_disks(ApiParts& parts, document::Document t
     co_return not_raised <= controllers.size() / 2;
 }
 
-net::awaitable<Result<std::vector<kafka::DynamicConfig>>> read_dynamic_configs(ApiParts& parts) {
+net::awaitable<Result<std::vector<kafka::DynamicConfig>>> read_dynamic_configs(GateParts& parts) {
     auto brokers = copy_of_nodes(parts).nodes;
     std::erase_if(brokers, [](const NodeView& node) {
         return node.role != ballast::Role::kafka || !node.heard || node.state != "SERVING";
@@ -79,7 +79,7 @@ net::awaitable<Result<std::vector<kafka::DynamicConfig>>> read_dynamic_configs(A
 
 }  // namespace
 
-net::awaitable<bool> is_upgrade_finalized(ApiParts& parts, document::Document to) {
+net::awaitable<bool> is_upgrade_finalized(GateParts& parts, document::Document to) {
     if (has_zookeeper(to) || !parts.features) {
         co_return true;
     }
@@ -89,7 +89,7 @@ net::awaitable<bool> is_upgrade_finalized(ApiParts& parts, document::Document to
     co_return co_await is_finalized_on_disks(parts, std::move(to));
 }
 
-net::awaitable<VersionCheck> check_running_cluster(ApiParts& parts, document::Document from,
+net::awaitable<VersionCheck> check_running_cluster(GateParts& parts, document::Document from,
                                                    document::Document to) {
     if (!parts.agent || !is_minor_upgrade(from, to)) {
         co_return check_version_change(from, to, {});
@@ -106,7 +106,7 @@ net::awaitable<VersionCheck> check_running_cluster(ApiParts& parts, document::Do
     co_return check;
 }
 
-net::awaitable<std::vector<std::string>> find_missing_installations(ApiParts& parts,
+net::awaitable<std::vector<std::string>> find_missing_installations(GateParts& parts,
                                                                     std::string version) {
     std::vector<std::string> lines;
     // In Kubernetes the new version arrives with the image of each replaced pod.

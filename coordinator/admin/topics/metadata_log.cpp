@@ -1,9 +1,9 @@
-#include "coordinator/cli/node/metadata_log.hpp"
+#include "coordinator/admin/topics/metadata_log.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
-namespace ballast::cli {
+namespace ballast {
 
 std::vector<std::string> metadata_log_keys() {
     return {"process.roles", "metadata.log.dir", "log.dirs"};
@@ -30,4 +30,4 @@ std::optional<MetadataLog> metadata_log_in(std::string_view dir,
     return MetadataLog{.dir = std::move(path), .of_controller = roles.contains("controller")};
 }
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -8,7 +8,7 @@
 
 #include "common/kafka/describe_configs.hpp"
 
-namespace ballast::cli {
+namespace ballast {
 
 // The settings to ask a broker for.
 std::vector<std::string> metadata_log_keys();
@@ -22,4 +22,4 @@ struct MetadataLog {
 std::optional<MetadataLog> metadata_log_in(std::string_view dir,
                                            const std::vector<kafka::ConfigEntry>& settings);
 
-}  // namespace ballast::cli
+}  // namespace ballast

@@ -1,0 +1,14 @@
+// What a restore means for tokens and client certificates. Pure.
+#pragma once
+
+#include <string>
+#include <vector>
+#include "coordinator/state/state_files.hpp"
+
+namespace ballast::cli {
+
+// Names each token and certificate that becomes valid again, and each certificate whose CA is no
+// longer trusted.
+std::vector<std::string> credential_notes(StateFiles before, StateFiles after);
+
+}  // namespace ballast::cli

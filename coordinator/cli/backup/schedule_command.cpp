@@ -1,0 +1,98 @@
+// `ballast coordinator backups`.
+#include <fmt/format.h>
+#include <json/value.h>
+#include "common/base/units.hpp"
+#include "coordinator/cli/backup/backup_options.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+
+namespace ballast::cli {
+namespace {
+
+Result<Json::Value> read_or_set_schedule(const Reader& read, const ClusterChoice& choice) {
+    const bool has_directory = !read.all_arguments().empty();
+    if (has_directory ? read.flag("off")
+                      : read.text("every") || read.text("keep") || read.text("passphrase-file")) {
+        return fail(ErrorKind::invalid,
+                    "give DIR with all its options to set the schedule, or --off alone");
+    }
+    if (!has_directory && !read.flag("off")) {
+        return call_admin(choice, {.path = "/v1/backup-schedule"});
+    }
+    Json::Value body;
+    body["directory"] = has_directory ? read.argument() : "";
+    if (read.text("every")) {
+        body["period_seconds"] =
+            Json::Int64{std::chrono::floor<std::chrono::seconds>(read.duration("every")).count()};
+    }
+    if (const auto keep = read.integer("keep")) {
+        body["keep"] = *keep;
+    }
+    TRY(body["passphrase"], read_passphrase(read));
+    return call_admin(choice, {.method = "PUT", .path = "/v1/backup-schedule", .body = body});
+}
+
+int run_coordinator_backups(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto answer = read_or_set_schedule(read, choice);
+    if (!answer) {
+        return report_error(terminal, answer.error());
+    }
+    const auto& schedule = terminal.result() = *answer;
+    if (schedule["directory"].asString().empty()) {
+        terminal.write("scheduled backups are off\n");
+        return kExitDone;
+    }
+    terminal.write(
+        fmt::format("the coordinator writes a backup to {} every {} and keeps the newest {}\n",
+                    printable(schedule["directory"].asString()),
+                    format_duration(std::chrono::seconds(schedule["period_seconds"].asInt64())),
+                    schedule["keep"].asInt()));
+    for (const auto& file : schedule["backups"]) {
+        terminal.write("  " + printable(file.asString()) + "\n");
+    }
+    if (!schedule["encrypted"].asBool()) {
+        print_warning(terminal,
+                      "the backups are not encrypted and contain the CA key: restrict access to "
+                      "them, or use --passphrase-file");
+    }
+    return kExitDone;
+}
+
+}  // namespace
+
+std::vector<CommandSpec> backup_schedule_rows() {
+    constexpr std::int64_t kMonth = std::int64_t{30} * 86400;
+    return {
+        {.path = "coordinator backups",
+         .run = run_coordinator_backups,
+         .summary = "Let the coordinator write backups on a schedule",
+         .text = "Without arguments, shows the schedule and its backups. With DIR, replaces the "
+                 "schedule; the first backup follows within seconds. Choose a directory that "
+                 "outlives the coordinator's host, such as a network file system. `ballast health` "
+                 "reports a backup that fails.",
+         .arguments = {{.value = value(ValueKind::text, "DIR"),
+                        .help =
+                            "An existing directory on the coordinator's host, as an absolute path",
+                        .required = false}},
+         .options = {{.name = "every",
+                      .value = duration("DURATION", 60, kMonth),
+                      .help = "Time between two backups (default: 1d)"},
+                     {.name = "keep",
+                      .value = integer("N", 1, 1000),
+                      .help = "Number of backups to keep (default: 14)"},
+                     passphrase_file_option("Encrypt the backups with the passphrase in this file"),
+                     {.name = "off",
+                      .value = flag(),
+                      .help = "Write no more backups; existing ones stay"},
+                     result_output()},
+         .examples = {{"ballast coordinator backups /mnt/backups --every 6h",
+                       "Write four backups a day"}},
+         .exit_codes = {
+             {0, "the schedule was shown or set"},
+             {3, "the coordinator is unreachable"},
+             {4, "refused: the coordinator cannot use the directory, or runs in Kubernetes"}}}};
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,68 @@
+#include "coordinator/operations/outdated.hpp"
+
+#include <algorithm>
+#include "common/document/members.hpp"
+#include "coordinator/plan/generations.hpp"
+
+namespace ballast::coordinator {
+
+bool changes_desired_state(OperationKind kind) {
+    using enum OperationKind;
+    return kind == apply || kind == settings || kind == migrate || kind == scale ||
+           kind == kraft_migration || kind == finalize_upgrade || kind == add_votes ||
+           kind == remove_votes;
+}
+
+Result<void> check_may_act(OperationKind kind, const ClusterView& view) {
+    if (view.nodes.empty() && view.own.generation > 0) {
+        return fail(
+            ErrorKind::refused,
+            "the cluster has no nodes yet; `ballast hosts` shows how many hosts must still join",
+            "WAITING_FOR_HOSTS");
+    }
+    return changes_desired_state(kind) ? check_state_current(view) : check_not_replaced(view);
+}
+
+bool is_based_on_older_state(const Operation& operation, const document::Document& current) {
+    if (operation.work.kind == OperationKind::scale && operation.staged) {
+        const auto& goal = operation.staged->goal;
+        const int count = replicas_of(current, goal.role);
+        return count != goal.replicas && count != goal.replicas_before;
+    }
+    const auto& change = operation.work.document;
+    const auto is_current = [&](const std::string& text) {
+        const auto read = document::read_accepted(text, "");
+        return !text.empty() && read &&
+               document::changes(with_members_of(current, *read), current).empty();
+    };
+    return !change.revision.empty() &&
+           !is_current(change.reached.empty() ? change.before : change.reached) &&
+           !is_current(change.text) &&
+           !(change.reached == change.text && is_current(change.before));
+}
+
+void cancel_as_outdated(Operation& operation, WallTime now) {
+    if (is_over(operation.state) ||
+        (operation.staged && operation.state == OperationState::cancelling)) {
+        return;
+    }
+    operation.state = OperationState::running;
+    operation.work.document.reached.clear();
+    // One with stages first starts the nodes that it has stopped.
+    apply(operation, operation.staged ? OperationEvent::cancel : OperationEvent::failed, now,
+          "the cluster configuration has changed since this operation was requested, and "
+          "continuing would undo that; request it again if you still want it");
+    operation.code = "CHANGED_MEANWHILE";
+}
+
+std::set<std::string> incomplete_revisions(const OperationBook& book) {
+    std::set<std::string> revisions;
+    for (const auto& operation : book.all()) {
+        if (operation.state != OperationState::done) {
+            revisions.insert(operation.work.document.revision);
+        }
+    }
+    return revisions;
+}
+
+}  // namespace ballast::coordinator

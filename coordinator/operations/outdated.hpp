@@ -1,0 +1,25 @@
+// Operations whose base is no longer the current cluster configuration, as after `up --file`. Pure.
+#pragma once
+
+#include <set>
+#include <string>
+#include "common/document/document.hpp"
+#include "coordinator/operations/operation_book.hpp"
+
+namespace ballast::coordinator {
+
+// Whether operations of this kind change the configuration or the members.
+bool changes_desired_state(OperationKind kind);
+// An operation of this kind neither starts nor continues while this fails. Errors: as
+// check_state_current().
+Result<void> check_may_act(OperationKind kind, const ClusterView& view);
+
+// Whether finishing the operation would undo a change that was made without it.
+bool is_based_on_older_state(const Operation& operation, const document::Document& current);
+// Cancels such an operation, so that it stores no configuration any more.
+void cancel_as_outdated(Operation& operation, WallTime now);
+
+// Nodes may run these revisions although they never became the cluster's.
+std::set<std::string> incomplete_revisions(const OperationBook& book);
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,37 @@
+// The request and the action of an operation that empties a log directory.
+#include "common/base/json.hpp"
+#include "coordinator/admin/topics/remaining_metadata.hpp"
+#include "coordinator/reconcile/actions/action.hpp"
+#include "coordinator/reconcile/log_dir_stages.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+Result<ActionReport> find_metadata_log(const ActionContext& context, const Operation& operation,
+                                       const Action& /*action*/) {
+    TRY(const auto remaining,
+        describe_remaining_metadata(operation.staged->goal.log_dir, context.cluster));
+    return remaining.empty() ? ActionReport{} : ActionReport{.items = {remaining}};
+}
+
+}  // namespace
+
+std::vector<ActionRow> log_dir_actions() {
+    return {{kFindMetadataLog, find_metadata_log}};
+}
+
+Result<PreparedGoal> prepare_emptying(const ActionContext& /*context*/,
+                                      const Json::Value& request) {
+    const JsonView view(request);
+    TRY_VOID(view.only({"log_dir", "exclude", "throttle"}));
+    Goal goal;
+    TRY(goal.log_dir, view.string("log_dir"));
+    if (goal.log_dir.empty()) {
+        return fail(ErrorKind::invalid, "/log_dir: must name a log directory");
+    }
+    TRY(goal.exclude, view.strings("exclude"));
+    TRY(goal.throttle, read_move_limit(request));
+    return PreparedGoal{.goal = std::move(goal)};
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,247 @@
+#include "coordinator/reconcile/gate/configuration_gate.hpp"
+
+#include <fmt/format.h>
+#include <algorithm>
+#include "common/base/text.hpp"
+#include "common/cluster/roles.hpp"
+#include "common/document/members.hpp"
+#include "common/document/protocol_version.hpp"
+#include "coordinator/agents/setting_rules.hpp"
+#include "coordinator/operations/next_document.hpp"
+#include "coordinator/plan/change_gate.hpp"
+#include "coordinator/plan/document_steps.hpp"
+#include "coordinator/plan/revision_text.hpp"
+#include "coordinator/plan/stray_rules.hpp"
+#include "coordinator/reconcile/gate/staged_gate.hpp"
+#include "coordinator/reconcile/gate/version_change.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+using document::Document;
+
+constexpr ByRole<const char*> kSections{
+    .kafka = "kafka", .zookeeper = "zookeeper", .controller = "controllers"};
+
+Gated<Document> read_wanted(const std::string& text, const Document& present) {
+    auto reading = document::read(text, "document", &present);
+    if (!reading || !reading->document.declared.empty()) {
+        return refused({ErrorKind::invalid,
+                        reading ? "topics, users, acls and quotas are not part of a revision; "
+                                  "remove these keys, and send them to PUT /v1/declarations"
+                                : document::to_lines(reading.error()),
+                        "INVALID_DOCUMENT"});
+    }
+    if (reading->document.name.empty()) {
+        reading->document.name = present.name;
+    }
+    return at_rest(present, document::with_protocol_kept(present, std::move(reading->document)));
+}
+
+// Adds the dynamic settings that an unfinished change has left, unless `wanted` replaces them
+// anyway.
+Document with_stray_settings(Document present, const Document& wanted, const ClusterView& view) {
+    auto left = view.strays.settings;
+    for (const auto& setting : changed_settings(present, wanted)) {
+        left.erase(as_kafka_takes_it(setting).name);
+    }
+    for (const auto& [name, value] : left) {
+        present.kafka.config[name] = value;
+    }
+    return present;
+}
+
+// Kafka is asked which settings brokers take while they run; where it does not answer, all restart.
+net::awaitable<DocumentChange> change_to(GateParts& parts, Document from, Document to) {
+    const bool finalized =
+        from.kafka.version == to.kafka.version || co_await is_upgrade_finalized(parts, to);
+    co_await parts.catch_up();
+    const auto view = parts.view() ? parts.view() : std::make_shared<const ClusterView>();
+    from = with_stray_settings(std::move(from), to, *view);
+    auto change = compare_documents(from, to, *view, finalized);
+    add_strays(change, to, *view);
+    const auto settings = changed_settings(from, to);
+    if (!settings.empty() && parts.judge_settings) {
+        if (const auto verdicts = co_await parts.judge_settings(settings)) {
+            judge_change(change, *verdicts, *parts.view());
+        }
+    }
+    co_return change;
+}
+
+Gated<void> check_against(const Result<std::vector<Revision>>& revisions, int against,
+                          const Document& present) {
+    if (against == 0 ||
+        (revisions && (revisions->empty() || revisions->back().number == against))) {
+        return {};
+    }
+    if (!revisions) {
+        return refused(revisions.error());
+    }
+    std::vector<Blocker> changes;
+    if (const auto known = std::ranges::find(*revisions, against, &Revision::number);
+        known != revisions->end()) {
+        for (auto& line : document::differences(
+                 document::read_accepted(known->text, "").value_or(present), present)) {
+            changes.push_back({.code = {}, .message = std::move(line)});
+        }
+    }
+    const auto& current = revisions->back();
+    return refused({ErrorKind::refused,
+                    fmt::format("this configuration is based on revision {}, but the current "
+                                "revision is {}, applied at {} ({}, by {})",
+                                against, current.number, current.note.at, current.note.reason,
+                                current.note.by),
+                    "CHANGED_MEANWHILE"},
+                   std::move(changes));
+}
+
+std::optional<OlderBase> find_older_base(const std::vector<Revision>& revisions, int base,
+                                         const ReviewedChange& reviewed) {
+    if (base == 0 || revisions.empty() || base == revisions.back().number) {
+        return std::nullopt;
+    }
+    const auto& current = revisions.back();
+    // The current configuration overwrites nothing, whatever revision its file names.
+    const bool is_current = document::changes(reviewed.present, reviewed.wanted).empty();
+    return OlderBase{
+        .revision = {.number = base,
+                     .file = "this configuration",
+                     .current = fmt::format("{} (applied at {} by {}: {})", current.number,
+                                            current.note.at, current.note.by, current.note.reason)},
+        .overwritten = is_current ? std::vector<std::string>()
+                                  : overwritten_since(revisions, base, reviewed.wanted)};
+}
+
+std::unexpected<Refusal> refuse_while_running(const ReviewedChange& reviewed) {
+    auto blockers = reviewed.change.refused;
+    for (auto& blocker : blockers) {
+        blocker.code.clear();
+    }
+    return refused(
+        {ErrorKind::refused,
+         reviewed.scaled ? "this configuration changes the number of nodes; set /accept_scale to "
+                           "true to start a scale operation"
+                         : "some of these changes cannot be applied while the cluster is running",
+         "NOT_WHILE_IT_RUNS"},
+        std::move(blockers));
+}
+
+}  // namespace
+
+net::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::string text,
+                                                    int against) {
+    const int base = revision_named_in(text);
+    Result<std::vector<Revision>> revisions;
+    if (parts.revisions && (against != 0 || base != 0)) {
+        revisions = co_await parts.revisions();
+    }
+    const auto present = co_await parts.document();
+    if (!present) {
+        co_return refused(present.error());
+    }
+    CO_TRY_VOID(check_against(revisions, against, *present));
+    CO_TRY(const auto wanted, read_wanted(text, *present));
+    auto change = co_await change_to(parts, *present, wanted);
+    ReviewedChange reviewed{.present = *present, .wanted = wanted, .change = std::move(change)};
+    if (revisions) {
+        reviewed.base = find_older_base(*revisions, base, reviewed);
+    }
+    const auto& differences = reviewed.change.differences;
+    for (const auto role : kAllRoles) {
+        if (differences.size() == 1 && replicas_of(*present, role) != replicas_of(wanted, role)) {
+            reviewed.scaled = role;
+        }
+    }
+    co_return reviewed;
+}
+
+net::awaitable<std::vector<std::string>> review_as_scale(GateParts& parts, ReviewedChange& reviewed,
+                                                         Role role) {
+    const int count = replicas_of(reviewed.wanted, role);
+    auto& difference = reviewed.change.differences.front();
+    const auto key = difference.parts.key + ": ";
+    std::erase_if(reviewed.change.refused,
+                  [&](const Blocker& blocker) { return blocker.message.starts_with(key); });
+    std::vector<std::string> notes;
+    if (const auto settled = co_await settle_staged(parts, {.work = {.kind = OperationKind::scale}},
+                                                    scale_body(role, count));
+        !settled) {
+        const auto& error = settled.error().error;
+        reviewed.change.refused.push_back({.code = error.code, .message = key + error.message});
+        co_return notes;
+    }
+    difference.restarts = "none";
+    notes.push_back(
+        fmt::format("this is the same as `ballast scale {} {}`{}", kSections[role], count,
+                    role == Role::zookeeper
+                        ? ", which restarts brokers whose zookeeper.connect lists only one server"
+                        : ""));
+    if (role == Role::kafka && std::min(count, reviewed.present.kafka.replicas) < 3) {
+        notes.emplace_back(
+            "the default replication factor depends on the number of brokers; nodes that have the "
+            "old default are restarted if that is safe");
+    }
+    co_return notes;
+}
+
+net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, OperationRequest request,
+                                                        Asker asker) {
+    auto& work = request.work;
+    CO_TRY(const auto reviewed,
+           co_await review_change(parts, work.document.text, work.document.against));
+    const auto& [present, wanted, change, base, scaled] = reviewed;
+    if (const auto stale = base ? why_stale(base->revision, base->overwritten) : "";
+        !stale.empty() && work.document.against == 0) {
+        co_return refused({ErrorKind::refused,
+                           stale + ". Set /against to the current revision to apply it anyway",
+                           "CHANGED_MEANWHILE"});
+    }
+    if (scaled && request.accepts_scale) {
+        work = {.kind = OperationKind::scale};
+        co_return co_await settle_staged(parts, std::move(request),
+                                         scale_body(*scaled, replicas_of(wanted, *scaled)));
+    }
+    if (asker == Asker::person && parts.may_apply) {
+        if (const auto may = co_await parts.may_apply(wanted); !may) {
+            co_return refused(may.error());
+        }
+    }
+    if (!change.refused.empty()) {
+        co_return refuse_while_running(reviewed);
+    }
+    const auto check = co_await check_running_cluster(parts, present, wanted);
+    if (!check.refusals.empty()) {
+        co_return refused(
+            {ErrorKind::refused, join(check.refusals, "; "), "VERSION_REFUSES_CONFIG"});
+    }
+    if (change.nodes.empty()) {
+        co_return refused(
+            {ErrorKind::refused, "the cluster already uses this configuration", "NOTHING_TO_DO"});
+    }
+    if (auto confirmed =
+            check_confirmed(change, {.loss = work.document.accepts_loss,
+                                     .less_security = work.document.accepts_less_security});
+        !confirmed) {
+        auto error = std::move(confirmed).error();
+        error.message += error.code == kMayLoseRecords
+                             ? "; set /accept_loss to true to confirm it"
+                             : "; set /accept_less_security to true to confirm it";
+        co_return refused(error);
+    }
+    if (!change.settings.empty()) {
+        constexpr std::chrono::seconds kTaken{30};
+        work.kind = OperationKind::settings;
+        work.document.settings = change.settings;
+        request.progress_deadline = kTaken;
+    }
+    auto steps = plan_documents(present, wanted, *parts.view(), parts.operations.book());
+    if (steps.size() == 1) {
+        steps.front().nodes = change.nodes;
+    }
+    set_steps(work, present, std::move(steps));
+    co_return request;
+}
+
+}  // namespace ballast::coordinator

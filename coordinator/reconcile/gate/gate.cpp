@@ -1,0 +1,91 @@
+#include "coordinator/reconcile/gate/gate.hpp"
+
+#include <fmt/format.h>
+#include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/asio/use_awaitable.hpp>
+#include "coordinator/operations/outdated.hpp"
+#include "coordinator/reconcile/gate/configuration_gate.hpp"
+#include "coordinator/reconcile/gate/migration_gate.hpp"
+#include "coordinator/reconcile/gate/rebalance_gate.hpp"
+#include "coordinator/reconcile/gate/staged_gate.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+
+// A coordinator that has just started needs a moment to compare its state with the nodes.
+net::awaitable<Result<void>> await_right_to_act(GateParts& parts, OperationKind kind) {
+    constexpr int kTries = 25;
+    net::steady_timer pause(co_await net::this_coro::executor);
+    for (int tries = 0;; ++tries) {
+        auto may = parts.view() ? check_may_act(kind, *parts.view()) : Result<void>();
+        if (may || may.error().code != "NOT_KNOWN" || tries == kTries) {
+            co_return may;
+        }
+        pause.expires_after(std::chrono::milliseconds{200});
+        co_await pause.async_wait(net::use_awaitable);
+    }
+}
+
+net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationRequest wanted,
+                                                  Asker asker, std::string body) {
+    const auto kind = wanted.work.kind;
+    // A repeated request would find a part of its work done, so it is not planned again.
+    if (const auto* const known = parts.operations.book().find_key(wanted.key)) {
+        if (!known->request_digest.empty() && known->request_digest != wanted.digest) {
+            co_return std::unexpected(key_reused_by(*known));
+        }
+        co_return *known;
+    }
+    if (const auto may = co_await await_right_to_act(parts, kind); !may) {
+        co_return refused(may.error());
+    }
+    if (has_stages(kind)) {
+        CO_TRY(wanted, co_await settle_staged(parts, std::move(wanted), std::move(body)));
+    } else if (kind == OperationKind::apply) {
+        CO_TRY(wanted, co_await settle_document(parts, std::move(wanted), asker));
+    } else if (kind == OperationKind::migrate) {
+        CO_TRY(wanted, co_await settle_migration(parts, std::move(wanted)));
+    } else if (kind == OperationKind::rebalance) {
+        CO_TRY(wanted, co_await settle_rebalance(parts, std::move(wanted)));
+    }
+    CO_TRY(auto begun, co_await parts.operations.begin(std::move(wanted)));
+    co_return std::move(begun.operation);
+}
+
+}  // namespace
+
+std::vector<std::string> blocker_lines(const Refusal& refusal) {
+    std::vector<std::string> lines;
+    for (const auto& blocker : refusal.blockers) {
+        auto line = blocker.code.empty() ? blocker.message
+                                         : fmt::format("{}: {}", blocker.code, blocker.message);
+        if (std::ranges::count(lines, line) == 0) {
+            lines.push_back(std::move(line));
+        }
+    }
+    return lines;
+}
+
+Error to_error(const Refusal& refusal) {
+    auto error = refusal.error;
+    for (const auto& line : blocker_lines(refusal)) {
+        error.message += "; " + line;
+    }
+    return error;
+}
+
+net::awaitable<Gated<Operation>> begin_operation(GateParts& parts, OperationRequest wanted,
+                                                 Asker asker, std::string body) {
+    auto begun = co_await settle_and_begin(parts, std::move(wanted), asker, std::move(body));
+    if (!begun) {
+        const auto& code = begun.error().error.code;
+        parts.count_refusal(code.empty() ? "OTHER" : code);
+    }
+    co_return begun;
+}
+
+}  // namespace ballast::coordinator

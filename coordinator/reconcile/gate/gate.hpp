@@ -1,0 +1,78 @@
+// The gate: every operation starts here and gets the same checks, whether the API, the Helm chart,
+// a declaration or a stage of another operation asks for it.
+#pragma once
+
+#include <json/forwards.h>
+#include <functional>
+#include <map>
+#include <memory>
+#include "common/document/document.hpp"
+#include "common/kafka/features.hpp"
+#include "coordinator/model/disk_use.hpp"
+#include "coordinator/model/revision.hpp"
+#include "coordinator/operations/operation_runner.hpp"
+
+namespace ballast {
+struct AdminCluster;
+}
+
+namespace ballast::coordinator {
+
+class NodePlatform;
+
+// Blocking work on the cluster. It returns the event to record, or an empty string.
+using AdminWork = std::function<std::string(const AdminCluster&)>;
+
+// The coordinator owns all of this. The gate runs on the event loop.
+struct GateParts {
+    // The view is null at first, and it changes whenever a coroutine waits.
+    std::function<std::shared_ptr<const ClusterView>()> view;
+    // Waits up to a few seconds until the view is current.
+    std::function<boost::asio::awaitable<void>()> catch_up;
+    const Clock& clock;
+    OperationRunner& operations;
+    std::function<void(std::string_view code)> count_refusal;
+    // As Platform::document().
+    std::function<boost::asio::awaitable<Result<document::Document>>()> document = {};
+    // As Platform::may_apply(). Null: whatever it is.
+    std::function<boost::asio::awaitable<Result<void>>(document::Document)> may_apply = {};
+    // As Platform::revisions().
+    std::function<boost::asio::awaitable<Result<std::vector<Revision>>>()> revisions = {};
+    // As Platform::inventory_before().
+    std::function<boost::asio::awaitable<Result<std::string>>(std::string operation)> inventory =
+        {};
+    // As judge_settings(), of a broker that serves. Null: all of them take a restart.
+    std::function<boost::asio::awaitable<Result<std::vector<SettingVerdict>>>(BrokerSettings)>
+        judge_settings = {};
+    // What brokers have on their disks, by their ids; who does not tell is missing.
+    std::function<boost::asio::awaitable<std::map<std::int32_t, DiskUse>>()> disk_use = {};
+    // That the cluster has finalized. Errors: unreachable, and those of a broker.
+    std::function<boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>()> features = {};
+    // The agent of a node in the view. Null: nothing is checked against another Kafka version.
+    std::function<agent_api::Agent*(const std::string& node)> agent = {};
+    // Runs the work on another thread, and to its end even if the caller is cancelled. Errors:
+    // those of reading the coordinator's certificate.
+    std::function<boost::asio::awaitable<Result<void>>(AdminWork)> administer = {};
+    NodePlatform* nodes = nullptr;  // only for use within AdminWork
+};
+
+template <class T>
+using Gated = std::expected<T, Refusal>;
+
+inline std::unexpected<Refusal> refused(Error error, std::vector<Blocker> blockers = {}) {
+    return std::unexpected(
+        Refusal{.error = std::move(error), .blockers = std::move(blockers), .operation = {}});
+}
+
+// Each different blocker is one line.
+std::vector<std::string> blocker_lines(const Refusal& refusal);
+Error to_error(const Refusal& refusal);
+
+// The cluster itself asks for a rollback, or for the configuration of its chart.
+enum class Asker : std::uint8_t { person, cluster };
+
+// `body` is the JSON request of an operation with stages, which describes its goal.
+boost::asio::awaitable<Gated<Operation>> begin_operation(GateParts& parts, OperationRequest wanted,
+                                                         Asker asker, std::string body = {});
+
+}  // namespace ballast::coordinator

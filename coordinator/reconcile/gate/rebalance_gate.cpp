@@ -1,0 +1,89 @@
+#include "coordinator/reconcile/gate/rebalance_gate.hpp"
+
+#include <fmt/format.h>
+#include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/asio/use_awaitable.hpp>
+#include "coordinator/admin/topics/remaining_metadata.hpp"
+#include "coordinator/reconcile/log_dir_stages.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+
+constexpr std::chrono::seconds kAllFacts{15};
+constexpr std::chrono::milliseconds kLookAgain{250};
+
+}  // namespace
+
+// Right after a start some facts are missing, and come within seconds.
+net::awaitable<RebalancePlan> plan_rebalance_now(GateParts& parts, RebalanceOptions options) {
+    const auto ends = parts.clock.steady() + kAllFacts;
+    for (;;) {
+        co_await parts.catch_up();
+        const auto disks = co_await parts.disk_use();
+        auto plan = plan_rebalance(*parts.view(), disks, options);
+        if (std::ranges::none_of(plan.refused, &Blocker::unknown) || parts.clock.steady() >= ends) {
+            co_return plan;
+        }
+        net::steady_timer pause(co_await net::this_coro::executor, kLookAgain);
+        co_await pause.async_wait(net::use_awaitable);
+    }
+}
+
+net::awaitable<Gated<OperationRequest>> settle_rebalance(GateParts& parts,
+                                                         OperationRequest wanted) {
+    auto plan = co_await plan_rebalance_now(parts, wanted.rebalance);
+    const auto refuse = [](const char* code, std::string words,
+                           std::vector<Blocker> blockers = {}) {
+        return refused({ErrorKind::refused, std::move(words), code}, std::move(blockers));
+    };
+    if (!plan.refused.empty()) {
+        const bool is_known = std::ranges::none_of(plan.refused, &Blocker::unknown);
+        co_return refuse(is_known ? "NOT_SAFE" : "NOT_KNOWN",
+                         "replicas cannot be reassigned in the current cluster state",
+                         std::move(plan.refused));
+    }
+    if (wanted.parent.empty()) {
+        wanted.warning = co_await warn_about_log_dir(parts, wanted.rebalance.empty);
+    }
+    if (plan.moves.empty() && plan.disk_moves.empty()) {
+        if (!wanted.warning.empty()) {
+            co_return refuse(kMetadataLogRemains,
+                             "no partition has to move, but " + wanted.warning);
+        }
+        co_return refuse("NOTHING_TO_DO",
+                         fmt::format("the {} are already balanced, so no replica has to move",
+                                     wanted.rebalance.disks ? "log directories" : "brokers"));
+    }
+    if (!plan.warnings.empty() && !wanted.rebalance.accepts_fewer_replicas) {
+        co_return refuse("FEWER_REPLICAS",
+                         "this lowers a replication factor: confirm it with --yes, or with "
+                         "accept_fewer_replicas in the request",
+                         std::move(plan.warnings));
+    }
+    if (wanted.rebalance.disks) {
+        wanted.work.kind = OperationKind::disks;
+        wanted.moves.on_disks =
+            std::make_shared<const std::vector<DiskMove>>(std::move(plan.disk_moves));
+    }
+    wanted.work.options.nodes = std::move(plan.nodes);
+    wanted.moves.all = std::make_shared<const std::vector<PartitionMove>>(std::move(plan.moves));
+    co_return wanted;
+}
+
+net::awaitable<std::string> warn_about_log_dir(GateParts& parts, std::string dir) {
+    std::string warning;
+    if (!dir.empty()) {
+        (void)co_await parts.administer([&](const AdminCluster& cluster) {
+            const auto remaining = describe_remaining_metadata(dir, cluster);
+            warning = remaining ? *remaining : remaining.error().message;
+            return std::string();
+        });
+    }
+    co_return warning;
+}
+
+}  // namespace ballast::coordinator

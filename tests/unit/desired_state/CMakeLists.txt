@@ -1,0 +1,2 @@
+ballast_test(desired_state_test SOURCES generations_test.cpp stored_files_test.cpp
+  DEPS ballast_coordinator_reconcile ballast_coordinator_state)
