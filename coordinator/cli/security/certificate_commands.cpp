@@ -268,6 +268,13 @@ class RotateCommand {
         if (step_) {
             request["step"] = plan["goal"]["step"];
         }
+        if (step_ == AuthorityStep::trust &&
+            ask_coordinator(server, {.target = "/v1/health"}).value_or(Json::Value())["verdict"] !=
+                "OK") {
+            print_warning(terminal_,
+                          "the cluster is not healthy, and later steps of a CA rotation can need "
+                          "every node; see `ballast health`");
+        }
         // The previous step may have ended without this workstation.
         TRY_VOID(follow_authority());
         return begin_operation(server, request, terminal_);

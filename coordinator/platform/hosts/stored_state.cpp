@@ -1,6 +1,7 @@
 #include "coordinator/platform/hosts/stored_state.hpp"
 
 #include <algorithm>
+#include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"

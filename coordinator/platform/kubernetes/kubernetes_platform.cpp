@@ -138,7 +138,8 @@ class KubernetesPlatform final : public Platform {
                 co_await release_->report({.view = coordinator.view(),
                                            .active = coordinator.active(),
                                            .is_born = keeper_->born() != nullptr,
-                                           .differs = differs_},
+                                           .differs = differs_,
+                                           .has_terminating_pods = pods_->has_terminating_pods()},
                                           chart_->version());
             }
             pause.expires_after(next.value_or(kAfterError));

@@ -77,6 +77,12 @@ net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
     co_return co_await wake_new_sets(cluster);
 }
 
+bool PodWatch::has_terminating_pods() const {
+    return std::ranges::any_of(objects_.pods, [](const auto& pod) {
+        return pod.second["metadata"].isMember("deletionTimestamp");
+    });
+}
+
 // An operator may confirm a refused change with `ballast apply`, which then needs the new pods.
 bool PodWatch::holds_pods() const {
     const auto* const worker = is_unapplied_ ? book_().worker() : nullptr;

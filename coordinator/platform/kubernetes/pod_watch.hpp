@@ -32,6 +32,7 @@ class PodWatch {
 
     // As of the last look.
     const std::vector<Notice>& notices() const { return notices_; }
+    bool has_terminating_pods() const;
 
     // As Platform::replace(). No pod is replaced while the template has a refused version of Kafka.
     boost::asio::awaitable<Result<bool>> replace(std::string cluster, ClusterNode node,

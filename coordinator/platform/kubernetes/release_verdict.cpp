@@ -109,6 +109,9 @@ ReleaseVerdict judge_release(const ReleaseFacts& facts) {
     if (auto verdict = judge_nodes(facts.view)) {
         return *std::move(verdict);
     }
+    if (facts.has_terminating_pods) {
+        return {ReleaseState::progressing, "some pods are terminating"};
+    }
     if (!facts.is_born) {
         return {ReleaseState::progressing, "the first quorum is forming"};
     }

@@ -32,7 +32,8 @@ struct ReleaseFacts {
     const ClusterView& view;  // with the notices of all parts of the coordinator
     const Operation* active = nullptr;
     bool is_born = false;
-    bool differs = false;  // from the chart's cluster configuration
+    bool differs = false;               // from the chart's cluster configuration
+    bool has_terminating_pods = false;  // They may still serve, as just after an uninstall.
 };
 
 ReleaseVerdict judge_release(const ReleaseFacts& facts);

@@ -11,6 +11,7 @@
 #include "common/agent_api/at_once.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/local/addresses.hpp"

@@ -104,8 +104,9 @@ bool CoordinatorModel::keep_state() {
         setting_.plant != Plant::outdated_operation_continues) {
         for (const auto& known : book().all()) {
             if (!is_over(known.state) && is_based_on_older_state(known, cluster_.document())) {
-                const auto before = known;
-                cancel_as_outdated(*process_.book.find_to_change(known.id), cluster_.wall());
+                auto& operation = *process_.book.find_to_change(known.id);
+                const auto before = operation;
+                cancel_as_outdated(operation, cluster_.wall());
                 keep_if_changed(before);
             }
         }

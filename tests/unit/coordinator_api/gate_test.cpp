@@ -16,6 +16,11 @@ Json::Value apply_with(document::Document wanted, const std::string& key,
     return body;
 }
 
+boost::asio::awaitable<Result<std::vector<Revision>>> stored_revisions(
+    std::vector<Revision> revisions) {
+    co_return revisions;
+}
+
 TEST(Gate, AnIdempotencyKeyIsBoundToItsBody) {
     Api api;
     const auto body = apply_with(api.document, "queued.max.requests");
@@ -33,9 +38,7 @@ TEST(Gate, AFileThatWouldOverwriteANewerRevisionNeedsAgainst) {
     std::vector<Revision> revisions{{.number = 1, .text = document::to_yaml(api.document)}};
     api.document.kafka.config["socket.listen.backlog.size"] = "60";
     revisions.push_back({.number = 2, .text = document::to_yaml(api.document)});
-    api.parts.revisions = [&]() -> boost::asio::awaitable<Result<std::vector<Revision>>> {
-        co_return revisions;
-    };
+    api.parts.revisions = [&] { return stored_revisions(revisions); };
     const auto refused = api.order("/v1/operations", to_json(body));
     EXPECT_EQ(code_of(refused), "CHANGED_MEANWHILE");
     EXPECT_THAT(message_of(refused), testing::HasSubstr("socket.listen.backlog.size"));

@@ -124,6 +124,8 @@ TEST(ReleaseVerdict, IsAppliedOnlyWhenAllNodesServeWithTheValues) {
     };
     EXPECT_EQ(state(false), applied);
     EXPECT_EQ(state(true), checking);
+    EXPECT_EQ(judge_release({.view = view, .is_born = true, .has_terminating_pods = true}).state,
+              progressing);
     Operation change;
     change.by = kByChart;
     EXPECT_EQ(state(true, &change), progressing);
