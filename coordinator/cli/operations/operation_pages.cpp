@@ -58,7 +58,9 @@ std::string moved(const Json::Value& moves) {
 // Partitions for a reassignment, otherwise nodes.
 std::string progress_of(const Json::Value& operation) {
     const auto partitions = moved(operation["moves"]);
-    return partitions.empty() ? fmt::format(", {} nodes", nodes_done(operation)) : partitions;
+    return partitions.empty() && operation["nodes_total"].asInt64() > 0
+               ? fmt::format(", {} nodes", nodes_done(operation))
+               : partitions;
 }
 
 // What this broker takes.
