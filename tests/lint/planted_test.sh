@@ -82,6 +82,7 @@ plant agent/a.cpp <<<'#include "coordinator/cli/frame/args.hpp"'
 finds 'never know each other' "$here/check_sources.py" "$root"
 plant coordinator/reconcile/a.cpp <<<'#include "coordinator/api/routes.hpp"'
 finds 'the API calls the gate' "$here/check_sources.py" "$root"
+git -C "$root" rm --quiet --force coordinator/reconcile/a.cpp
 
 plant agent/a.sh <<<$'#!/usr/bin/env bash\necho "$1"'
 plant agent/a.cpp <<'CODE'
