@@ -21,7 +21,15 @@ using ::testing::HasSubstr;
 class Overview : public FaultFixture<Overview> {
   protected:
     static void SetUpTestSuite() {
-        start_cluster("coord", {"--brokers", "3", "--zookeepers", "3"});
+        // Otherwise a new Kafka controller may restore the preferred leaders before Ballast does.
+        const auto file = std::filesystem::temp_directory_path() /
+                          fmt::format("ballast-overview-{}.yaml", ::getpid());
+        ASSERT_TRUE(write_file_durably(
+            file,
+            "apiVersion: ballast/v1\nzookeeper: {replicas: 3}\n"
+            "kafka: {replicas: 3, config: {auto.leader.rebalance.enable: false}}\n"));
+        start_cluster("coord", {"--file", file});
+        std::filesystem::remove(file);
     }
     void SetUp() override {
         ASSERT_TRUE(faults().up());
