@@ -14,16 +14,28 @@ struct Membership {
     std::uint8_t position;  // of the broker in its replicas
 };
 
+// A large plan's time goes into cache misses, so all facts about a partition are side by side.
+struct PartitionState {
+    const BrokerIndex* first_replica = nullptr;
+    ReplicaSet in_sync = 0;
+    std::uint8_t count = 0;
+    std::int8_t budget = 0;   // in-sync replicas that may still go down
+    std::int8_t leader = -1;  // place in the replicas, while the batch is down
+    std::int8_t home = -1;    // likewise, with no broker down
+
+    std::span<const BrokerIndex> replicas() const { return {first_replica, count}; }
+};
+
 // The partitions of which a broker is an in-sync replica, for all brokers in one array.
 class Memberships {
   public:
-    Memberships(const PartitionTable& table, const std::vector<ReplicaSet>& in_sync)
+    Memberships(const PartitionTable& table, const std::vector<PartitionState>& partitions)
         : first_(table.brokers().size() + 1) {
         const auto each = [&](auto&& visit) {
             for (std::size_t place = 0; place < table.partitions(); ++place) {
                 const auto replicas = table.replicas(place);
                 for (std::size_t i = 0; i < replicas.size(); ++i) {
-                    if ((in_sync[place] >> i & 1U) != 0) {
+                    if ((partitions[place].in_sync >> i & 1U) != 0) {
                         visit(replicas[i], Membership{.place = static_cast<std::uint32_t>(place),
                                                       .position = static_cast<std::uint8_t>(i)});
                     }
@@ -52,14 +64,11 @@ class Planner {
   public:
     explicit Planner(const BatchInput& input)
         : input_(input),
-          in_sync_(input.table.partitions()),
-          budget_(input.table.partitions()),
-          leader_(input.table.partitions(), -1),
-          home_(input.table.partitions(), -1),
+          partitions_(input.table.partitions()),
           load_(input.table.brokers().size()),
           down_(input.table.brokers().size()),
           blocked_(input.table.brokers().size()),
-          memberships_(read_partitions(), in_sync_) {
+          memberships_(read_partitions(), partitions_) {
         std::size_t leaders = 0;
         for (const auto load : load_) {
             leaders += load;
@@ -101,19 +110,21 @@ class Planner {
             // Where the minimum is not known no two may go together.
             const int min_isr = input_.min_isr.most(partition).value_or(kMaxReplicas);
             const auto spare = spare_of(partition, min_isr, input_.alive);
-            in_sync_[place] = spare.in_sync;
+            partitions_[place] = {.first_replica = partition.replicas.data(),
+                                  .in_sync = spare.in_sync,
+                                  .count = static_cast<std::uint8_t>(partition.replicas.size())};
             const bool excused =
                 input_.allow_unavailable &&
                 never_spares(partition, input_.min_isr.least(partition).value_or(1));
             // Each broker may stop alone, be it that the minimum is its own and goes with it.
-            budget_[place] = static_cast<std::int8_t>(
+            partitions_[place].budget = static_cast<std::int8_t>(
                 partition.replicas.size() == 1 && excused
                     ? kNoLimit
                     : std::max(1, excused ? std::popcount(spare.in_sync) - 1
                                           : may_be_down(spare, input_.spare)));
             if (partition.leader >= 0) {
-                leader_[place] = static_cast<std::int8_t>(partition.leader);
-                home_[place] = leader_[place];
+                partitions_[place].leader = static_cast<std::int8_t>(partition.leader);
+                partitions_[place].home = partitions_[place].leader;
                 ++load_[partition.replicas[static_cast<std::size_t>(partition.leader)]];
             }
         }
@@ -148,6 +159,18 @@ class Planner {
         return broker < input_.voters.size() && input_.voters[broker];
     }
 
+    // The cache misses of these loops overlap, because no branch depends on them.
+    std::span<const Membership> prefetched(BrokerIndex broker) const {
+        const auto memberships = memberships_.of(broker);
+        for (const auto& one : memberships) {
+            __builtin_prefetch(&partitions_[one.place]);
+        }
+        for (const auto& one : memberships) {
+            __builtin_prefetch(partitions_[one.place].first_replica);
+        }
+        return memberships;
+    }
+
     bool try_add(BrokerIndex broker) {
         if (blocked_[broker] != 0) {
             return false;
@@ -164,25 +187,25 @@ class Planner {
     bool take(BrokerIndex broker) {
         down_[broker] = true;
         bool fits = true;
-        for (const auto [place, position] : memberships_.of(broker)) {
-            if (--budget_[place] == 0) {
+        for (const auto [place, position] : prefetched(broker)) {
+            if (--partitions_[place].budget == 0) {
                 block(place, 1);
             }
-            if (leader_[place] == position) {
+            if (partitions_[place].leader == position) {
                 fits = move_leader(place) <= most_ && fits;
             }
         }
         return fits;
     }
 
-    void give_back(BrokerIndex broker) {
+    void give_back(BrokerIndex broker, bool unblocks = true) {
         down_[broker] = false;
-        for (const auto [place, position] : memberships_.of(broker)) {
-            if (budget_[place]++ == 0) {
+        for (const auto [place, position] : prefetched(broker)) {
+            if (partitions_[place].budget++ == 0 && unblocks) {
                 block(place, -1);
             }
             // It may lead again what others took over.
-            if (leader_[place] != home_[place]) {
+            if (partitions_[place].leader != partitions_[place].home) {
                 move_leader(place);
             }
         }
@@ -190,9 +213,9 @@ class Planner {
 
     // Counts a partition that can spare no more for each of its in-sync replicas.
     void block(std::uint32_t place, int change) {
-        const auto replicas = input_.table.replicas(place);
+        const auto replicas = partitions_[place].replicas();
         for (std::size_t i = 0; i < replicas.size(); ++i) {
-            if ((in_sync_[place] >> i & 1U) != 0) {
+            if ((partitions_[place].in_sync >> i & 1U) != 0) {
                 blocked_[replicas[i]] += change;
             }
         }
@@ -200,13 +223,13 @@ class Planner {
 
     // Who leads now; the load of who took over, else 0.
     double move_leader(std::uint32_t place) {
-        const auto replicas = input_.table.replicas(place);
+        const auto replicas = partitions_[place].replicas();
         const auto now = leader_now(replicas, place);
-        const auto before = leader_[place];
+        const auto before = partitions_[place].leader;
         if (now == before) {
             return 0;
         }
-        leader_[place] = now;
+        partitions_[place].leader = now;
         if (before >= 0) {
             --load_[replicas[static_cast<std::size_t>(before)]];
         }
@@ -214,12 +237,12 @@ class Planner {
     }
 
     std::int8_t leader_now(std::span<const BrokerIndex> replicas, std::uint32_t place) const {
-        const auto home = home_[place];
+        const auto home = partitions_[place].home;
         if (home < 0 || !down_[replicas[static_cast<std::size_t>(home)]]) {
             return home;
         }
         for (std::size_t i = 0; i < replicas.size(); ++i) {
-            if ((in_sync_[place] >> i & 1U) != 0 && !down_[replicas[i]]) {
+            if ((partitions_[place].in_sync >> i & 1U) != 0 && !down_[replicas[i]]) {
                 return static_cast<std::int8_t>(i);
             }
         }
@@ -228,16 +251,14 @@ class Planner {
 
     void clear(const std::vector<BrokerIndex>& batch) {
         for (const auto broker : batch) {
-            give_back(broker);
+            give_back(broker, false);
         }
+        std::ranges::fill(blocked_, 0);
     }
 
     const BatchInput& input_;
-    std::vector<ReplicaSet> in_sync_;
-    std::vector<std::int8_t> budget_;  // in-sync replicas that may still go down
-    std::vector<std::int8_t> leader_;  // place in the replicas, while the batch is down
-    std::vector<std::int8_t> home_;    // likewise, with no broker down
-    std::vector<std::size_t> load_;    // leaders by broker, while the batch is down
+    std::vector<PartitionState> partitions_;
+    std::vector<std::size_t> load_;  // leaders by broker, while the batch is down
     BrokerSet down_;
     std::vector<int> blocked_;  // by broker: its partitions that can spare no more
     Memberships memberships_;

@@ -233,7 +233,11 @@ struct Collector::State {
 };
 
 Collector::Collector(net::any_io_executor loop, const Clock& clock, Inputs inputs)
-    : state_(std::make_shared<State>(std::move(loop), clock, inputs)) {}
+    : state_(std::make_shared<State>(std::move(loop), clock, inputs)) {
+    // By default, glibc raises this threshold after the first large response and then keeps
+    // megabytes.
+    ::mallopt(M_MMAP_THRESHOLD, 128 * 1024);
+}
 
 Collector::~Collector() = default;
 

@@ -14,12 +14,11 @@ constexpr std::size_t kMostLosses = 20;
 using Group = std::vector<MatchedValue>;
 
 Sample to_sample(const MatchedValue& value) {
-    return {.labels = std::shared_ptr<const Labels>(value.match, &value.match->labels),
-            .value = value.value};
+    return {.labels = value.match->labels, .value = value.value};
 }
 
 Sample to_sample_with_object(const MatchedValue& value) {
-    auto labels = value.match->labels;
+    auto labels = *value.match->labels;
     Label object{"_objectname", *value.match->bean_input + value.match->attribute_input};
     const auto at = std::ranges::lower_bound(labels, object.name, {}, &Label::name);
     if (at == labels.end() || at->name != object.name) {

@@ -78,6 +78,7 @@ void RuleEvaluator::begin() {
 
 void RuleEvaluator::forget_unused_names() {
     std::erase_if(names_, [](const auto& name) { return name.second.use_count() == 1; });
+    std::erase_if(labels_, [](const auto& labels) { return labels.use_count() == 1; });
 }
 
 Outcome RuleEvaluator::first_match(const RuleInput& input, Which which, std::size_t from,
@@ -183,7 +184,7 @@ Outcome RuleEvaluator::finish(const Rule& rule, std::size_t index, const RuleInp
     auto match = std::make_shared<RuleMatch>();
     match->family = family;
     labels.shrink_to_fit();  // kept for as long as the bean is there
-    match->labels = std::move(labels);
+    match->labels = *labels_.insert(std::make_shared<const Labels>(std::move(labels))).first;
     match->type = counter ? Type::counter : rule.type;
     match->value = value;
     match->factor = rule.value_factor;

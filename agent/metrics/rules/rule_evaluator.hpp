@@ -10,6 +10,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include <set>
 #include "agent/metrics/rules/bean_walk.hpp"
 #include "agent/metrics/rules/configuration.hpp"
 #include "agent/metrics/rules/rule_match.hpp"
@@ -64,6 +65,13 @@ class RuleEvaluator {
     std::vector<RuleUse> uses_;
     std::vector<std::uint64_t> given_up_;
     std::unordered_map<std::string, std::shared_ptr<const FamilyName>> names_;
+    struct ByContent {
+        bool operator()(const std::shared_ptr<const Labels>& left,
+                        const std::shared_ptr<const Labels>& right) const {
+            return *left < *right;
+        }
+    };
+    std::set<std::shared_ptr<const Labels>, ByContent> labels_;
     std::string subject_;  // of the last match
     Captures captures_;    // point into it
     std::uint64_t times_given_up_ = 0;

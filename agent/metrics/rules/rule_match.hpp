@@ -18,7 +18,7 @@ struct FamilyName {
 
 struct RuleMatch {
     std::shared_ptr<const FamilyName> family;
-    Labels labels;
+    std::shared_ptr<const Labels> labels;  // All metrics of a partition share theirs.
     Type type = Type::unknown;
     std::optional<double> value;  // of the rule's `value`; none: the attribute's
     double factor = 1;
