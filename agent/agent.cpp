@@ -9,6 +9,7 @@
 #include <boost/asio/detached.hpp>
 #include <boost/asio/post.hpp>
 
+#include "agent/config/client_gate.hpp"
 #include "agent/facts/deregistration.hpp"
 #include "agent/facts/disk_reserve.hpp"
 #include "agent/init_reports.hpp"
@@ -196,6 +197,7 @@ int Agent::run() {
     });
     // Before anything else: one that dies in its first moments counts, too.
     before_ = own_life_.begin(init_name(static_cast<std::uint32_t>(::getppid())), clock_.wall());
+    open_client_gate(in_.identity);
     init_.start();
     loop_.run();
     disk_.join();

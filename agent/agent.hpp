@@ -111,6 +111,7 @@ class Agent {
     void look_after(pid_t jvm);
     void on_exited(const init::Exited& exited);
     boost::asio::awaitable<void> deregister_broker();
+    boost::asio::awaitable<void> fence_dead_broker();
     boost::asio::awaitable<Result<void>> take_offer(std::string command,
                                                     document::Document document);
     boost::asio::awaitable<Result<void>> take_peers(Peers peers);

@@ -1,6 +1,7 @@
 // What an agent does for clients once its broker is dead.
 #include "agent/agent.hpp"
 #include "agent/facts/deregistration.hpp"
+#include "agent/stop/broker_fencing.hpp"
 #include "common/base/files.hpp"
 #include "common/net/blocking.hpp"
 
@@ -9,7 +10,8 @@ namespace ballast::agent {
 // A broker that ended in order has done it by itself: nothing is found then.
 boost::asio::awaitable<void> Agent::deregister_broker() {
     if (running_identity().has_left_zookeeper()) {
-        co_return;  // controllers see by themselves that its heartbeats end
+        co_await fence_dead_broker();
+        co_return;
     }
     const auto ended = clock_.steady();
     const auto properties = co_await run_blocking(
@@ -24,6 +26,25 @@ boost::asio::awaitable<void> Agent::deregister_broker() {
         tell_action("STALE_REGISTRATION",
                     "removed the dead broker's registration from ZooKeeper, so that other brokers "
                     "take over its partitions");
+    }
+}
+
+// The next start is prepared on the same thread, so the epoch is read before a new JVM registers.
+boost::asio::awaitable<void> Agent::fence_dead_broker() {
+    const auto broker = running_identity();
+    const auto dead = co_await run_blocking(
+        disk_, [folders = in_.folders, broker] { return read_dead_registration(folders, broker); });
+    if (dead && !*dead) {
+        co_return;
+    }
+    const auto fenced =
+        dead ? co_await fence_broker(broker, **dead, clock_) : std::unexpected(dead.error());
+    if (!fenced) {
+        log("the dead broker keeps its partitions until its session expires: " +
+            fenced.error().message);
+    } else if (*fenced) {
+        tell_action("STALE_REGISTRATION",
+                    "fenced the dead broker, so that other brokers take over its partitions");
     }
 }
 

@@ -325,7 +325,8 @@ class CommandBuilder {
     // A ':' separates jars and cannot be quoted.
     Result<std::string> join_class_path() const {
         Words texts(in_.jars.begin(), in_.jars.end());
-        if (in_.paths.has_rotated_password || needs_extensions(*in_.document, in_.identity->role)) {
+        if (in_.paths.has_rotated_password || in_.paths.may_gate_clients ||
+            needs_extensions(*in_.document, in_.identity->role)) {
             texts.push_back(in_.paths.secrets / kExtensions);
         }
         const auto bad =

@@ -13,6 +13,8 @@ struct NodePaths {
     std::filesystem::path log;          // GC log, hs_err files; the JVM runs in it
     std::filesystem::path secrets;      // on tmpfs: agent.jaas, replication.jaas
     bool has_rotated_password = false;  // If so, replication.jaas may have two passwords.
+    bool may_gate_clients = false;      // See client_gate.hpp.
+    bool has_short_sessions = false;  // The controller created its cluster with the short timeout.
 };
 
 }  // namespace ballast::agent

@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "agent/config/client_gate.hpp"
 #include "agent/config/internal_topics.hpp"
 #include "agent/config/listener_security.hpp"
 #include "agent/config/zookeeper_security.hpp"
@@ -138,6 +139,18 @@ void add_metadata(const document::Document& document, const NodeIdentity& identi
     }
 }
 
+bool applies_to(const document::BrokerDefault& setting, const NodeIdentity& identity,
+                const NodePaths& paths) {
+    if (setting.key == document::kSessionTimeoutKey) {
+        return paths.has_short_sessions;
+    }
+    // A controller takes half of its own interval as the deadline for a heartbeat.
+    if (setting.key == document::kHeartbeatIntervalKey) {
+        return identity.role == Role::kafka;
+    }
+    return !setting.needs_zookeeper || !identity.has_left_zookeeper();
+}
+
 // What the user may not replace (document/owned_keys.cpp says why).
 Properties owned(const document::Document& document, const NodeIdentity& identity,
                  const NodePaths& paths, ReplicationSecurity replication) {
@@ -203,6 +216,9 @@ std::string render_server_properties(const document::Document& document,
     if (identity.role == Role::kafka) {
         add_listeners(document, identity, paths, merged);
     }
+    if (paths.may_gate_clients && has_client_gate(identity)) {
+        add_client_gate(document, merged);
+    }
     merged.insert(document.kafka.config.begin(), document.kafka.config.end());
     if (identity.role == Role::controller || identity.has_left_zookeeper()) {
         merged.erase(std::string(document::kProtocolKey));  // feature levels take its place
@@ -213,7 +229,7 @@ std::string render_server_properties(const document::Document& document,
         }
     }
     for (const auto& setting : document::broker_defaults(document.kafka)) {
-        if (!setting.needs_zookeeper || !identity.has_left_zookeeper()) {
+        if (applies_to(setting, identity, paths)) {
             merged.emplace(setting.key, setting.value);
         }
     }

@@ -1,6 +1,7 @@
 include(${PROJECT_SOURCE_DIR}/common/cmake/Embed.cmake)
 ballast_library(agent_extensions SOURCES extensions.cpp DEPS ballast_base)
-foreach(class ClientPrincipalBuilder PlainPasswordCheck RotatedPasswordCheck ScramCredentials ReloadingSslEngineFactory)
+foreach(class ClientGate GatedPrincipalBuilder
+    ClientPrincipalBuilder PlainPasswordCheck RotatedPasswordCheck ScramCredentials ReloadingSslEngineFactory)
   ballast_embed(ballast_agent_extensions k${class} classes/ballast/${class}.class ballast::agent::embedded)
 endforeach()
 ballast_embed(ballast_agent_extensions kShutdownWithoutQuorum classes/shutdown-without-quorum.jar

@@ -1,62 +1,16 @@
 package ballast;
 
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import javax.security.auth.kerberos.KerberosPrincipal;
-import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.security.auth.AuthenticationContext;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.common.security.auth.KafkaPrincipalBuilder;
-import org.apache.kafka.common.security.auth.KafkaPrincipalSerde;
-import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
-import org.apache.kafka.common.security.kerberos.KerberosShortNamer;
-import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 
 /**
  * The principal builder of client listeners. It names clients as Kafka does, except that an
  * authenticated client cannot have a reserved name: Kafka's super users apply on every listener.
  */
-public final class ClientPrincipalBuilder
-        implements KafkaPrincipalBuilder, KafkaPrincipalSerde, Configurable {
-    // Kafka creates a builder for each connection, so parsed rules are shared.
-    private static final Map<Object, DefaultKafkaPrincipalBuilder> BY_RULES =
-            new ConcurrentHashMap<>();
-
-    private DefaultKafkaPrincipalBuilder kafka = new DefaultKafkaPrincipalBuilder(null, null);
-
-    @Override
-    @SuppressWarnings("unchecked")
-    public void configure(Map<String, ?> configs) {
-        final String sslRules = (String) configs.get("ssl.principal.mapping.rules");
-        final List<String> kerberosRules =
-                (List<String>) configs.get("sasl.kerberos.principal.to.local.rules");
-        final boolean hasKerberos =
-                String.valueOf(configs.get("sasl.enabled.mechanisms")).contains("GSSAPI");
-        final Object key = Arrays.asList(sslRules, kerberosRules, hasKerberos);
-        kafka = BY_RULES.get(key);
-        if (kafka == null) {
-            kafka = new DefaultKafkaPrincipalBuilder(
-                    hasKerberos ? shortNamer(kerberosRules) : null,
-                    SslPrincipalMapper.fromRules(sslRules));
-            BY_RULES.put(key, kafka);
-        }
-    }
-
-    private static KerberosShortNamer shortNamer(List<String> rules) {
-        String realm;
-        try {
-            realm = new KerberosPrincipal("any").getRealm();
-        } catch (IllegalArgumentException noDefaultRealm) {
-            realm = "";
-        }
-        return KerberosShortNamer.fromUnparsedRules(realm, rules);
-    }
-
+public final class ClientPrincipalBuilder extends GatedPrincipalBuilder {
     @Override
     public KafkaPrincipal build(AuthenticationContext context) {
-        final KafkaPrincipal principal = kafka.build(context);
+        final KafkaPrincipal principal = super.build(context);
         // Kafka returns this very object for a client that did not authenticate.
         if (principal == KafkaPrincipal.ANONYMOUS || !isReserved(principal.getName())) {
             return principal;
@@ -67,15 +21,5 @@ public final class ClientPrincipalBuilder
     private static boolean isReserved(String name) {
         return name.equals("ballast-agent") || name.equals("ballast-broker")
                 || name.equals("ANONYMOUS");
-    }
-
-    @Override
-    public byte[] serialize(KafkaPrincipal principal) {
-        return kafka.serialize(principal);
-    }
-
-    @Override
-    public KafkaPrincipal deserialize(byte[] bytes) {
-        return kafka.deserialize(bytes);
     }
 }

@@ -9,6 +9,8 @@ namespace ballast::agent {
 
 namespace embedded {
 extern const std::string_view kClientPrincipalBuilder;
+extern const std::string_view kClientGate;
+extern const std::string_view kGatedPrincipalBuilder;
 extern const std::string_view kPlainPasswordCheck;
 extern const std::string_view kRotatedPasswordCheck;
 extern const std::string_view kScramCredentials;
@@ -21,6 +23,8 @@ Result<void> write_extensions(const std::filesystem::path& folder) {
     TRY_VOID(make_folders(package, kPrivateFolder));
     for (const auto& [name, content] :
          {std::pair{"ClientPrincipalBuilder.class", embedded::kClientPrincipalBuilder},
+          std::pair{"ClientGate.class", embedded::kClientGate},
+          std::pair{"GatedPrincipalBuilder.class", embedded::kGatedPrincipalBuilder},
           std::pair{"PlainPasswordCheck.class", embedded::kPlainPasswordCheck},
           std::pair{"RotatedPasswordCheck.class", embedded::kRotatedPasswordCheck},
           std::pair{"ScramCredentials.class", embedded::kScramCredentials},

@@ -6,6 +6,7 @@
 #include <boost/asio/this_coro.hpp>
 #include <filesystem>
 
+#include "agent/config/client_gate.hpp"
 #include "agent/config/listener_security.hpp"
 #include "agent/relay/broker_login.hpp"
 #include "common/kafka/connection.hpp"
@@ -39,7 +40,7 @@ net::awaitable<Result<kafka::Metadata>> ask_as_agent(ProbeTarget target,
 }
 
 net::awaitable<Result<kafka::Metadata>> ask(ProbeTarget target, std::chrono::milliseconds limit) {
-    if (clients_log_in(target.node)) {
+    if (clients_log_in(target.node) || is_client_gate_closed(target.node)) {
         co_return co_await ask_as_agent(std::move(target), limit);
     }
     kafka::Connection connection(co_await net::this_coro::executor, "ballast-agent");

@@ -7,6 +7,7 @@
 
 #include "agent/archive/archive_key.hpp"
 #include "agent/archive/class_path.hpp"
+#include "agent/config/client_gate.hpp"
 #include "agent/config/jvm_command.hpp"
 #include "agent/config/members_file.hpp"
 #include "agent/config/memory_limit.hpp"
@@ -30,10 +31,20 @@
 namespace ballast::agent {
 namespace {
 
+// Marks the controllers that created their cluster. Older clusters keep Kafka's session timeout.
+constexpr const char* kShortSessions = "short-sessions";
+
 NodePaths paths_for_start(const PreparationInputs& inputs) {
     auto paths = paths_of(inputs.folders, inputs.identity);
     paths.has_rotated_password = runs_kafka(inputs.identity.role) &&
                                  password_serial(replication_password(inputs.folders)) > 0;
+    const auto& node = inputs.identity;
+    // A JVM that creates a CDS archive must have no directory in its class path.
+    paths.may_gate_clients = has_client_gate(node) && inputs.more_options.empty();
+    std::error_code ignored;
+    paths.has_short_sessions =
+        node.has_left_zookeeper() && node.quorum.has_controller(node.id) &&
+        (node.birth || std::filesystem::exists(inputs.folders.state() / kShortSessions, ignored));
     return paths;
 }
 
@@ -269,6 +280,12 @@ Result<Prepared> prepare_start(const PreparationInputs& inputs) {
     const auto identity = identity_by(document, inputs.identity);
     const auto files = render_node(document, identity, paths, present);
     TRY_VOID(write_rendered(files));
+    if (paths.has_short_sessions) {
+        TRY_VOID(update_file_durably(inputs.folders.state() / kShortSessions, "", kPrivateFile));
+    }
+    if (paths.may_gate_clients && has_client_gate(identity)) {
+        TRY_VOID(close_client_gate(identity));
+    }
     if (paths.has_rotated_password) {
         TRY_VOID(write_file_durably(paths.secrets / kLoadedPasswordSerial, std::to_string(serial),
                                     kPrivateFile));

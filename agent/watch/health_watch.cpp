@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "agent/config/client_gate.hpp"
 #include "agent/health/probe.hpp"
 #include "agent/health/refused_peers.hpp"
 #include "agent/recovery/zookeeper_unreachable.hpp"
@@ -58,6 +59,7 @@ void HealthWatch::on_readiness(const Readiness& readiness) {
         unanswered_since_ = parts_.clock.steady();
     }
     if (readiness.serving) {
+        open_client_gate(parts_.target.node);
         refusal_.clear();
     }
     readiness_ = with_refusal(readiness, refusal_);

@@ -20,7 +20,7 @@ std::vector<BrokerDefault> broker_defaults(const Kafka& kafka) {
         {"unclean.leader.election.enable", "false", "false"},
         // A follower that asks its new leader a moment too soon waits so long before it asks again,
         // and acks=all with it, at every move of a leader.
-        {"replica.fetch.backoff.ms", "250", "1000"},
+        {"replica.fetch.backoff.ms", "100", "1000"},
         // So many fetches that are over stay on the heap, a follower's with 170 bytes for each of
         // its partitions. Kafka's own 1000 and 10,000 partitions on three brokers are 570 MB.
         {"fetch.purgatory.purge.interval.requests", "100", "1000"},
@@ -32,6 +32,13 @@ std::vector<BrokerDefault> broker_defaults(const Kafka& kafka) {
         {"controlled.shutdown.max.retries", "5", "3", true},
         {"controlled.shutdown.retry.backoff.ms", "1000", "5000", true},
     };
+    // Kafka 4 refuses a restarted broker until its previous session has expired. The two settings
+    // depend on each other, so a user who sets one gets Kafka's default for the other.
+    if (!is_kafka_3 && !kafka.config.contains(std::string(kHeartbeatIntervalKey)) &&
+        !kafka.config.contains(std::string(kSessionTimeoutKey))) {
+        defaults.push_back({kHeartbeatIntervalKey, "500", "2000"});
+        defaults.push_back({kSessionTimeoutKey, "6000", "9000"});
+    }
     // A dynamic change of a setting such as message.max.bytes restarts the log cleaner, which then
     // briefly has two buffers. With Kafka's 128 MiB each, a small heap runs out of memory.
     constexpr std::int64_t kKafkasBuffer = 128 << 20;

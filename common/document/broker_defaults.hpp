@@ -16,6 +16,9 @@ struct BrokerDefault {
     bool needs_zookeeper = false;
 };
 
+constexpr std::string_view kHeartbeatIntervalKey = "broker.heartbeat.interval.ms";
+constexpr std::string_view kSessionTimeoutKey = "broker.session.timeout.ms";
+
 std::vector<BrokerDefault> broker_defaults(const Kafka& kafka);
 
 }  // namespace ballast::document

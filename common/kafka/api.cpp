@@ -10,7 +10,7 @@ namespace ballast::kafka {
 
 namespace {
 
-constexpr std::array<Api, 41> kApis{{
+constexpr std::array<Api, 42> kApis{{
     {ApiKey::list_offsets, "ListOffsets", 6, 6, 6},
     {ApiKey::metadata, "Metadata", 9, 12, 9},
     {ApiKey::offset_commit, "OffsetCommit", 8, 8, 8},
@@ -42,6 +42,7 @@ constexpr std::array<Api, 41> kApis{{
     {ApiKey::describe_quorum, "DescribeQuorum", 2, 2, 0},
     {ApiKey::update_features, "UpdateFeatures", 1, 1, 0},
     {ApiKey::describe_cluster, "DescribeCluster", 0, 0, 0},
+    {ApiKey::broker_heartbeat, "BrokerHeartbeat", 0, 0, 0},
     {ApiKey::unregister_broker, "UnregisterBroker", 0, 0, 0},
     {ApiKey::consumer_group_describe, "ConsumerGroupDescribe", 0, 0, 0},
     {ApiKey::describe_topic_partitions, "DescribeTopicPartitions", 0, 0, 0},

@@ -45,6 +45,7 @@ enum class ApiKey : std::int16_t {
     describe_quorum = 55,
     update_features = 57,
     describe_cluster = 60,
+    broker_heartbeat = 63,
     unregister_broker = 64,
     consumer_group_describe = 69,
     describe_topic_partitions = 75,

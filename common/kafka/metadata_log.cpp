@@ -113,8 +113,8 @@ Result<void> for_each_metadata_record(std::string_view batch, const MetadataReco
         TRY_VOID(finish(record, "a record batch"));
         value.unsigned_varint();  // the frame's version
         const auto type = static_cast<MetadataRecord>(value.unsigned_varint());
-        value.unsigned_varint();  // the record's version; later ones only append fields
-        visit(type, value);
+        const auto version = value.unsigned_varint();
+        visit(type, version, value);
         TRY_VOID(finish(value, "a record of a metadata log"));
     }
     return finish(in, "a record batch");

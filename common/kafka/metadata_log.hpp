@@ -25,6 +25,7 @@ struct BatchStart {
 
 // The API keys of the records that Ballast reads. A log has others, too.
 enum class MetadataRecord : std::uint8_t {
+    register_broker = 0,
     topic = 2,
     partition = 3,
     config = 4,
@@ -34,7 +35,8 @@ enum class MetadataRecord : std::uint8_t {
 };
 
 // Reads as many of the record's fields as it needs.
-using MetadataRecordVisitor = std::function<void(MetadataRecord, Reader& fields)>;
+using MetadataRecordVisitor =
+    std::function<void(MetadataRecord, std::uint32_t version, Reader& fields)>;
 // `batch` is what follows a BatchStart. Control batches are skipped. Errors: invalid.
 Result<void> for_each_metadata_record(std::string_view batch, const MetadataRecordVisitor& visit);
 

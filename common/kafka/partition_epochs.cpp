@@ -40,8 +40,8 @@ void PartitionEpochs::apply_record(MetadataRecord type, Reader& in) {
 }
 
 Result<void> PartitionEpochs::apply(std::string_view batch) {
-    return for_each_metadata_record(
-        batch, [this](MetadataRecord type, Reader& in) { apply_record(type, in); });
+    return for_each_metadata_record(batch, [this](MetadataRecord type, std::uint32_t /*version*/,
+                                                  Reader& in) { apply_record(type, in); });
 }
 
 EpochsByTopic PartitionEpochs::by_topic() const {

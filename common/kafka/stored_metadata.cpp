@@ -60,8 +60,8 @@ void StoredMetadata::apply_record(MetadataRecord type, Reader& in) {
 }
 
 Result<void> StoredMetadata::apply(std::string_view batch) {
-    return for_each_metadata_record(
-        batch, [this](MetadataRecord type, Reader& in) { apply_record(type, in); });
+    return for_each_metadata_record(batch, [this](MetadataRecord type, std::uint32_t /*version*/,
+                                                  Reader& in) { apply_record(type, in); });
 }
 
 std::vector<FeatureLevel> StoredMetadata::features() const {

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "common/kafka/broker_fence.hpp"
 #include "common/kafka/partition_epochs.hpp"
 #include "common/kafka/stored_metadata.hpp"
 
@@ -11,6 +12,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::string_view batch(reinterpret_cast<const char*>(data), size);
     ballast::kafka::StoredMetadata stored;
     static_cast<void>(stored.apply(batch));
+    static_cast<void>(ballast::kafka::find_registration(batch, 0));
+    static_cast<void>(ballast::kafka::decode_fence_broker(batch));
     ballast::kafka::PartitionEpochs epochs;
     static_cast<void>(ballast::kafka::BatchStart::read(batch));
     if (epochs.apply(batch) && epochs.by_topic().size() > size) {

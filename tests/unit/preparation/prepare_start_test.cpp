@@ -1,5 +1,6 @@
 #include "agent/archive/archive_key.hpp"
 #include "agent/archive/class_path.hpp"
+#include "agent/config/client_gate.hpp"
 #include "agent/node/machine_rack.hpp"
 #include "common/base/properties.hpp"
 #include "common/cluster/replication_password.hpp"
@@ -45,6 +46,24 @@ TEST_F(PrepareStart, OfABroker) {
     for (const char* file : {"agent.password", "agent.jaas"}) {
         EXPECT_EQ(test::mode_of(secret(file)), 0400U) << file;
     }
+}
+
+TEST_F(PrepareStart, ClosesTheClientGateOfAZooKeeperModeBroker) {
+    const auto has_gate = [this] {
+        prepared();
+        return read_file(inputs_.folders.config() / "server.properties")
+            ->contains("GatedPrincipalBuilder");
+    };
+    accept();
+    EXPECT_TRUE(has_gate());
+    EXPECT_TRUE(is_client_gate_closed(inputs_.identity));
+    open_client_gate(inputs_.identity);
+    EXPECT_FALSE(is_client_gate_closed(inputs_.identity));
+    accept("kafka: {config: {principal.builder.class: org.example.Own}}\n");
+    EXPECT_FALSE(has_gate());
+    accept();
+    inputs_.more_options = {"-XX:ArchiveClassesAtExit=kafka.jsa"};
+    EXPECT_FALSE(has_gate());
 }
 
 TEST_F(PrepareStart, ASecondOneChangesNoFileOfABroker) {
@@ -159,7 +178,7 @@ TEST_F(PrepareStart, ByTheKafkaThatTheDocumentNames) {
     accept("kafka: {version: 3.8.1}\n");
     EXPECT_EQ(refusal(), "KAFKA_MISSING");
     test::put(older, "");
-    EXPECT_THAT(prepared().argv, Contains(older.string()));
+    EXPECT_THAT(prepared().argv, Contains(older.string() + ":" + secret("classes").string()));
     EXPECT_EQ(prepared().program, "3.8.1");
     accept("kafka: {version: 3.9.2}\n");
     EXPECT_EQ(prepared().program, "3.9.2");
@@ -228,7 +247,7 @@ TEST_F(PrepareStart, PluginsFollowKafkasOwnJars) {
     const auto libs = inputs_.identity.kafka_home / "libs";
     const auto class_path = jar().string() + ":" + (libs / "log4j.jar").string();
     const auto added = ":" + (plugins / "a.jar").string() + ":" + (plugins / "b.jar").string();
-    EXPECT_THAT(prepared().argv, Contains(class_path + added));
+    EXPECT_THAT(prepared().argv, Contains(class_path + added + ":" + secret("classes").string()));
 
     std::filesystem::remove_all(plugins);
     const auto out = prepare_start(inputs_);

@@ -1,0 +1,86 @@
+#include "agent/stop/broker_fencing.hpp"
+
+#include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/asio/use_awaitable.hpp>
+#include <map>
+#include "agent/node/log_dir_record.hpp"
+#include "common/base/files.hpp"
+#include "common/base/properties.hpp"
+#include "common/cluster/partition_name.hpp"
+#include "common/cluster/ports.hpp"
+#include "common/kafka/broker_fence.hpp"
+#include "common/kafka/metadata_log.hpp"
+
+namespace ballast::agent {
+namespace {
+
+constexpr std::chrono::seconds kElectionPatience{6};
+constexpr std::chrono::milliseconds kElectionPoll{50};
+constexpr std::chrono::seconds kHeartbeatLimit{1};
+
+}  // namespace
+
+Result<std::optional<DeadRegistration>> read_dead_registration(const NodeFolder& folders,
+                                                               const NodeIdentity& broker) {
+    const auto dir = recorded_metadata_dir(folders);
+    if (std::error_code ignored; std::filesystem::exists(dir / ".kafka_cleanshutdown", ignored)) {
+        return std::nullopt;
+    }
+    std::optional<kafka::BrokerRegistration> last;
+    TRY_VOID(kafka::replay_metadata_log(
+        dir / kMetadataLog,
+        [&](kafka::BatchStart /*start*/, std::string_view batch) -> Result<void> {
+            TRY(auto found, kafka::find_registration(batch, broker.id));
+            if (found) {
+                last = std::move(found);
+            }
+            return {};
+        }));
+    // A broker on another host may have taken over the ID.
+    if (!last || std::ranges::count(last->hosts, broker.address) == 0) {
+        return fail(ErrorKind::not_found, "its metadata log has no registration of this node");
+    }
+    TRY(const auto properties, read_file(folders.config() / "server.properties"));
+    const auto protocols = parse_properties(properties)["listener.security.protocol.map"];
+    TRY(auto login,
+        PeerLogin::for_brokers(folders, {.port = ports::kController,
+                                         .tls = protocols.contains("CONTROLLER:SASL_SSL")}));
+    return DeadRegistration{.epoch = last->epoch, .login = std::move(login)};
+}
+
+boost::asio::awaitable<Result<bool>> fence_broker(NodeIdentity broker, DeadRegistration dead,
+                                                  const Clock& clock) {
+    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
+    std::map<int, Result<kafka::Connection>> connections;
+    std::string problem = "no controller is active";
+    for (const auto until = clock.steady() + kElectionPatience; clock.steady() < until;) {
+        for (const auto& controller : broker.quorum.controllers) {
+            if (controller.id == broker.id) {
+                continue;
+            }
+            if (!connections.contains(controller.id)) {
+                connections.emplace(controller.id,
+                                    co_await log_in_as_peer(dead.login, controller.address,
+                                                            controller.address, kHeartbeatLimit));
+            }
+            auto& connection = connections.at(controller.id);
+            if (!connection) {
+                problem = connection.error().message;
+                continue;
+            }
+            auto fenced = co_await connection->exchange().ask(
+                kafka::ApiKey::broker_heartbeat, kafka::encode_fence_broker(broker.id, dead.epoch),
+                kafka::decode_fence_broker, {.time = kHeartbeatLimit});
+            if (fenced || fenced.error().code != "NOT_CONTROLLER") {
+                co_return fenced;
+            }
+        }
+        pause.expires_after(kElectionPoll);
+        co_await pause.async_wait(boost::asio::use_awaitable);
+    }
+    co_return fail(ErrorKind::unreachable, problem);
+}
+
+}  // namespace ballast::agent
