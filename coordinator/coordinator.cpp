@@ -25,6 +25,7 @@
 #include "coordinator/upkeep/backup_keeper.hpp"
 #include "coordinator/upkeep/certificate_keeper.hpp"
 #include "coordinator/upkeep/declarations_keeper.hpp"
+#include "coordinator/upkeep/healing_keeper.hpp"
 #include "coordinator/upkeep/registration_keeper.hpp"
 #include "coordinator/upkeep/state_keeper.hpp"
 
@@ -315,6 +316,14 @@ void Coordinator::start_upkeep() {
                                          [this](OperationRequest wanted) {
                                              return begin_unasked(std::move(wanted));
                                          }}),
+                  rethrow_failure);
+    net::co_spawn(loop_,
+                  keep_healing({.upkeep = upkeep_parts(NoticesOf::healing),
+                                .book = std::as_const(operations_).book(),
+                                .begin =
+                                    [this](OperationRequest wanted) {
+                                        return begin_unasked(std::move(wanted));
+                                    }}),
                   rethrow_failure);
     net::co_spawn(loop_, settings_.run(), rethrow_failure);
     net::co_spawn(loop_, keep_registrations(upkeep_parts(NoticesOf::registrations)),

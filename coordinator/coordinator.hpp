@@ -54,7 +54,8 @@ class Coordinator {
         registrations,
         declarations,
         certificates,
-        backups
+        backups,
+        healing
     };
 
     Inputs in_;

@@ -10,6 +10,7 @@
 #include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/agents/replica_moves.hpp"
+#include "coordinator/agents/topic_traffic.hpp"
 #include "coordinator/coordinator.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 #include "coordinator/inventory/read_inventory.hpp"
@@ -123,6 +124,10 @@ net::awaitable<std::map<std::int32_t, DiskUse>> Coordinator::read_disks() {
         if (node.role == Role::kafka && node.state == "SERVING") {
             if (auto use = co_await read_disk_use(*keeper_.agent(node.name), {}, kSettings)) {
                 disks[node.id] = *std::move(use);
+                if (auto traffic =
+                        co_await read_topic_traffic(*keeper_.agent(node.name), kSettings)) {
+                    disks[node.id].traffic = *std::move(traffic);
+                }
             }
         }
     }

@@ -82,6 +82,7 @@ controllers:
   topologySpreadConstraints: []
 
 logging: {level: INFO, format: text}  # format is text or json
+healing: {}  # {deadBrokerAfter: 30m} re-replicates the partitions of one dead broker
 
 # authorization: {superUsers: [], allowEveryoneIfNoAclFound: false}
 # secrets: {vault: {address: "", ca: "", login: kubernetes, role: ""}}

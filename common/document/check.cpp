@@ -4,6 +4,7 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "common/document/broker_ids.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
@@ -81,6 +82,15 @@ void check_racks(const std::vector<std::string>& racks, Findings& out) {
                 fmt::format("'{}' has leading or trailing spaces, or control characters", racks[i]),
                 "use a name like a or eu-1");
         }
+    }
+}
+
+void check_healing(const std::string& after, Findings& out) {
+    if (const auto time = parse_duration(after);
+        !after.empty() && (!time || *time < std::chrono::seconds{30})) {
+        out.add("healing.deadBrokerAfter",
+                fmt::format("'{}' is not a duration of at least 30s", after),
+                "use a value like 30m, or remove the key to turn healing off");
     }
 }
 
@@ -174,6 +184,7 @@ std::vector<Problem> check(const Document& document) {
     check_jvm("zookeeper", document.zookeeper.jvm, document.zookeeper.memory, out);
     check_jvm("controllers", document.controllers.jvm, document.controllers.memory, out);
     check_logging(document.logging, out);
+    check_healing(document.heal_dead_broker_after, out);
     check_metrics(document.metrics, out);
     check_config("kafka.config", Role::kafka, document.kafka.config, out);
     check_config("zookeeper.config", Role::zookeeper, document.zookeeper.config, out);

@@ -133,6 +133,7 @@ struct Document {
     Metrics metrics;
     Authorization authorization = {};
     Security security = {};
+    std::string heal_dead_broker_after = {};  // A duration. If it is empty, healing is off.
     // Only read() fills it. to_yaml(), revision() and changes() leave it out.
     Declarations declared = {};
 };

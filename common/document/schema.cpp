@@ -265,6 +265,10 @@ constexpr std::array kSchema{
               "The audience that tokens must have. Listeners with `authentication: oauthbearer` "
               "require it from Kafka 4.4 on.",
               kBrokers, into<read_string, BALLAST_MEMBER(security.oauth_audience)>},
+    SchemaKey{"healing.deadBrokerAfter", "duration", "Off", "At least `30s`, such as `30m`.",
+              "How long one broker must be dead before its partitions are "
+              "[re-replicated](../scaling.md#self-healing) on the other brokers.",
+              kNoRestart, into<read_string, BALLAST_MEMBER(heal_dead_broker_after)>},
     SchemaKey{"topics", "list", "`[]`", "[Declared topics](../declarations.md#topics).",
               "The topics that the coordinator creates and keeps as declared.", kNoRestart,
               read_declared_topics},

@@ -135,6 +135,10 @@ std::string to_yaml(const Document& document) {
     write_authorization(out, document.authorization);
     write_vault(out, document.security.vault);
     write_security(out, document.security);
+    if (!document.heal_dead_broker_after.empty()) {
+        out += fmt::format("healing:\n  deadBrokerAfter: {}\n",
+                           yaml::quote(document.heal_dead_broker_after));
+    }
     return out;
 }
 

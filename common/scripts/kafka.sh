@@ -14,7 +14,7 @@ fetch_kafka_jars() {
   local MAVEN_HINT="known to work: --kafka 4.4.0, 4.3.2, 4.2.2, 4.1.2, 4.0.2, 3.9.2, 3.8.1, 3.7.2"
   local logs=(org.slf4j:slf4j-reload4j:1.7.36) log4j=org.apache.logging.log4j
   # Kafka 4 logs by log4j 2, whose 1.2-api takes Ballast's log4j.properties.
-  [[ $2 == 3.* ]] ||
+  [[ $2 == [23].* ]] ||
     logs=("$log4j:log4j-slf4j-impl:2.24.3" "$log4j:log4j-core:2.24.3" "$log4j:log4j-1.2-api:2.24.3")
   fetch_jars "$3" "org.apache.kafka:$1:$2" "${logs[@]}"
 }

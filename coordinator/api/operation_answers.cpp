@@ -167,8 +167,8 @@ Json::Value operation_answer(const Operation& operation, const Step& last_step, 
     const Step none;
     const auto& step = is_over(operation.state) ? none : last_step;
     auto out = to_json_value(operation);
-    for (const auto* member :
-         {"number", "request_key", "request_digest", "expected_seconds", "expected_left_seconds"}) {
+    for (const auto* member : {"number", "handover", "request_key", "request_digest",
+                               "expected_seconds", "expected_left_seconds"}) {
         out.removeMember(member);
     }
     if (operation.moves.all) {

@@ -46,6 +46,8 @@ Result<void> check_members(const JsonView& view, OperationKind kind) {
         case OperationKind::migrate:
             return view.only({"goal", "accept_metadata_changes", "allow_unavailable", "kind",
                               "reason", "progress_deadline_seconds", "supersede"});
+        case OperationKind::drain:
+            return view.only({"nodes", "kind", "reason"});
         case OperationKind::add_votes:
         case OperationKind::remove_votes:
         case OperationKind::restart:
@@ -93,7 +95,7 @@ Result<Work> read_work(const Json::Value& root) {
     if (!kind) {
         return wrong(
             "/kind: must be roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes, "
-            "remove-votes, scale, kraft-migration, finalize-upgrade, replace-node, "
+            "remove-votes, drain, scale, kraft-migration, finalize-upgrade, replace-node, "
             "rotate-certificates, rotate-ca, rotate-password or empty-log-dir");
     }
     if (has_stages(*kind)) {

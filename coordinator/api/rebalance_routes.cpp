@@ -98,6 +98,15 @@ Json::Value spread_value(const Spread& spread) {
     return out;
 }
 
+Json::Value load_value(const BrokerLoad& load, bool knows_traffic) {
+    Json::Value out;
+    out["bytes"] = Json::Int64{load.bytes};
+    out["leaders"] = count_value(load.leaders);
+    out["traffic"] =
+        knows_traffic ? Json::Value(static_cast<Json::Int64>(load.traffic)) : Json::Value();
+    return out;
+}
+
 Json::Value to_answer(const RebalancePlan& plan, const ClusterView& view, Moment moment) {
     Json::Value out;
     out["version"] = 1;
@@ -121,6 +130,13 @@ Json::Value to_answer(const RebalancePlan& plan, const ClusterView& view, Moment
         entry["to"] = move.to;
         entry["bytes"] = Json::Int64{move.bytes};
         out["on_disks"].append(std::move(entry));
+    }
+    for (const auto& broker : plan.brokers) {
+        Json::Value entry;
+        entry["node"] = fmt::format("kafka-{}", broker.id);
+        entry["before"] = load_value(broker.before, plan.knows_traffic);
+        entry["after"] = load_value(broker.after, plan.knows_traffic);
+        out["brokers"].append(std::move(entry));
     }
     out["later"] = count_value(plan.later);
     out["bytes"] = Json::Int64{plan.bytes};

@@ -18,6 +18,8 @@ struct DiskUse {
     std::optional<std::int64_t> total_bytes;  // of its disks; empty: the broker does not tell
     std::optional<std::int64_t> free_bytes;
     kafka::LogDirs directories = {};  // as it has told them
+    // The bytes per second that clients write and read there, by topic. Empty: not measured.
+    std::optional<std::unordered_map<std::string, double>> traffic = {};
 };
 
 }  // namespace ballast::coordinator

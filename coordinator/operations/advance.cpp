@@ -7,6 +7,7 @@
 
 #include "coordinator/operations/canaries.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/node_rule.hpp"
@@ -14,10 +15,10 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr std::array<std::string_view, 15> kOrders{
-    "claim", "restart",   "elect",    "canary",      "upgrade_agent",
-    "offer", "set",       "move",     "limit",       "limit_topics",
-    "stop",  "hand_back", "add_vote", "remove_vote", "move_on_disks"};
+constexpr std::array<std::string_view, 16> kOrders{
+    "claim",    "restart",     "elect",         "canary",       "upgrade_agent", "offer",
+    "set",      "move",        "limit",         "limit_topics", "stop",          "hand_back",
+    "add_vote", "remove_vote", "move_on_disks", "reorder"};
 // An agent's refusals that waiting does not mend: of its clock or its disk, or since its broker
 // judges otherwise than the cluster's view does.
 constexpr std::array<std::string_view, 6> kNoRemedyButAPerson{
@@ -120,6 +121,7 @@ Step advance(Operation& operation, Attention& attention, const Situation& situat
         note_stage(operation, attention, situation.now);
         claim_agents(attention, situation, step);
         if (step.waits.empty()) {
+            restore_replica_orders(operation, attention.reorders, situation, step.orders);
             take_turns(turns, operation, attention, situation, step);
         }
         watch_progress(operation, attention, situation, step);

@@ -48,6 +48,7 @@ enum class OrderKind : std::uint8_t {
     add_vote,      // any broker's, for the controllers' leader
     remove_vote,
     move_on_disks,  // a broker's: replicas begin to move between its directories
+    reorder,        // The controller changes the order of replicas, which copies nothing.
 };
 std::string_view to_string(OrderKind kind);
 
@@ -118,6 +119,21 @@ struct MoveAttention {
     std::optional<SteadyTime> settled;    // the first snapshot in which a cancel had nothing to do
 };
 
+// What is known beside the journal while changed replica orders are restored.
+struct ReorderWatch {
+    std::set<std::string> seen;       // partitions whose changed order was in the metadata
+    std::optional<SteadyTime> since;  // the last change, or else the first look
+    SteadyTime restored{};            // the last request
+};
+
+struct HandoverAttention {
+    std::string batch;            // identifies the brokers' turn
+    std::set<std::string> tried;  // Each partition gets one attempt.
+    SteadyTime began{};
+    SteadyTime ordered{};
+    bool is_over = false;
+};
+
 // What a coordinator knows of the nodes in hand beside the journal: how patient it has been. Gone
 // with the process, which costs time and nothing else.
 struct Attention {
@@ -137,6 +153,8 @@ struct Attention {
     };
     std::map<std::string, Node, std::less<>> nodes;
     MoveAttention moving;
+    HandoverAttention handover;
+    ReorderWatch reorders;
     struct Progress {
         std::string operation;
         std::string stage;

@@ -106,11 +106,10 @@ std::optional<Blocker> clients_object(Operation& operation, Attention& attention
         learn_what_is_usual(operation, attention, now);
         return blocker;
     }
-    // Brokers that have just started still work on the leaders that came back last.
-    if (now.now - std::max(attention.elected, attention.clients_waited) < kCalm) {
-        return Blocker{
-            .code = "CLIENTS_REST",
-            .message = fmt::format("pausing for {} s to let clients recover", kCalm.count())};
+    // A stall that the last election has caused needs this long to show in the canaries.
+    const auto shows = std::min<std::chrono::milliseconds>(attention.clients_may_wait * 2, kCalm);
+    if (now.now - attention.elected <= shows || now.now - attention.clients_waited < kCalm) {
+        return Blocker{.code = "CLIENTS_REST", .message = "pausing to let clients recover"};
     }
     return std::nullopt;
 }

@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "coordinator/operations/draining.hpp"
 #include "coordinator/operations/migrating.hpp"
 #include "coordinator/operations/moving_on_disks.hpp"
 #include "coordinator/operations/moving_replicas.hpp"
@@ -49,7 +50,7 @@ RollPlan one_by_one(const ClusterView& view, const RollOptions& options) {
     return plan;
 }
 
-constexpr std::array<Kind, 18> kKinds{{
+constexpr std::array<Kind, 19> kKinds{{
     {.name = "roll",
      .plan = plan_roll,
      .turns = {.one = "restarts",
@@ -122,6 +123,12 @@ constexpr std::array<Kind, 18> kKinds{{
                .loads_nodes = true,
                .choose = next_moves,
                .follow = follow_moves_on_disks}},
+    {.name = "drain",
+     .plan = plan_drain,
+     .turns = {.one = "changes its leadership",
+               .many = "change their leadership",
+               .choose = next_drained,
+               .follow = follow_drain}},
     {.name = "scale", .turns = {.one = "joins or leaves the cluster"}},
     {.name = "kraft-migration", .turns = {.one = "joins or leaves the cluster"}},
     {.name = "finalize-upgrade"},

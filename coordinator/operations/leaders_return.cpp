@@ -24,7 +24,7 @@ constexpr seconds kPatienceWithClients{180};
 // Leaders that return with each order; the last number holds for all further ones. A broker takes
 // over one partition after the other, each with an fsync, and the last client waits for all.
 constexpr std::array<std::size_t, 6> kElectedAtOnce{10, 10, 20, 40, 80, 160};
-constexpr seconds kWarmUp{2};  // in which only the canary writes to a broker that is back
+constexpr seconds kWarmUp{1};  // in which only the canary writes to a broker that is back
 
 // Places of the partitions that the brokers in hand should lead, and do not.
 std::vector<std::size_t> leaders_away(const Operation& operation, const ClusterView& view) {
@@ -55,20 +55,6 @@ std::vector<std::size_t> next_to_return(const PartitionTable& table,
     }
     const auto most = std::min(away.size(), kElectedAtOnce.at(step));
     return {away.begin(), away.begin() + static_cast<std::ptrdiff_t>(most)};
-}
-
-std::vector<kafka::TopicPartitions> by_topic(const PartitionTable& table,
-                                             const std::vector<std::size_t>& places) {
-    std::vector<kafka::TopicPartitions> topics;
-    for (const auto place : places) {
-        const auto partition = table.at(place);
-        const auto& topic = table.topics()[partition.topic].name;
-        if (topics.empty() || topics.back().topic != topic) {
-            topics.push_back({.topic = topic, .partitions = {}});
-        }
-        topics.back().partitions.push_back(partition.partition);
-    }
-    return topics;
 }
 
 // The next ones once the metadata tell of the last ones.
@@ -131,6 +117,20 @@ bool leaders_are_back(Operation& operation, Attention& attention, const Situatio
                                              counted(away.size(), "partition")));
     }
     return result != LeadersReturn::under_way;
+}
+
+std::vector<kafka::TopicPartitions> by_topic(const PartitionTable& table,
+                                             const std::vector<std::size_t>& places) {
+    std::vector<kafka::TopicPartitions> topics;
+    for (const auto place : places) {
+        const auto partition = table.at(place);
+        const auto& topic = table.topics()[partition.topic].name;
+        if (topics.empty() || topics.back().topic != topic) {
+            topics.push_back({.topic = topic, .partitions = {}});
+        }
+        topics.back().partitions.push_back(partition.partition);
+    }
+    return topics;
 }
 
 }  // namespace ballast::coordinator

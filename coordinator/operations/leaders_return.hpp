@@ -19,4 +19,8 @@ LeadersReturn return_leaders(const std::vector<std::size_t>& away, Attention& at
 // The same for the brokers in hand. True when none is missing, or when they do not come.
 bool leaders_are_back(Operation& operation, Attention& attention, const Situation& now, Step& step);
 
+// Names these partitions as an election does.
+std::vector<kafka::TopicPartitions> by_topic(const PartitionTable& table,
+                                             const std::vector<std::size_t>& places);
+
 }  // namespace ballast::coordinator

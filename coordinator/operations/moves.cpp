@@ -114,16 +114,34 @@ std::int64_t Moves::bytes() const {
     return sum;
 }
 
+Json::Value moves_by_topic(const std::vector<PartitionMove>& moves) {
+    Json::Value out(Json::objectValue);
+    for (const auto& move : moves) {
+        out[move.topic].append(to_line(move));
+    }
+    return out;
+}
+
+Result<std::vector<PartitionMove>> read_moves_by_topic(const Json::Value& value) {
+    std::vector<PartitionMove> all;
+    TRY(const auto topics, JsonView(value).object("topics"));
+    for (const auto& topic : value["topics"].getMemberNames()) {
+        TRY(const auto lines, topics.strings(topic.c_str()));
+        for (const auto& line : lines) {
+            TRY(auto move, parse_line(topic, line));
+            all.push_back(std::move(move));
+        }
+    }
+    return all;
+}
+
 Json::Value to_json_value(const Moves& moves) {
     Json::Value out;
     out["limit"] = Json::Int64{moves.limit};
     out["back"] = moves.back;
     out["limited_brokers"] = fmt::format("{}", fmt::join(moves.limited_brokers, ","));
     out["limited_topics"] = moves.limited_topics;
-    out["topics"] = Json::Value(Json::objectValue);
-    for (const auto& move : *moves.all) {
-        out["topics"][move.topic].append(to_line(move));
-    }
+    out["topics"] = moves_by_topic(*moves.all);
     if (moves.on_disks) {
         put_disk_moves(*moves.on_disks, out);
     }
@@ -142,15 +160,7 @@ Result<Moves> read_moves(const Json::Value& value) {
         return fail(ErrorKind::invalid, "/moves/limited_brokers: must be a list of broker IDs");
     }
     moves.limited_brokers = *limited;
-    std::vector<PartitionMove> all;
-    TRY(const auto topics, view.object("topics"));
-    for (const auto& topic : value["topics"].getMemberNames()) {
-        TRY(const auto lines, topics.strings(topic.c_str()));
-        for (const auto& line : lines) {
-            TRY(auto move, parse_line(topic, line));
-            all.push_back(std::move(move));
-        }
-    }
+    TRY(auto all, read_moves_by_topic(value));
     moves.all = std::make_shared<const std::vector<PartitionMove>>(std::move(all));
     if (view.has("on_disks")) {
         TRY(auto on_disks, read_disk_moves(value));

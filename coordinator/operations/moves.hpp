@@ -32,6 +32,10 @@ struct Moves {
     bool operator==(const Moves&) const = default;
 };
 
+Json::Value moves_by_topic(const std::vector<PartitionMove>& moves);
+// Reads them from the member "topics". Errors: invalid.
+Result<std::vector<PartitionMove>> read_moves_by_topic(const Json::Value& value);
+
 Json::Value to_json_value(const Moves& moves);
 // Errors: invalid.
 Result<Moves> read_moves(const Json::Value& value);

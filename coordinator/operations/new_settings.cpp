@@ -23,7 +23,8 @@ std::string in_words(const BrokerSettings& settings) {
                                           document::shown_value(setting.name, *setting.value))
                             : fmt::format("{} reset to its static value", setting.name));
     }
-    return fmt::format("{}, without a restart", fmt::join(words, ", "));
+    return words.empty() ? "no restart is needed"
+                         : fmt::format("{}, without a restart", fmt::join(words, ", "));
 }
 
 void look_at_broker(Operation& operation, OperationNode& node, Attention& all, const Situation& now,
@@ -40,7 +41,7 @@ void look_at_broker(Operation& operation, OperationNode& node, Attention& all, c
                   "it is not serving and will apply the settings when it is");
         return;
     }
-    if (attention.obeyed) {
+    if (attention.obeyed || operation.work.document.settings.empty()) {
         node.turn = Turn::done;
         node.ended = now.wall;
         return;

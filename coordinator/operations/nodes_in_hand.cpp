@@ -9,6 +9,7 @@
 
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "coordinator/operations/handover.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/plan/ensemble.hpp"
@@ -211,6 +212,12 @@ class Follower {
             if (may.answer != Answer::yes) {
                 attention.refusal = may.blockers.front().message;
                 return take_back(node, attention);
+            }
+            // With ZooKeeper, a reorder stalls clients as long as the stop itself does.
+            if (node.role == Role::kafka && !needs_zookeeper(now_.view) &&
+                !hand_over_leaders(operation_, attention_, now_, step_)) {
+                attention.moved = now_.now;
+                return NodePhase::stopping;
             }
             attention.sent = now_.now;
             step_.orders.push_back(

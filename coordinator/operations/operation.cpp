@@ -104,6 +104,7 @@ void leave_out(Operation& operation, OperationNode& node, WallTime at, std::stri
 PlannedRestarts planned_restarts(const Operation* operation) {
     // Who gives or takes replicas serves meanwhile: that he is down is no plan.
     if (operation == nullptr || !acts(operation->state) ||
+        operation->work.kind == OperationKind::drain ||
         row_of(operation->work.kind).turns.loads_nodes) {
         return {};
     }

@@ -32,6 +32,7 @@ enum class OperationKind : std::uint8_t {
     add_votes,      // controllers that follow become voters
     remove_votes,
     disks,  // replicas go from one directory of their broker to another
+    drain,  // Brokers lead no partition until the operation is resumed or cancelled.
     // These have stages (staged.hpp).
     scale,
     kraft_migration,
@@ -157,6 +158,14 @@ struct OperationEntry {
     bool operator==(const OperationEntry&) const = default;
 };
 
+// The replica orders that an operation has changed in order to move leaders (handover.hpp).
+struct Handover {
+    // Each entry is journaled before its order changes, and stays until the order is restored.
+    std::vector<PartitionMove> reordered;
+    bool is_drained = false;  // A drain has finished, so only its reversal remains.
+    bool operator==(const Handover&) const = default;
+};
+
 struct Operation {
     static constexpr std::size_t kHistory = 200;
 
@@ -185,6 +194,7 @@ struct Operation {
     std::optional<Staged> staged = {};
     std::string parent = {};          // the operation of whose stage this one is a part
     std::string request_digest = {};  // of the body that came with request_key
+    Handover handover = {};
 
     void tell(WallTime at, std::string text);
     bool operator==(const Operation&) const = default;

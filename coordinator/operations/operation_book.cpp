@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "coordinator/operations/draining.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -83,7 +84,7 @@ Result<void> steer_one(Operation& operation, OperationEvent event, const std::st
             "OPERATION_OVER");
     }
     if (event == OperationEvent::cancel && operation.state == OperationState::paused &&
-        operation.moves.all) {
+        (operation.moves.all || operation.work.kind == OperationKind::drain)) {
         // What has moved has to go back.
         apply(operation, OperationEvent::resume, now, "by " + by);
         for (auto& node : operation.nodes) {
@@ -172,6 +173,11 @@ Refusal refusal_by(const Operation& other) {
                 ? "; let it finish, cancel it, or replace it with --supersede where the "
                   "command has that option (`supersede` in the API)"
                 : "; wait for it, or cancel it, which lets the nodes in progress finish first"));
+    if (other.code == kDrained) {
+        told.error.message =
+            fmt::format("{} ({}), and no other operation can run meanwhile; run `{}` first",
+                        other.message, other.id, undrain_command(other));
+    }
     told.operation = other.id;
     return told;
 }
@@ -209,8 +215,11 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
                 ? refusal("NOT_KNOWN",
                           "the cluster state is not known well enough to tell whether this "
                           "operation is safe")
-                : refusal("NOT_SAFE",
-                          "not every node can be restarted safely in the current cluster state");
+                : refusal(
+                      "NOT_SAFE",
+                      request.work.kind == OperationKind::drain
+                          ? "these nodes cannot be drained"
+                          : "not every node can be restarted safely in the current cluster state");
         told.blockers = plan.refused;
         return std::unexpected(std::move(told));
     }

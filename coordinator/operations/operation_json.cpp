@@ -191,6 +191,10 @@ Json::Value to_json_value(const Operation& operation) {
     if (operation.moves.all) {
         out["moves"] = to_json_value(operation.moves);
     }
+    if (operation.handover != Handover{}) {
+        out["handover"]["topics"] = moves_by_topic(operation.handover.reordered);
+        out["handover"]["drained"] = operation.handover.is_drained;
+    }
     if (operation.staged) {
         put_staged(*operation.staged, out);
     }
@@ -251,6 +255,11 @@ Result<Operation> read_operation(std::string_view json) {
     }
     if (view.has("moves")) {
         TRY(operation.moves, read_moves(root["moves"]));
+    }
+    if (view.has("handover")) {
+        TRY(const auto handover, view.object("handover"));
+        TRY(operation.handover.reordered, read_moves_by_topic(root["handover"]));
+        TRY(operation.handover.is_drained, handover.boolean_or("drained", false));
     }
     if (has_stages(operation.work.kind)) {
         TRY(operation.staged, read_staged(root));

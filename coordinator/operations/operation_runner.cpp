@@ -15,12 +15,12 @@
 #include <utility>
 
 #include "common/net/blocking.hpp"
+#include "coordinator/operations/aftercare.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/move_questions.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/operations/outdated.hpp"
-#include "coordinator/operations/preferred_leaders.hpp"
 #include "coordinator/operations/quorum_orders.hpp"
 #include "coordinator/operations/send_order.hpp"
 #include "coordinator/operations/stalls.hpp"
@@ -58,11 +58,11 @@ struct OperationRunner::State {
     OperationBook book;
     Attention attention;
     Step step;
-    LeaderWatch leaders;
+    Aftercare aftercare{parts, book,
+                        [this](Operation changed) { return keep(std::move(changed)); }};
     std::string inventory_of;       // the operation before which one was kept last
     SteadyTime measured_again{};    // not before
     SteadyTime searched_again{};    // likewise
-    SteadyTime lifted_again{};      // likewise
     SteadyTime introduced_again{};  // likewise
     std::uint64_t last_epoch;
     std::uint64_t epoch = 0;       // 0: none was needed yet
@@ -288,54 +288,12 @@ struct OperationRunner::State {
         }
     }
 
-    // Of brokers that came back without an operation.
-    net::awaitable<void> tend_leaders() {
-        const auto now = parts.clock.wall();
-        const auto next = look_after_leaders(
-            leaders,
-            {.view = parts.view(), .epoch = epoch, .now = parts.clock.steady(), .wall = now});
-        for (const auto& event : next.events) {
-            parts.log(event);
-        }
-        for (const auto& order : next.orders) {
-            if (auto* const agent = parts.agent(order.node)) {
-                // What became of it is in the next metadata.
-                (void)co_await send_order(*agent, order, epoch, now, times.answer);
-            }
-        }
-    }
-
-    // Of brokers that were away when their operation ended.
-    net::awaitable<void> lift_limits_left() {
-        constexpr std::chrono::seconds kAgain{5};
-        const auto now = parts.clock.steady();
-        if (now < lifted_again) {
-            co_return;
-        }
-        lifted_again = now + kAgain;
-        const auto left = limits_left(
-            book.all(),
-            {.view = parts.view(), .epoch = epoch, .now = now, .wall = parts.clock.wall()});
-        for (const auto& [id, order] : left) {
-            auto* const agent = parts.agent(order.node);
-            if (agent == nullptr ||
-                !co_await send_order(*agent, order, epoch, parts.clock.wall(), limit_for(order))) {
-                continue;
-            }
-            if (auto* const operation = book.find_to_change(id); operation != nullptr) {
-                note_lifted(operation->moves, order);
-                parts.log(fmt::format("{}: removed the replication throttle of {}", id,
-                                      order.topics.empty() ? order.node : "its topics"));
-                (void)co_await keep(*operation);
-            }
-        }
-    }
-
     net::awaitable<void> take_turn() {
         if (parts.clock.steady() >= introduced_again) {
             co_await introduce_controllers(parts.agent, parts.view(), times.answer);
             introduced_again = parts.clock.steady() + std::chrono::seconds{2};
         }
+        co_await aftercare.restore_orders_left(epoch);
         const auto* const operation = std::as_const(book).worker();
         if (operation == nullptr || !acts(operation->state)) {
             attention.rest();
@@ -344,8 +302,8 @@ struct OperationRunner::State {
             }
             co_await keep_the_rest();
             if (std::as_const(book).worker() == nullptr) {
-                co_await tend_leaders();
-                co_await lift_limits_left();
+                co_await aftercare.tend_leaders(epoch);
+                co_await aftercare.lift_limits_left(epoch);
             }
             co_return;
         }

@@ -101,6 +101,7 @@ net::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, const Ord
             co_return in_force ? OrderState::done : OrderState::accepted;
         }
         case OrderKind::move:
+        case OrderKind::reorder:
             co_return done(co_await move_replicas(agent, to_request(order.moves), limit));
         case OrderKind::move_on_disks:
             co_return done(co_await move_on_disks(agent, to_request(order.disk_moves), limit));

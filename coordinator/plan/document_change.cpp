@@ -26,7 +26,7 @@ struct Rule {
 };
 constexpr std::string_view kWhileDown =
     "this change requires downtime; run `ballast down`, then `ballast up --file FILE`";
-constexpr std::array<Rule, 21> kRules{{
+constexpr std::array<Rule, 22> kRules{{
     {"name:", "", "a cluster cannot be renamed"},
     {"kafka.replicas:", "",
      "change the number of brokers with `ballast scale kafka N`, or with `ballast apply` and no "
@@ -39,6 +39,7 @@ constexpr std::array<Rule, 21> kRules{{
      "run `ballast scale controllers N`, which adds or removes voters one at a time"},
     {"controllers.jvm.home:", "", kWhileDown},
     {"controllers.", "controller", ""},
+    {"healing.", "none", ""},
     {"metrics.", "", kWhileDown},
     {"logging.format:", "", kWhileDown},
     {"kafka.", "kafka", ""},
@@ -300,9 +301,11 @@ void judge_change(DocumentChange& change, const std::vector<SettingVerdict>& ver
         }
     }
     const auto is_live = [&](const DocumentChange::Difference& difference) {
-        return std::ranges::any_of(verdicts, [&](const SettingVerdict& verdict) {
-            return verdict.result == SettingClass::live && is_about(difference.what, verdict.key);
-        });
+        return difference.restarts == "none" ||
+               std::ranges::any_of(verdicts, [&](const SettingVerdict& verdict) {
+                   return verdict.result == SettingClass::live &&
+                          is_about(difference.what, verdict.key);
+               });
     };
     if (!change.refused.empty() || change.differences.empty() || is_named_twice(verdicts) ||
         !std::ranges::all_of(change.differences, is_live)) {

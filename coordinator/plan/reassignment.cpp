@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "coordinator/plan/leader_balance.hpp"
 #include "coordinator/plan/replica_stock.hpp"
 #include "coordinator/plan/working_assignment.hpp"
 
@@ -20,7 +21,14 @@ class ReplicaMover {
         out_.bound = bound();
         place_the_homeless();
         out_.bound = std::max(out_.bound, out_.bytes);
-        balance();
+        const MoveReplica mover = [this](std::uint32_t partition, BrokerIndex from,
+                                         BrokerIndex to) { move(partition, from, to); };
+        large_.spread(mover);
+        balance(false);
+        if (leaders_.balance_traffic(mover)) {
+            now_.unsettle_all();
+            balance(true);
+        }
         out_.after = spread();
         share_leaders(false);
         return finish();
@@ -28,6 +36,7 @@ class ReplicaMover {
 
     Reassignment move_leaders() {
         out_.before = out_.after = spread();
+        leaders_.balance_traffic({});
         share_leaders(true);
         return finish();
     }
@@ -60,6 +69,8 @@ class ReplicaMover {
 
     const ReassignmentInput& in_;
     WorkingAssignment now_;
+    LargeTopics large_{in_, now_};
+    LeaderBalance leaders_{in_, now_, large_};
     Reassignment out_;
 
     bool is_moved(std::uint32_t partition) const {
@@ -95,14 +106,19 @@ class ReplicaMover {
         std::vector<double> lacks(leaves.size());
         const auto& bytes = now_.bytes();
         const bool are_apart = now_.racks_are_apart();
+        auto forced = large_.forced();
+        leaders_.add_forced(forced);
         for (std::size_t broker = 0; broker < in_.brokers.size(); ++broker) {
             const std::size_t rack = are_apart ? in_.brokers[broker].rack : 0;
             const auto even = bytes.even[broker];
             if (in_.brokers[broker].keeps) {
                 continue;
             }
-            leaves[rack] += std::max(0.0, bytes.has[broker] - even * (1 + in_.tolerance));
-            lacks[rack] += std::max(0.0, even * (1 - in_.tolerance) - bytes.has[broker]);
+            leaves[rack] += std::max(forced.out[broker], forced.in[broker] + bytes.has[broker] -
+                                                             even * (1 + in_.tolerance));
+            lacks[rack] +=
+                std::max(forced.in[broker],
+                         forced.out[broker] + even * (1 - in_.tolerance) - bytes.has[broker]);
         }
         double all = 0;
         for (std::size_t rack = 0; rack < leaves.size(); ++rack) {
@@ -113,6 +129,7 @@ class ReplicaMover {
 
     void move(std::uint32_t partition, BrokerIndex from, BrokerIndex to) {
         now_.move(partition, from, to);
+        large_.note_move(partition, from, to);
         out_.bytes += in_.sizes[partition];
     }
 
@@ -160,12 +177,12 @@ class ReplicaMover {
         }
     }
 
-    std::vector<ReplicaStock::Replica> what_may_move() const {
+    std::vector<ReplicaStock::Replica> what_may_move(bool keeps_busy_leaders) const {
         std::vector<ReplicaStock::Replica> all;
         for (std::uint32_t place = 0; place < now_.partitions(); ++place) {
-            if (!now_.is_pinned(place) &&
-                (in_.stays.empty() || !in_.stays[in_.table.at(place).topic])) {
-                for (const auto broker : now_.replicas(place)) {
+            if (now_.is_movable(place)) {
+                const bool keeps_leader = keeps_busy_leaders && leaders_.is_busy(place);
+                for (const auto broker : now_.replicas(place).subspan(keeps_leader ? 1 : 0)) {
                     all.push_back({.broker = broker, .partition = place});
                 }
             }
@@ -175,8 +192,8 @@ class ReplicaMover {
 
     // From who has too much to who lacks some, the furthest off first, until all are within the
     // tolerance or nothing helps.
-    void balance() {
-        const auto all = what_may_move();
+    void balance(bool keeps_busy_leaders) {
+        const auto all = what_may_move(keeps_busy_leaders);
         ReplicaStock stock(all, in_.brokers.size(), now_.weights());
         for (;;) {
             std::optional<std::pair<double, BrokerIndex>> emptiest;
@@ -260,9 +277,11 @@ class ReplicaMover {
         if (from == to || most < 1) {
             return false;
         }
-        const auto found =
-            stock.take(from, static_cast<std::int64_t>(wish), static_cast<std::int64_t>(most),
-                       [&](std::uint32_t partition) { return now_.may_have(to, partition, from); });
+        const auto found = stock.take(
+            from, static_cast<std::int64_t>(wish), static_cast<std::int64_t>(most),
+            [&](std::uint32_t partition) {
+                return now_.may_have(to, partition, from) && large_.allows(partition, from, to);
+            });
         if (found) {
             move(*found, from, to);
         }
@@ -271,6 +290,7 @@ class ReplicaMover {
 
     // Partitions that stay where they are keep their leaders, unless leaders are what is asked for.
     void share_leaders(bool of_all) {
+        leaders_.spread_idle_topics();
         std::vector<double> leads(in_.brokers.size());  // as parts of what would be even
         const auto takers = std::ranges::count_if(in_.brokers, &BrokerSpace::takes);
         const auto one = static_cast<double>(takers) / static_cast<double>(now_.partitions());
@@ -284,7 +304,7 @@ class ReplicaMover {
             const bool is_off =
                 leads[leader] > 1 + in_.tolerance || leads[next] + one < 1 - in_.tolerance;
             if ((of_all ? is_off && !now_.is_pinned(place) : is_moved(place)) &&
-                leads[next] + one < leads[leader]) {
+                !leaders_.has_chosen(place) && leads[next] + one < leads[leader]) {
                 leads[leader] -= one;
                 leads[next] += one;
                 now_.prefer(place, next);

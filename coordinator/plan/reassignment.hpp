@@ -19,6 +19,8 @@ struct ReassignmentInput {
     // By topic's place; empty: as for all others.
     std::vector<std::uint8_t> replicas = {};  // that its partitions shall have; 0: as they are
     std::vector<bool> stays = {};             // only what has to go leaves its broker
+    // The bytes per second that clients exchange with each partition. Empty: not known.
+    std::vector<double> traffic = {};
 };
 
 struct NewReplicas {
@@ -32,6 +34,13 @@ struct NewReplicas {
 struct Spread {
     double least = 1;
     double most = 1;
+};
+
+// What a broker carries, before or after a reassignment.
+struct BrokerLoad {
+    std::int64_t bytes = 0;
+    std::size_t leaders = 0;
+    double traffic = 0;  // of the partitions that it leads, in bytes per second
 };
 
 struct Reassignment {

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "coordinator/plan/broker_loads.hpp"
 #include "coordinator/plan/disk_plan.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/move_checks.hpp"
@@ -42,6 +43,7 @@ class Maker {
         }
         auto input = ReassignmentInput{.table = table_, .sizes = sizes(), .brokers = spaces()};
         choose_topics(input);
+        input.traffic = partition_traffic(view_.kafka, disks_, sizes_);
         if (!plan_.refused.empty()) {
             return std::move(plan_);
         }
@@ -59,6 +61,8 @@ class Maker {
         keep_the_largest();
         plan_.warnings = warn_of_fewer_replicas(view_.kafka, plan_.moves);
         name_nodes();
+        plan_.knows_traffic = !input.traffic.empty();
+        plan_.brokers = broker_loads(input, plan_.moves);
         return std::move(plan_);
     }
 
@@ -214,7 +218,7 @@ class Maker {
 
     void choose_topics(ReassignmentInput& input) {
         const auto topics = table_.topics();
-        input.stays.resize(topics.size());
+        input.stays.resize(topics.size(), options_.only_required);
         for (const auto& name : options_.exclude) {
             if (const auto* const topic = find_topic(name)) {
                 input.stays[static_cast<std::size_t>(topic - topics.data())] = true;

@@ -26,6 +26,7 @@ struct RebalanceOptions {
     bool disks = false;      // between the directories of each broker, not between brokers
     std::string empty = {};  // one of these, that gives all it has to the others
     bool accepts_fewer_replicas = false;
+    bool only_required = false;  // Nothing moves for the sake of balance.
 
     bool operator==(const RebalanceOptions&) const = default;
 };
@@ -45,6 +46,13 @@ struct RebalancePlan {
         cordoned;  // These brokers get no replica, and keep what need not move.
     std::vector<Blocker> refused;
     std::vector<Blocker> warnings;  // FEWER_REPLICAS: it begins only if that is accepted
+    struct Broker {
+        std::int32_t id = 0;
+        BrokerLoad before;
+        BrokerLoad after;
+    };
+    std::vector<Broker> brokers;
+    bool knows_traffic = false;
 };
 
 // `disks` by the brokers' ids; those that did not tell are missing.

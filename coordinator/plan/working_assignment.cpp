@@ -202,4 +202,18 @@ void WorkingAssignment::prefer(std::uint32_t partition, BrokerIndex leader) {
     std::rotate(begin, found, found + 1);
 }
 
+void WorkingAssignment::unsettle_all() {
+    for (BrokerIndex broker = 0; broker < in_.brokers.size(); ++broker) {
+        if (const auto& space = in_.brokers[broker]; space.takes) {
+            settled_[broker] = false;
+            racks_[space.rack].emplace(weight_.part(broker), broker);
+        }
+    }
+}
+
+bool WorkingAssignment::is_movable(std::uint32_t partition) const {
+    return !is_pinned(partition) &&
+           (in_.stays.empty() || !in_.stays[in_.table.at(partition).topic]);
+}
+
 }  // namespace ballast::coordinator

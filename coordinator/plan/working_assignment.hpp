@@ -61,6 +61,9 @@ class WorkingAssignment {
     void give_up_new(std::uint32_t partition);
     // It leaves the order for good.
     void settle(BrokerIndex broker);
+    void unsettle_all();
+    // Balancing may change its replicas and their order.
+    bool is_movable(std::uint32_t partition) const;
     void prefer(std::uint32_t partition, BrokerIndex leader);
 
   private:

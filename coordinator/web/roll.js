@@ -9,7 +9,7 @@ const PHASES = { waiting: "square", stopping: "down", starting: "half", catching
 const OPERATION_TITLES = { roll: "Rolling restart", restart: "Restart", "agent-upgrade": "Agent upgrade",
   apply: "Configuration change", settings: "Configuration change", rebalance: "Partition reassignment",
   migrate: "KRaft migration", "add-votes": "Quorum change", "remove-votes": "Quorum change",
-  disks: "Log directory reassignment" };
+  disks: "Log directory reassignment", drain: "Broker drain" };
 const PLAN_FRESH_SECONDS = 60; // long enough to read the plan; the coordinator plans again when the restart starts
 
 const order = (path, body, headers = {}) => ask(path, {

@@ -43,6 +43,7 @@ std::vector<CommandSpec> log_level_rows();
 std::vector<CommandSpec> node_show_rows();
 std::vector<CommandSpec> node_order_rows();
 std::vector<CommandSpec> node_replace_rows();
+std::vector<CommandSpec> node_drain_rows();
 std::vector<CommandSpec> node_rows();
 std::vector<CommandSpec> machine_rows();
 std::vector<CommandSpec> host_rows();
@@ -61,17 +62,57 @@ std::vector<CommandSpec> help_rows();
 std::vector<CommandSpec> version_rows();
 
 // Help lists the commands of a group in this order.
-inline constexpr std::array kCommandRows{
-    up_rows,        status_rows,        logs_rows,      events_rows,      down_rows,
-    config_rows,    config_import_rows, setting_rows,   topic_rows,       group_rows,
-    quota_rows,     user_rows,          acl_rows,       certificate_rows, token_rows,
-    secrets_rows,   inventory_rows,     overview_rows,  canary_rows,      roll_rows,
-    operation_rows, scale_rows,         balance_rows,   apply_rows,       edit_rows,
-    drift_rows,     revision_rows,      upgrade_rows,   migrate_rows,     metrics_rows,
-    jmx_rows,       log_level_rows,     node_show_rows, node_order_rows,  node_replace_rows,
-    node_rows,      machine_rows,       uninstall_rows, adopt_rows,       backup_schedule_rows,
-    password_rows,  join_rows,          host_rows,      context_rows,     agent_upgrade_rows,
-    backup_rows,    restore_rows,       support_rows,   kafka_rows,       help_rows,
-    version_rows};
+inline constexpr std::array kCommandRows{up_rows,
+                                         status_rows,
+                                         logs_rows,
+                                         events_rows,
+                                         down_rows,
+                                         config_rows,
+                                         config_import_rows,
+                                         setting_rows,
+                                         topic_rows,
+                                         group_rows,
+                                         quota_rows,
+                                         user_rows,
+                                         acl_rows,
+                                         certificate_rows,
+                                         token_rows,
+                                         secrets_rows,
+                                         inventory_rows,
+                                         overview_rows,
+                                         canary_rows,
+                                         roll_rows,
+                                         operation_rows,
+                                         scale_rows,
+                                         balance_rows,
+                                         apply_rows,
+                                         edit_rows,
+                                         drift_rows,
+                                         revision_rows,
+                                         upgrade_rows,
+                                         migrate_rows,
+                                         metrics_rows,
+                                         jmx_rows,
+                                         log_level_rows,
+                                         node_show_rows,
+                                         node_order_rows,
+                                         node_drain_rows,
+                                         node_replace_rows,
+                                         node_rows,
+                                         machine_rows,
+                                         uninstall_rows,
+                                         adopt_rows,
+                                         backup_schedule_rows,
+                                         password_rows,
+                                         join_rows,
+                                         host_rows,
+                                         context_rows,
+                                         agent_upgrade_rows,
+                                         backup_rows,
+                                         restore_rows,
+                                         support_rows,
+                                         kafka_rows,
+                                         help_rows,
+                                         version_rows};
 
 }  // namespace ballast::cli

@@ -163,6 +163,11 @@ std::string command_summary(std::string_view word) {
     if (verbs.empty()) {
         return std::string(word);
     }
+    if (constexpr std::size_t kVerbsInALine = 10; verbs.size() > kVerbsInALine) {
+        return fmt::format("{0}{1}{2}, {0}{1}{3}", word, kNoBreak,
+                           fmt::join(std::span(verbs).first(verbs.size() / 2), "|"),
+                           fmt::join(std::span(verbs).subspan(verbs.size() / 2), "|"));
+    }
     return find_command(word) != nullptr
                ? fmt::format("{}{}[{}]", word, kNoBreak, fmt::join(verbs, "|"))
                : fmt::format("{}{}{}", word, kNoBreak, fmt::join(verbs, "|"));

@@ -204,7 +204,9 @@ CommandSpec rebalance_spec() {
         .text =
             "Balances bytes, replicas and leaders across the brokers, aiming for a difference of "
             "at most 5% from the target, and spreads the replicas of each partition over as many "
-            "racks as possible. The plan copies close to the minimum amount of data. A few "
+            "racks as possible. It also spreads each large topic, and brings client traffic within "
+            "10% of even, by moving leaders where that is enough. The plan copies close to the "
+            "minimum amount of data. A few "
             "partitions are reassigned at a time, under a replication throttle.\nYou can pause and "
             "resume the rebalance with `ballast operations pause` and `ballast operations resume`. "
             "`ballast operations cancel` moves the partitions back if their brokers are serving. "

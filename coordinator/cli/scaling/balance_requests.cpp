@@ -54,12 +54,33 @@ std::string disks_page(const Json::Value& plan, const Terminal& terminal) {
     return out.empty() ? "no replica has to move to another log directory\n" : out;
 }
 
+std::string load_table(const Json::Value& brokers) {
+    constexpr std::string_view kRow = "{:<11} {:<22} {:<14} {}\n";
+    auto out =
+        brokers.empty() ? "" : fmt::format(kRow, "BROKER", "DATA", "LEADERS", "CLIENT TRAFFIC");
+    for (const auto& broker : brokers) {
+        const auto change = [&](const char* key, const auto& in_words) {
+            const auto before = in_words(broker["before"][key].asInt64());
+            const auto after = in_words(broker["after"][key].asInt64());
+            return broker["before"][key].isNull() ? "not measured"
+                   : before == after              ? before
+                                                  : before + " -> " + after;
+        };
+        out += fmt::format(
+            kRow, text_member(broker, "node"), change("bytes", rounded_size),
+            change("leaders", [](std::int64_t count) { return std::to_string(count); }),
+            change("traffic", [](std::int64_t rate) { return rounded_size(rate) + "/s"; }));
+    }
+    return out;
+}
+
 std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
     std::string out;
     if (plan["partitions"].empty() && plan["refused"].empty()) {
         out = fmt::format(
             "no replica has to move: broker load is {} to {} of the target, and no reassignment "
-            "would improve that\nA rebalance evens out bytes, not replica counts. Large "
+            "would improve that\nA rebalance evens out bytes and traffic, not replica counts. "
+            "Large "
             "partitions, racks and free space limit how even the load can be.\n",
             percent(plan["before"]["least"]), percent(plan["before"]["most"]));
     } else if (plan["refused"].empty()) {
@@ -81,6 +102,9 @@ std::string rebalance_page(const Json::Value& plan, const Terminal& terminal) {
                 plan["later"].asInt64());
         }
         out += warning_lines(plan);
+    }
+    if (plan["refused"].empty()) {
+        out += load_table(plan["brokers"]);
     }
     for (const auto& broker : plan["cordoned"]) {
         out += fmt::format(

@@ -10,6 +10,7 @@
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/change_gate.hpp"
 #include "coordinator/plan/document_steps.hpp"
+#include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/revision_text.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
@@ -17,6 +18,13 @@
 
 namespace ballast::coordinator {
 namespace {
+
+bool restarts_nothing(const DocumentChange& change) {
+    return !change.differences.empty() &&
+           std::ranges::all_of(change.differences, [](const auto& difference) {
+               return difference.restarts == "none";
+           });
+}
 
 namespace net = boost::asio;
 using document::Document;
@@ -65,6 +73,14 @@ net::awaitable<DocumentChange> change_to(GateParts& parts, Document from, Docume
     if (!settings.empty() && parts.judge_settings) {
         if (const auto verdicts = co_await parts.judge_settings(settings)) {
             judge_change(change, *verdicts, *parts.view());
+        }
+    }
+    // The nodes only store such a change, but an operation needs at least one node.
+    if (change.nodes.empty() && restarts_nothing(change)) {
+        for (const auto* const broker : nodes_of(*view, Role::kafka)) {
+            if (is_fresh(*view, broker->heard)) {
+                change.nodes.push_back(broker->name);
+            }
         }
     }
     co_return change;
@@ -230,7 +246,7 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
                              : "; set /accept_less_security to true to confirm it";
         co_return refused(error);
     }
-    if (!change.settings.empty()) {
+    if (!change.settings.empty() || restarts_nothing(change)) {
         constexpr std::chrono::seconds kTaken{30};
         work.kind = OperationKind::settings;
         work.document.settings = change.settings;

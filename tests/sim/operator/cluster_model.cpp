@@ -369,7 +369,7 @@ Result<OrderState> ClusterModel::reassign(const std::vector<PartitionMove>& move
 }
 
 Result<OrderState> ClusterModel::ask_kafka(const Order& order) {
-    if (order.kind == OrderKind::move) {
+    if (order.kind == OrderKind::move || order.kind == OrderKind::reorder) {
         return reassign(order.moves);
     }
     if (order.kind == OrderKind::limit && order.limit > 0) {

@@ -115,7 +115,9 @@ const WrongLine kWrongLines[] = {
     {{"topic", "list", "orders"}, "unexpected argument 'orders'"},
     {{"topic", "describe"}, "NAME is missing"},
     {{"topic", "delete", "a", "b"}, "unexpected argument 'b'"},
-    {{"node"}, "available commands: show, stop, start, restart, hold, release, replace, unit"},
+    {{"node"},
+     "available commands: show, stop, start, restart, hold, release, drain, undrain, replace, "
+     "unit"},
     {{"node", "kill", "kafka-0"}, "unknown command 'node kill'"},
     {{"node", "restrat", "kafka-0"}, "did you mean restart?"},
     {{"node", "show"}, "NODE is missing"},

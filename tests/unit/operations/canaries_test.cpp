@@ -40,7 +40,7 @@ TEST_F(Roll, TheCanarysLeaderReturnsFirstAndAloneThenMoreEachTime) {
     const auto& first = cluster.elections[0];
     ASSERT_EQ(first.partitions.size(), 1U);
     EXPECT_EQ(first.partitions[0].topic, kafka::kCanaryTopic);
-    EXPECT_GE(cluster.elections[1].at - first.at, seconds{2}) << "a broker that is cold";
+    EXPECT_GE(cluster.elections[1].at - first.at, seconds{1}) << "a broker that is cold";
     for (const auto& [election, leaders] : {std::pair{1U, 10U}, {2U, 20U}, {3U, 40U}}) {
         EXPECT_EQ(cluster.elections[election].partitions[0].partitions.size(), leaders);
     }

@@ -1,0 +1,51 @@
+#include "coordinator/agents/topic_traffic.hpp"
+
+#include <fmt/format.h>
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/http/target.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+constexpr int kMostTrafficPages = 50;
+
+// Returns where the next page begins, or nothing after the last one.
+Result<std::string> add_traffic_page(std::string_view text, TopicTraffic& traffic) {
+    TRY(const auto root, parse_json(text, {.bytes = std::size_t{16} << 20U}));
+    TRY(const auto beans, JsonView(root).objects("beans"));
+    for (Json::ArrayIndex i = 0; i < beans.size(); ++i) {
+        TRY(const auto name, beans[i].string("name"));
+        TRY_VOID(beans[i].objects("attributes"));
+        const auto& rate = root["beans"][i]["attributes"][0]["value"];
+        for (const auto property : split(name, ',')) {
+            if (constexpr std::string_view kKey = "topic=";
+                property.starts_with(kKey) && rate.isNumeric()) {
+                traffic[std::string(property.substr(kKey.size()))] += rate.asDouble();
+            }
+        }
+    }
+    return JsonView(root).string_or("next", "");
+}
+
+}  // namespace
+
+boost::asio::awaitable<Result<TopicTraffic>> read_topic_traffic(agent_api::Agent& agent,
+                                                                std::chrono::milliseconds limit) {
+    TopicTraffic traffic;
+    for (const auto* const meter : {"BytesInPerSec", "BytesOutPerSec"}) {
+        std::map<std::string, std::string> query{
+            {"pattern", fmt::format("kafka.server:type=BrokerTopicMetrics,name={},*", meter)},
+            {"attribute", "OneMinuteRate"},
+            {"limit", "2000"}};
+        for (int page = 0; page == 0 || (page < kMostTrafficPages && !query["after"].empty());
+             ++page) {
+            CO_TRY(const auto text,
+                   co_await agent.ask({.target = http::make_target("/v1/jmx", query)}, limit));
+            CO_TRY(query["after"], add_traffic_page(text, traffic));
+        }
+    }
+    co_return traffic;
+}
+
+}  // namespace ballast::coordinator

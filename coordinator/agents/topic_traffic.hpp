@@ -1,0 +1,16 @@
+// Reads a broker's client traffic for each topic from its agent.
+#pragma once
+
+#include <unordered_map>
+#include "common/agent_api/agent.hpp"
+
+namespace ballast::coordinator {
+
+using TopicTraffic = std::unordered_map<std::string, double>;
+
+// Bytes in plus bytes out per second, averaged over about a minute. Errors: those of ask(),
+// invalid.
+boost::asio::awaitable<Result<TopicTraffic>> read_topic_traffic(agent_api::Agent& agent,
+                                                                std::chrono::milliseconds limit);
+
+}  // namespace ballast::coordinator

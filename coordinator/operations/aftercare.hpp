@@ -1,0 +1,37 @@
+// Repairs what restarts and operations have left behind: misplaced leaders, replication throttles
+// and changed replica orders.
+#pragma once
+
+#include "coordinator/operations/operation_runner.hpp"
+#include "coordinator/operations/preferred_leaders.hpp"
+
+namespace ballast::coordinator {
+
+class Aftercare {
+  public:
+    using Keep = std::function<boost::asio::awaitable<Result<void>>(Operation)>;
+    // `parts` and `book` outlive this. `keep` writes an operation to the journal.
+    Aftercare(const RunnerParts& parts, OperationBook& book, Keep keep)
+        : parts_(parts), book_(book), keep_(std::move(keep)) {}
+
+    // Returns leadership to brokers that came back without an operation.
+    boost::asio::awaitable<void> tend_leaders(std::uint64_t epoch);
+    // Removes the throttles of brokers that were away when their operation ended.
+    boost::asio::awaitable<void> lift_limits_left(std::uint64_t epoch);
+    // Restores the replica orders of operations that have paused, halted or ended.
+    boost::asio::awaitable<void> restore_orders_left(std::uint64_t epoch);
+
+  private:
+    const RunnerParts& parts_;
+    OperationBook& book_;
+    Keep keep_;
+    LeaderWatch leaders_;
+    SteadyTime lifted_again_{};
+    std::map<std::string, ReorderWatch> reorders_;  // by operation
+
+    Situation situation(std::uint64_t epoch) const;
+    boost::asio::awaitable<bool> send(Order order, std::uint64_t epoch,
+                                      std::chrono::milliseconds limit);
+};
+
+}  // namespace ballast::coordinator

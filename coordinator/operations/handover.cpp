@@ -1,0 +1,170 @@
+#include "coordinator/operations/handover.hpp"
+
+#include <fmt/format.h>
+#include <algorithm>
+#include <bit>
+#include "common/base/plural.hpp"
+#include "common/kafka/canary_topic_name.hpp"
+#include "coordinator/operations/leaders_return.hpp"
+#include "coordinator/operations/replica_orders.hpp"
+#include "coordinator/plan/ensemble.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/min_isr.hpp"
+#include "coordinator/plan/move_checks.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+// A broker takes over this many within a client's retry backoff.
+constexpr std::size_t kLeastAtOnce = 20;
+constexpr std::size_t kMostSteps = 40;
+constexpr std::chrono::seconds kHandoverPatience{60};
+
+BrokerSet brokers_in_turn(const Operation& operation, const ClusterView& view) {
+    const auto& table = view.kafka.partitions;
+    BrokerSet brokers(table.brokers().size());
+    for (const auto& node : operation.nodes) {
+        const auto* const seen = node.turn == Turn::in_hand && node.role == Role::kafka
+                                     ? find_node(view, node.name)
+                                     : nullptr;
+        if (const auto broker = seen == nullptr ? std::nullopt : table.find_broker(seen->id)) {
+            brokers[*broker] = true;
+        }
+    }
+    return brokers;
+}
+
+// Each agent finds its canary partition by the order of the replicas.
+bool is_canary(const PartitionTable& table, const PartitionView& partition) {
+    return table.topics()[partition.topic].name == kafka::kCanaryTopic;
+}
+
+bool is_led_by(const BrokerSet& brokers, const PartitionView& partition) {
+    return partition.leader >= 0 &&
+           brokers[partition.replicas[static_cast<std::size_t>(partition.leader)]];
+}
+
+struct Succession {
+    std::size_t place = 0;
+    std::size_t successor = 0;  // its position among the replicas
+};
+
+// The successor is the one that Kafka would elect, which is what the roll plan has assumed.
+std::vector<Succession> find_successions(const Operation& operation, const ClusterView& view,
+                                         const std::set<std::string>& tried) {
+    const auto& table = view.kafka.partitions;
+    const auto leaving = brokers_in_turn(operation, view);
+    const auto alive = weigh(view).alive;
+    const MinIsr min_isr(view.kafka);
+    const bool is_drain = operation.work.kind == OperationKind::drain;
+    std::vector<Succession> found;
+    for (std::size_t place = 0; place < table.partitions(); ++place) {
+        const auto partition = table.at(place);
+        const bool is_due = is_led_by(leaving, partition) || (is_drain && partition.leader >= 0 &&
+                                                              leaving[partition.replicas.front()]);
+        if (!is_due || (partition.adding | partition.removing) != 0 ||
+            is_canary(table, partition) || tried.contains(table.name(place))) {
+            continue;
+        }
+        for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
+            const auto broker = partition.replicas[i];
+            if ((partition.isr >> i & 1U) != 0 && alive[broker] && !leaving[broker] &&
+                std::popcount(partition.isr) >=
+                    min_isr.under(partition, i).value_or(kMaxReplicas)) {
+                found.push_back({.place = place, .successor = i});
+                break;
+            }
+        }
+    }
+    return found;
+}
+
+// A partition is never reordered twice, because a late request could then follow its restore.
+std::vector<PartitionMove> journal_reorders(const std::vector<Succession>& successions,
+                                            const PartitionTable& table, Handover& handover) {
+    std::vector<PartitionMove> moves;
+    auto journaled = handover.reordered;
+    for (const auto& [place, successor] : successions) {
+        const auto partition = table.at(place);
+        PartitionMove move{.topic = table.topics()[partition.topic].name,
+                           .partition = partition.partition,
+                           .from = replica_ids(table, place),
+                           .to = replica_ids(table, place)};
+        std::ranges::rotate(move.to, move.to.begin() + static_cast<std::ptrdiff_t>(successor));
+        const bool is_journaled =
+            std::ranges::any_of(handover.reordered, [&](const PartitionMove& other) {
+                return other.partition == move.partition && other.topic == move.topic;
+            });
+        if (successor != 0 && !is_journaled) {
+            journaled.push_back(move);
+            moves.push_back(std::move(move));
+        }
+    }
+    if (keep_what_fits(journaled) > 0) {
+        return {};
+    }
+    handover.reordered = std::move(journaled);
+    return moves;
+}
+
+}  // namespace
+
+bool hand_over_leaders(Operation& operation, Attention& attention, const Situation& now,
+                       Step& step) {
+    auto& progress = attention.handover;
+    const auto& batch =
+        std::ranges::find(operation.nodes, Turn::in_hand, &OperationNode::turn)->command_id;
+    if (progress.batch != batch) {
+        progress = {.batch = batch, .began = now.now};
+    }
+    const bool is_drain = operation.work.kind == OperationKind::drain;
+    if (progress.is_over || (!is_drain && now.now - progress.began >= kHandoverPatience)) {
+        return true;
+    }
+    const auto* const controller = way_to_controller(now.view);
+    if (controller != nullptr && missing_facts(now.view).empty() &&
+        *now.view.kafka.taken > progress.ordered) {
+        const auto& table = now.view.kafka.partitions;
+        auto next = find_successions(operation, now.view, progress.tried);
+        progress.is_over = next.empty();
+        if (progress.is_over) {
+            return true;
+        }
+        const auto at_once =
+            std::max(kLeastAtOnce, (next.size() + progress.tried.size()) / kMostSteps);
+        next.resize(std::min(next.size(), at_once));
+        std::vector<std::size_t> places;
+        for (const auto& one : next) {
+            places.push_back(one.place);
+            progress.tried.insert(table.name(one.place));
+        }
+        if (auto moves = journal_reorders(next, table, operation.handover); !moves.empty()) {
+            attention.reorders.since = now.now;
+            step.orders.push_back(
+                {.kind = OrderKind::reorder, .node = controller->name, .moves = std::move(moves)});
+        }
+        step.orders.push_back({.kind = OrderKind::elect,
+                               .node = controller->name,
+                               .partitions = by_topic(table, places)});
+        progress.ordered = now.now;
+        attention.progress.last = now.now;
+    }
+    step.waits.push_back(
+        {.code = "HANDING_OVER", .message = "moving partition leadership to other brokers"});
+    return false;
+}
+
+NamedPartitions still_led(const Operation& operation, const ClusterView& view) {
+    const auto& table = view.kafka.partitions;
+    const auto brokers = brokers_in_turn(operation, view);
+    NamedPartitions led;
+    for (std::size_t place = 0; place < table.partitions(); ++place) {
+        if (const auto partition = table.at(place);
+            is_led_by(brokers, partition) && !is_canary(table, partition)) {
+            led.add(table.name(place));
+        }
+    }
+    return led;
+}
+
+}  // namespace ballast::coordinator
