@@ -60,7 +60,7 @@ class Migration : public RollFixture<Migration> {
         ASSERT_TRUE(judge);
         judge->disturb();
         work();
-        expect_unnoticed(judge->finish(), cluster());
+        expect_unnoticed(judge->finish());
     }
 
     static void expect_all_there() {

@@ -92,7 +92,7 @@ TEST_F(Scale, OutAndInIsNotNoticedByClients) {
                     Not(HasSubstr("1")));
     }
     EXPECT_TRUE(eventually([] { return run("health", {}).exit_code == 0; }, Seconds{60}));
-    expect_unnoticed(clients->finish(), cluster());
+    expect_unnoticed(clients->finish());
 }
 
 TEST_F(Scale, ZooKeeperServersComeAndGoBesideClients) {
@@ -141,7 +141,7 @@ TEST_F(Scale, MovesGoOnAfterTheDeathOfASourceAndATarget) {
     ASSERT_TRUE(eventually([] { return state() == "DONE"; }, kMoves)) << operation();
     EXPECT_TRUE(eventually([] { return !limits().contains("throttled"); }, Seconds{30}));
     EXPECT_TRUE(eventually([] { return run("health", {}).exit_code == 0; }, Seconds{60}));
-    expect_unnoticed(clients->finish(), cluster());
+    expect_unnoticed(clients->finish());
     const auto back = run("rebalance", {"--wait"});
     EXPECT_EQ(back.exit_code, 0) << back.out << back.err;
 }

@@ -123,7 +123,7 @@ TEST_F(Security, LeavesAllOfBallastsOwnWorkAsItWas) {
     const auto rolled = run("roll", {"--role", "kafka", "--wait"});
     EXPECT_EQ(rolled.exit_code, 0);
     EXPECT_THAT(rolled.out, HasSubstr("longest client stall"));
-    expect_unnoticed((*clients)->finish(), cluster());
+    expect_unnoticed((*clients)->finish());
 }
 
 TEST_F(Security, GivesUsersWhatAclsSay) {

@@ -188,7 +188,7 @@ TEST_F(TlsListeners, CloseAndOpenTheFirstOneWhileClientsWrite) {
     const auto open = apply("", {"--allow-less-security"});
     EXPECT_EQ(open.exit_code, 0) << open.out << open.err;
     EXPECT_TRUE(anybody());
-    expect_unnoticed((*clients)->finish(), cluster());
+    expect_unnoticed((*clients)->finish());
     std::filesystem::remove(document);
 }
 

@@ -85,7 +85,7 @@ TEST_F(TlsMove, ToTlsIsNotNoticedByClients) {
         EXPECT_EQ(restarts_of(node), count + 3) << node;
     }
     EXPECT_THAT(run("diff", on).out, HasSubstr("no changes"));
-    expect_unnoticed(clients->finish(), cluster());
+    expect_unnoticed(clients->finish());
 }
 
 TEST_F(TlsMove, AndBackAlsoFromHalfWay) {
@@ -115,7 +115,7 @@ TEST_F(TlsMove, AndBackAlsoFromHalfWay) {
     EXPECT_EQ(off.exit_code, 0) << off.out << off.err;
     EXPECT_THAT(meetings(), Each("REPLICATION of REPLICATION:SASL_PLAINTEXT"));
     EXPECT_THAT(ensemble(), Each("in clear"));
-    expect_unnoticed(clients->finish(), cluster());
+    expect_unnoticed(clients->finish());
 }
 
 }  // namespace

@@ -1,6 +1,3 @@
-add_executable(check_clients check_clients.cpp)
-target_link_libraries(check_clients PRIVATE ballast_judge)
-
 # Counted as skipped where the programs of `tests/k8s/build` are not there.
 foreach(name images cluster changes security controllers api applications)
   add_test(NAME kubernetes.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.sh)

@@ -76,6 +76,4 @@ def targets_of(tests, tree):
     # CMake knows which programs a unit test starts, but not which ones a script starts.
     if any(test.uses_jvms or test.name.startswith("charts.") for test in tests):
         targets |= {"ballast", "ballast-agent", "ballast-init", "ballast-coordinator"}
-    if any(test.uses_jvms and test.program not in targets for test in tests):
-        targets.add("check_clients")
     return sorted(targets)

@@ -20,7 +20,7 @@ add_test(plain true)
 add_test(missing /no/such/program)
 add_test(absent sh -c "exit 77")
 add_test(partly sh -c "echo '[       OK ] A.a (1 ms)'; echo '[  SKIPPED ] A.b (0 ms)'; exit 77")
-add_test(leaks sh -c "echo '[       OK ] B.a (1 ms)'; echo 'EXCUSED 3 records'; exit 1")
+add_test(leaks sh -c "echo '[       OK ] B.a (1 ms)'; exit 1")
 set_tests_properties(absent partly PROPERTIES SKIP_RETURN_CODE 77)
 """
 
@@ -44,7 +44,6 @@ class Summary(unittest.TestCase):
             subprocess.run(["ctest", "--test-dir", folder, "--output-junit", junit], capture_output=True)
             lines = summary.summary([(61, "build")], list(summary.read_junit(junit))).splitlines()
         self.assertIn("   1:01  build", lines)
-        self.assertTrue(lines[-6].endswith(": 3"), lines[-6])
         self.assertEqual(lines[-5:], ["SKIPPED  absent", "SKIPPED  partly: A.b", "FAILED  missing",
                                       "FAILED  leaks", "3 passed, 2 failed, 2 skipped"])
 

@@ -4,7 +4,6 @@ import re
 import xml.etree.ElementTree
 
 CASE = re.compile(r"^\[ +(OK|FAILED|SKIPPED) +\] (\S+?)(?:, where .*)? \(\d+ ms\)$", re.MULTILINE)
-EXCUSED = re.compile(r"^EXCUSED (\d+) records", re.MULTILINE)
 OUTCOMES = {"OK": "passed", "FAILED": "failed", "SKIPPED": "skipped"}
 
 
@@ -46,8 +45,7 @@ def summary(phases, tests):
     lines += [f"{clock(sum(seconds for seconds, _ in phases))}  in all", "", "The 20 slowest tests"]
     slowest = sorted(tests, key=lambda test: -test.seconds)[:20]
     lines += [f"{clock(test.seconds)}  {test.name}" for test in slowest]
-    excused = sum(int(count) for test in tests for count in EXCUSED.findall(test.output))
-    lines += ["", f"Records that failed with an unknown topic at a ZooKeeper-mode broker's start: {excused}"]
+    lines.append("")
     cases = [case for test in tests for case in test.cases()]
     names = {kind: [name for name, outcome in cases if outcome == kind] for kind in OUTCOMES.values()}
     lines += [f"{kind.upper()}  {name}" for kind in ("skipped", "failed") for name in names[kind]]

@@ -95,7 +95,7 @@ class RollFixture : public FaultFixture<Suite> {
         const auto report = judge->finish();
         ASSERT_TRUE(report) << report.error().message;
         if (latency == Latency::judged) {
-            EXPECT_TRUE(without_failures_at_starts(*report, cluster()).clean())
+            EXPECT_TRUE(report->clean())
                 << ::testing::PrintToString(report->errors) << ", failed " << report->failed
                 << ", with a limit of 5 s " << report->strict_failed << '\n'
                 << roll.out;
