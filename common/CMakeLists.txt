@@ -12,4 +12,4 @@ set_source_files_properties(base/version.cpp PROPERTIES
 # It has a constant with the same name as one in properties.cpp.
 set_source_files_properties(base/display_width.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 ballast_library(network IO SOURCES net/connect.cpp net/deadline.cpp net/look_up.cpp net/transport_error.cpp DEPS ballast_base)
-ballast_add_folders(yaml document jvm_options tls http web_config kafka zookeeper init_protocol judge agent_api)
+ballast_add_folders(yaml document jvm_options tls http web_config kafka kafka_client zookeeper init_protocol judge agent_api)

@@ -227,7 +227,9 @@ void Coordinator::set_notices(NoticesOf task, std::vector<Notice> notices) {
 
 net::awaitable<void> Coordinator::catch_up() {
     co_await keeper_.catch_up(kCatchUp);
-    co_await settings_.catch_up_on_strays();
+    if (!keeper_.view().agentless) {
+        co_await settings_.catch_up_on_strays();
+    }
 }
 
 // No copy: handlers await nothing while they use it.
@@ -273,15 +275,22 @@ int Coordinator::run() {
     if (const auto problem = tokens_.problem(); !problem.empty()) {
         log("token authentication is unavailable: " + problem);
     }
-    start_upkeep();
+    if (const auto stand_ins = in_.platform->stand_ins()) {
+        keeper_.set_agentless(stand_ins->state);
+    } else {
+        start_upkeep();
+    }
     attend_to_platform();
     net::co_spawn(loop_, run_reconciler(api_, [this] { return settings_.catch_up(); }),
                   rethrow_failure);
     if (in_.init_fd) {
         talk_to_init(*in_.init_fd);
     }
-    const tls::Renewal renewal(renewed_certificates(
-        in_, loop_.get_executor(), disk_, [this](const std::string& line) { log(line); }));
+    std::optional<tls::Renewal> renewal;
+    if (in_.agents) {
+        renewal.emplace(renewed_certificates(in_, loop_.get_executor(), disk_,
+                                             [this](const std::string& line) { log(line); }));
+    }
     loop_.run();
     return exit_code_;
 }

@@ -14,21 +14,25 @@ namespace ballast::coordinator {
 
 std::vector<WatchedNode> Coordinator::watched_nodes() const {
     std::vector<WatchedNode> nodes;
+    const auto stand_ins = in_.platform->stand_ins();
     for (const auto& node : in_.identity.nodes) {
-        nodes.push_back({.name = node.name,
-                         .role = node.role,
-                         .id = node.id,
-                         .address = node.address,
-                         .agent = agent_api::make_http_agent({node.address, node.ports.control},
-                                                             in_.agents, in_.placement),
-                         .port = node.ports.control});
+        nodes.push_back(
+            {.name = node.name,
+             .role = node.role,
+             .id = node.id,
+             .address = node.address,
+             .agent = stand_ins
+                          ? stand_ins->watchers({.cluster = in_.identity.cluster, .id = node.id})
+                          : agent_api::make_http_agent({node.address, node.ports.control},
+                                                       in_.agents, in_.placement),
+             .port = node.ports.control});
     }
     return nodes;
 }
 
 std::optional<http::Endpoint> Coordinator::agent_endpoint(const std::string& name) const {
     const auto node = std::ranges::find(in_.identity.nodes, name, &ClusterNode::name);
-    return node == in_.identity.nodes.end()
+    return node == in_.identity.nodes.end() || !in_.agents
                ? std::nullopt
                : std::optional(http::Endpoint{node->address, node->ports.control});
 }
@@ -71,11 +75,15 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
     }
     const auto pki = home / in_.identity.pki;
     co_return co_await run_blocking(workers_, [&]() -> Result<void> {
-        // The event loop replaces the certificates of its own TLS context at any time.
-        TRY(auto context,
-            tls::client_context(
-                {.ca = pki / "ca.crt", .certificate = pki / "node.crt", .key = pki / "node.key"}));
-        cluster.agents = agents_with(std::move(context), in_.placement);
+        if (const auto stand_ins = in_.platform->stand_ins()) {
+            cluster.agents = stand_ins->relays;
+        } else {
+            // The event loop replaces the certificates of its own TLS context at any time.
+            TRY(auto context, tls::client_context({.ca = pki / "ca.crt",
+                                                   .certificate = pki / "node.crt",
+                                                   .key = pki / "node.key"}));
+            cluster.agents = agents_with(std::move(context), in_.placement);
+        }
         if (auto event = work(cluster); !event.empty()) {
             tell(event);
         }

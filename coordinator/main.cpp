@@ -12,6 +12,7 @@
 #include "common/net/address.hpp"
 #include "coordinator/args.hpp"
 #include "coordinator/coordinator.hpp"
+#include "coordinator/platform/attached/attached_platform.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_platform.hpp"
 #include "coordinator/platform/kubernetes/release_status.hpp"
@@ -43,6 +44,9 @@ int await_status(const std::string& cluster) {
 Result<std::unique_ptr<Platform>> platform_of(const RunVerb& verb) {
     if (verb.cluster.empty()) {
         const ClusterFolder folder{verb.node_dir.parent_path()};
+        if (is_attached(folder)) {
+            return make_attached_platform(folder);
+        }
         return make_local_platform(verb.node_dir, is_host_installation(folder)
                                                       ? make_host_nodes(folder)
                                                       : make_local_nodes(folder));
@@ -79,10 +83,12 @@ Result<Coordinator::Inputs> load(const RunVerb& verb) {
         folder / inputs.identity.pki;  // operator/ takes an absolute right side as it is
     const tls::Files files{
         .ca = pki / "ca.crt", .certificate = pki / "node.crt", .key = pki / "node.key"};
-    TRY(inputs.agents, tls::client_context(files));
+    if (!inputs.platform->stand_ins()) {
+        TRY(inputs.agents, tls::client_context(files));
+    }
     // Off this machine there is no plaintext: a token would go over the wire in clear. Who has one,
     // or a session, needs no certificate.
-    if (!is_loopback(inputs.identity.address)) {
+    if (inputs.agents && !is_loopback(inputs.identity.address)) {
         TRY(inputs.clients, tls::server_context(files, tls::ClientCertificate::optional));
     }
     TRY(inputs.journal, inputs.platform->open_journal());

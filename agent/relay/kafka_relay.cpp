@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "agent/relay/allowed_apis.hpp"
+#include "common/kafka/allowed_apis.hpp"
 #include "common/net/deadline.hpp"
 
 namespace ballast::agent {

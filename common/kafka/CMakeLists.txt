@@ -10,5 +10,5 @@ ballast_library(kafka
     broker_registrations.cpp find_coordinator.cpp replication_factors.cpp
     missing_replicas.cpp
     describe_new_groups.cpp share_group_offsets.cpp
-    broker_fence.cpp metadata_log.cpp stored_metadata.cpp
+    allowed_apis.cpp broker_fence.cpp produce.cpp metadata_log.cpp stored_metadata.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)

@@ -10,11 +10,12 @@ namespace ballast::kafka {
 
 namespace {
 
-constexpr std::array<Api, 42> kApis{{
+constexpr std::array<Api, 43> kApis{{
+    {ApiKey::produce, "Produce", 9, 9, 9},
     {ApiKey::list_offsets, "ListOffsets", 6, 6, 6},
     {ApiKey::metadata, "Metadata", 9, 12, 9},
     {ApiKey::offset_commit, "OffsetCommit", 8, 8, 8},
-    {ApiKey::offset_fetch, "OffsetFetch", 8, 8, 6},
+    {ApiKey::offset_fetch, "OffsetFetch", 7, 8, 6},
     {ApiKey::find_coordinator, "FindCoordinator", 3, 3, 3},
     {ApiKey::describe_groups, "DescribeGroups", 5, 5, 5},
     {ApiKey::list_groups, "ListGroups", 4, 4, 3},
@@ -39,7 +40,7 @@ constexpr std::array<Api, 42> kApis{{
     {ApiKey::alter_client_quotas, "AlterClientQuotas", 1, 1, 1},
     {ApiKey::describe_user_scram_credentials, "DescribeUserScramCredentials", 0, 0, 0},
     {ApiKey::alter_user_scram_credentials, "AlterUserScramCredentials", 0, 0, 0},
-    {ApiKey::describe_quorum, "DescribeQuorum", 2, 2, 0},
+    {ApiKey::describe_quorum, "DescribeQuorum", 0, 2, 0},
     {ApiKey::update_features, "UpdateFeatures", 1, 1, 0},
     {ApiKey::describe_cluster, "DescribeCluster", 0, 0, 0},
     {ApiKey::broker_heartbeat, "BrokerHeartbeat", 0, 0, 0},

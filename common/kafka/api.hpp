@@ -14,6 +14,7 @@
 namespace ballast::kafka {
 
 enum class ApiKey : std::int16_t {
+    produce = 0,
     list_offsets = 2,
     metadata = 3,
     offset_commit = 8,

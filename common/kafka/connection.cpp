@@ -31,6 +31,7 @@ struct Connection::Impl : FrameChannel {
     std::string where = "the broker";
     Exchange exchange;
     bool calling = false;
+    bool has_reached_port = false;
 
     Impl(net::any_io_executor executor, std::string client_id)
         : socket(std::move(executor)), exchange(*this, std::move(client_id)) {}
@@ -62,6 +63,8 @@ struct Connection::Impl : FrameChannel {
         if (failed) {
             co_return std::unexpected(transport_error(failed, where));
         }
+        has_reached_port = true;
+        http::set_socket_options(socket);
         if (context) {
             secured = http::make_tls_stream(std::move(socket), context, http::Side::client, host);
             CO_TRY_VOID(co_await secured->handshake(limit));
@@ -211,6 +214,10 @@ const ApiVersions& Connection::api_versions() const {
 
 void Connection::close() {
     impl_->close();
+}
+
+bool Connection::has_reached_port() const {
+    return impl_->has_reached_port;
 }
 
 }  // namespace ballast::kafka

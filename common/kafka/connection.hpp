@@ -50,6 +50,8 @@ class Connection {
 
     // After connect().
     const ApiVersions& api_versions() const;
+    // Whether connect() got as far as a TCP connection.
+    bool has_reached_port() const;
     void close();
 
   private:

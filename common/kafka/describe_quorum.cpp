@@ -9,20 +9,24 @@ namespace {
 
 constexpr std::string_view kTopic = "__cluster_metadata";
 
-QuorumReplica read_replica(Reader& reader) {
+QuorumReplica read_replica(Reader& reader, std::int16_t version, std::int64_t high_watermark) {
     QuorumReplica replica;
     replica.id = reader.int32();
-    replica.directory = reader.uuid();
+    replica.directory = version >= 2 ? reader.uuid() : Uuid();
     replica.log_end = reader.int64();
-    replica.last_fetch = reader.int64();
-    replica.caught_up = reader.int64();
+    if (version >= 1) {
+        replica.last_fetch = reader.int64();
+        replica.caught_up = reader.int64();
+    } else if (replica.log_end >= high_watermark) {
+        replica.caught_up = 0;
+    }
     reader.skip_tags();
     return replica;
 }
 
-void read_error(Reader& reader, QuorumDescription& quorum) {
+void read_error(Reader& reader, std::int16_t version, QuorumDescription& quorum) {
     const auto error = reader.int16();
-    auto message = reader.compact_nullable_string().value_or("");
+    auto message = version < 2 ? "" : reader.compact_nullable_string().value_or("");
     if (quorum.error == 0) {
         quorum.error = error;
         quorum.message = std::move(message);
@@ -30,15 +34,18 @@ void read_error(Reader& reader, QuorumDescription& quorum) {
 }
 
 // There is but one.
-void read_partition(Reader& reader, QuorumDescription& quorum) {
-    constexpr std::size_t kLeastReplica = 45;
+void read_partition(Reader& reader, std::int16_t version, QuorumDescription& quorum) {
+    constexpr std::size_t kLeastReplica = 13;
     reader.int32();  // its index
-    read_error(reader, quorum);
+    read_error(reader, version, quorum);
     quorum.leader = reader.int32();
     quorum.leader_epoch = reader.int32();
     quorum.high_watermark = reader.int64();
-    quorum.voters = reader.compact_elements(kLeastReplica, read_replica);
-    quorum.observers = reader.compact_elements(kLeastReplica, read_replica);
+    const auto read = [&](Reader& from) {
+        return read_replica(from, version, quorum.high_watermark);
+    };
+    quorum.voters = reader.compact_elements(kLeastReplica, read);
+    quorum.observers = reader.compact_elements(kLeastReplica, read);
     reader.skip_tags();
 }
 
@@ -89,20 +96,24 @@ std::string encode_describe_quorum() {
 }
 
 Result<QuorumDescription> decode_describe_quorum(std::string_view body) {
-    constexpr std::size_t kLeastPartition = 28;
+    return decode_any_describe_quorum(2, body);
+}
+
+Result<QuorumDescription> decode_any_describe_quorum(std::int16_t version, std::string_view body) {
+    constexpr std::size_t kLeastPartition = 25;
     Reader reader(body);
     QuorumDescription quorum;
-    read_error(reader, quorum);
+    read_error(reader, version, quorum);
     const auto topics = reader.compact_array(3);
     for (std::size_t i = 0; i < topics && !reader.failed(); ++i) {
         reader.compact_string();
         const auto partitions = reader.compact_array(kLeastPartition);
         for (std::size_t k = 0; k < partitions && !reader.failed(); ++k) {
-            read_partition(reader, quorum);
+            read_partition(reader, version, quorum);
         }
         reader.skip_tags();
     }
-    const auto nodes = reader.compact_array(6);
+    const auto nodes = version < 2 ? 0 : reader.compact_array(6);
     for (std::size_t i = 0; i < nodes && !reader.failed(); ++i) {
         skip_node(reader);
     }

@@ -41,4 +41,7 @@ std::string encode_describe_quorum();
 // The first error of the answer is the whole one's. Errors: invalid.
 Result<QuorumDescription> decode_describe_quorum(std::string_view body);
 
+// Also reads the versions 0 and 1 of Kafka before 3.9, which have no directory IDs.
+Result<QuorumDescription> decode_any_describe_quorum(std::int16_t version, std::string_view body);
+
 }  // namespace ballast::kafka

@@ -7,9 +7,9 @@ namespace ballast::kafka {
 
 namespace {
 
-GroupOffsets read_group_offsets(Reader& reader) {
+GroupOffsets read_group_offsets(Reader& reader, std::string name) {
     GroupOffsets group;
-    group.group = reader.compact_string();
+    group.group = std::move(name);
     read_partitions_by_topic(reader, 20, [&](const std::string& topic) {
         CommittedOffset& committed = group.partitions.emplace_back();
         committed.topic = topic;
@@ -41,10 +41,28 @@ std::string encode_offset_fetch(const std::vector<std::string>& groups) {
 Result<std::vector<GroupOffsets>> decode_offset_fetch(std::string_view body) {
     Reader reader(body);
     reader.int32();  // throttle time
-    auto groups = reader.compact_elements(5, read_group_offsets);
+    auto groups = reader.compact_elements(
+        5, [](Reader& from) { return read_group_offsets(from, from.compact_string()); });
     reader.skip_tags();
     TRY_VOID(reader.finish("OffsetFetch"));
     return groups;
+}
+
+std::string encode_offset_fetch_v7(const std::string& group) {
+    Writer body;
+    body.compact_string(group);
+    body.compact_array(std::nullopt);  // all topics
+    body.boolean(false);               // require stable offsets
+    body.no_tags();
+    return body.take();
+}
+
+Result<GroupOffsets> decode_offset_fetch_v7(const std::string& group, std::string_view body) {
+    Reader reader(body);
+    reader.int32();  // throttle time
+    auto offsets = read_group_offsets(reader, group);
+    TRY_VOID(reader.finish("OffsetFetch"));
+    return offsets;
 }
 
 }  // namespace ballast::kafka

@@ -30,4 +30,8 @@ std::string encode_offset_fetch(const std::vector<std::string>& groups);
 // Errors: invalid.
 Result<std::vector<GroupOffsets>> decode_offset_fetch(std::string_view body);
 
+// Kafka 2.8 answers for one group at a time.
+std::string encode_offset_fetch_v7(const std::string& group);
+Result<GroupOffsets> decode_offset_fetch_v7(const std::string& group, std::string_view body);
+
 }  // namespace ballast::kafka

@@ -40,8 +40,8 @@ Result<SaslAuthenticate> decode_sasl_authenticate(std::string_view body) {
     SaslAuthenticate response;
     response.error = reader.int16();
     response.message = reader.compact_nullable_string().value_or("");
-    reader.compact_bytes();  // PLAIN has no answer
-    reader.int64();          // the session's lifetime; 0 without re-authentication
+    response.challenge = reader.compact_bytes();
+    reader.int64();  // the session's lifetime; 0 without re-authentication
     reader.skip_tags();
     TRY_VOID(reader.finish("SaslAuthenticate"));
     return response;

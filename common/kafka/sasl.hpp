@@ -17,6 +17,7 @@ struct SaslHandshake {
 struct SaslAuthenticate {
     std::int16_t error = 0;
     std::string message;
+    std::string challenge = {};
 };
 
 std::string encode_sasl_handshake(std::string_view mechanism);

@@ -4,6 +4,7 @@
 #include <boost/asio/ssl/stream.hpp>
 #include <boost/asio/this_coro.hpp>
 
+#include "common/net/address.hpp"
 #include "common/net/await.hpp"
 #include "common/net/connect.hpp"
 #include "common/net/deadline.hpp"
@@ -41,6 +42,10 @@ net::awaitable<Result<std::string>> served_certificate(std::string address, std:
     CO_TRY(const auto refused, co_await connect_to(stream.next_layer(), address, port, limit));
     if (refused) {
         co_return fail(ErrorKind::unreachable, "cannot connect: " + refused.message());
+    }
+    if (auto name = certificate_name(address); !is_ip(name)) {  // Proxies route by this name.
+        SSL_ctrl(stream.native_handle(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
+                 name.data());
     }
     // Nothing is sent, so any suite that the server's owner allows will do.
     SSL_set_cipher_list(stream.native_handle(), "DEFAULT");

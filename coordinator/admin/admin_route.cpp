@@ -6,6 +6,7 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "coordinator/model/agentless_errors.hpp"
 
 namespace ballast {
 
@@ -27,6 +28,10 @@ AdminRoute admin_route(const char* method, const char* pattern, AdminHandler han
 
 Result<AdminAnswer> call_route(const AdminRoute& route, const AdminCluster& cluster,
                                const http::Request& request) {
+    if (route.needs_coordinator_state && is_attached(cluster.folder) &&
+        !request.path.starts_with("/v1/tokens")) {
+        return needs_agents();
+    }
     Json::Value body(Json::objectValue);
     if (!trim(request.body).empty()) {
         TRY(body, parse_json(request.body, {.bytes = route.api.route.body_limit}));

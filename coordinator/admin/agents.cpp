@@ -1,11 +1,15 @@
 #include "coordinator/admin/agents.hpp"
 
 #include "common/base/files.hpp"
+#include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/pki/certificates.hpp"
 
 namespace ballast {
 
 Result<tls::Context> operator_context(const ClusterFolder& folder) {
+    if (is_attached(folder)) {
+        return needs_agents();
+    }
     return tls::client_context({.ca = folder.ca_certificate(),
                                 .certificate = folder.operator_certificate(),
                                 .key = folder.operator_key()});

@@ -25,6 +25,11 @@ const NodeView* find_broker(std::span<const NodeView> nodes, std::int32_t id) {
     return found == nodes.end() ? nullptr : &*found;
 }
 
+// The process ID of a broker without an agent is not known.
+bool is_running(const NodeView& node) {
+    return node.pid != 0 || node.ready;
+}
+
 bool has_zookeeper(std::span<const NodeView> nodes) {
     return std::ranges::find(nodes, Role::zookeeper, &NodeView::role) != nodes.end();
 }
@@ -58,7 +63,7 @@ std::vector<std::int32_t> brokers_to_ask(std::span<const NodeView> nodes,
                                          std::span<const std::int32_t> shunned) {
     std::vector<std::pair<int, std::int32_t>> ranked;
     for (const auto& node : nodes) {
-        if (node.role != Role::kafka || node.pid == 0) {
+        if (node.role != Role::kafka || !is_running(node)) {
             continue;
         }
         const bool bad =
@@ -256,7 +261,7 @@ net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t br
     const auto asked = clock_.steady();
     auto told =
         co_await access.exchange.ask(ApiKey::describe_quorum, kafka::encode_describe_quorum(),
-                                     kafka::decode_describe_quorum, {.time = limits_.call});
+                                     kafka::decode_any_describe_quorum, {.time = limits_.call});
     if (told && told->error != 0) {
         told = std::unexpected(kafka::check_error(told->error, told->message).error());
     }
@@ -335,8 +340,8 @@ net::awaitable<Result<std::int32_t>> MetadataReader::controller_as_told_by(
 // have become so since its agent was heard.
 bool MetadataReader::is_of_use(std::int32_t broker, std::span<const NodeView> nodes) const {
     const auto* const node = find_broker(nodes, broker);
-    return node != nullptr && node->pid != 0 && node->state != "FROZEN" && node->silence.empty() &&
-           !shunned_.contains(broker);
+    return node != nullptr && is_running(*node) && node->state != "FROZEN" &&
+           node->silence.empty() && !shunned_.contains(broker);
 }
 
 net::awaitable<Result<void>> MetadataReader::list_reassignments(std::int32_t controller,

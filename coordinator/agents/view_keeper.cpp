@@ -318,4 +318,8 @@ agent_api::Agent* ViewKeeper::agent(std::string_view node) {
     return found == state_->named.end() ? nullptr : found->second->agent.get();
 }
 
+void ViewKeeper::set_agentless(std::shared_ptr<const Agentless> state) {
+    state_->view.agentless = std::move(state);
+}
+
 }  // namespace ballast::coordinator

@@ -59,6 +59,7 @@ class ViewKeeper {
     void set_notices(std::vector<Notice> notices);
     void set_strays(Strays strays);
     CoordinatorState& own();
+    void set_agentless(std::shared_ptr<const Agentless> state);
     // The view has these nodes from the next snapshot on, and keeps what it knows of those that
     // stay. Call it after start().
     void set_nodes(std::vector<WatchedNode> nodes);

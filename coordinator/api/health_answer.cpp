@@ -4,6 +4,7 @@
 
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
+#include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/verdict.hpp"
 
 namespace ballast::coordinator {
@@ -42,6 +43,9 @@ std::optional<double> age_seconds(const ClusterView& view, SteadyTime now) {
 
 void put_age(const ClusterView& view, Moment moment, Json::Value& answer) {
     const auto age = age_seconds(view, moment.steady);
+    if (view.agentless) {
+        answer["not_checked"] = not_checked(*view.agentless);
+    }
     answer["age_seconds"] = age ? Json::Value(*age) : Json::Value();
     answer["as_of"] =
         age ? Json::Value(to_rfc3339(moment.wall - std::chrono::duration_cast<WallTime::duration>(

@@ -29,7 +29,6 @@ namespace {
 namespace net = boost::asio;
 using http::Request;
 using http::Response;
-using http::Role;
 
 constexpr std::size_t kOperationBody = std::size_t{4} << 20U;  // a plan may be in it
 constexpr std::chrono::milliseconds kWatchTick{250};
@@ -208,7 +207,7 @@ ApiOperation row(ApiParts& parts, const char* method, const char* pattern, RowHa
                  const char* id, const char* summary, const char* schema) {
     auto operation = api_row(parts, method, pattern, handler, id, summary, schema);
     if (operation.route.method == "GET") {
-        operation.route.least = Role::viewer;
+        operation.route.least = http::Role::viewer;
         operation.refusals.clear();
     }
     return operation;
@@ -249,7 +248,7 @@ ApiOperation journal_row(ApiParts& parts) {
     auto operation =
         row(parts, "GET", "/v1/journal", copy_journal, "copyJournal",
             "Exports the state that a coordinator on another host needs to take over", "Journal");
-    operation.route.least = Role::operator_;  // documents may hold secrets
+    operation.route.least = http::Role::operator_;  // documents may hold secrets
     operation.refusals = {409};
     return operation;
 }
@@ -260,7 +259,7 @@ ApiOperation inventory_row(ApiParts& parts) {
             "Returns the topics, dynamic broker configuration, quotas and ACLs as they were before "
             "the operation",
             "Inventory");
-    operation.route.least = Role::operator_;
+    operation.route.least = http::Role::operator_;
     return operation;
 }
 

@@ -29,7 +29,7 @@ using http::Response;
 
 constexpr std::size_t kLargestPlan = std::size_t{4} << 20U;
 
-std::unexpected<Error> wrong(std::string message) {
+std::unexpected<Error> bad_option(std::string message) {
     return fail(ErrorKind::invalid, std::move(message));
 }
 
@@ -40,12 +40,12 @@ Result<void> check_log_dirs(const Json::Value& entry, std::size_t index) {
         return {};
     }
     if (!directories.isArray() || directories.size() != entry["replicas"].size()) {
-        return wrong(fmt::format(
+        return bad_option(fmt::format(
             "/plan/partitions/{}/log_dirs: must be a list with one entry for each replica", index));
     }
     for (Json::ArrayIndex i = 0; i < directories.size(); ++i) {
         if (directories[i] != "any") {
-            return wrong(fmt::format(
+            return bad_option(fmt::format(
                 "/plan/partitions/{}/log_dirs/{}: a plan cannot choose log directories; write "
                 "\"any\" or remove log_dirs. `ballast rebalance --disks` and `--empty DIR` move "
                 "replicas between log directories",
@@ -65,29 +65,29 @@ Result<std::vector<PartitionMove>> read_given(const Json::Value& plan) {
         TRY(move.topic, entries[i].string("topic"));
         TRY(const auto partition, entries[i].integer("partition"));
         if (!std::in_range<std::int32_t>(partition)) {
-            return wrong(fmt::format("/plan/partitions/{}/partition: is out of range", i));
+            return bad_option(fmt::format("/plan/partitions/{}/partition: is out of range", i));
         }
         if (!seen.emplace(move.topic, partition).second) {
-            return wrong(fmt::format("/plan/partitions/{}: {}-{} is in the plan twice", i,
-                                     move.topic, partition));
+            return bad_option(fmt::format("/plan/partitions/{}: {}-{} is in the plan twice", i,
+                                          move.topic, partition));
         }
         move.partition = static_cast<std::int32_t>(partition);
         const auto& entry = plan["partitions"][static_cast<Json::ArrayIndex>(i)];
         for (const auto& id : entry["replicas"]) {
             if (!id.isInt() || std::ranges::find(move.to, id.asInt()) != move.to.end()) {
-                return wrong(fmt::format(
+                return bad_option(fmt::format(
                     "/plan/partitions/{}/replicas: must be a list of broker IDs without duplicates",
                     i));
             }
             move.to.push_back(id.asInt());
         }
         if (move.to.empty()) {
-            return wrong(fmt::format("/plan/partitions/{}/replicas: is missing", i));
+            return bad_option(fmt::format("/plan/partitions/{}/replicas: is missing", i));
         }
         TRY_VOID(check_log_dirs(entry, i));
         moves.push_back(std::move(move));
     }
-    return moves.empty() ? wrong("/plan/partitions: is empty")
+    return moves.empty() ? bad_option("/plan/partitions: is empty")
                          : Result<std::vector<PartitionMove>>(std::move(moves));
 }
 
@@ -174,7 +174,7 @@ net::awaitable<Response> post_plan(ApiParts& parts, Request request) {
 
 Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
     if (!root.isObject()) {
-        return wrong("the request must be a JSON object");
+        return bad_option("the request must be a JSON object");
     }
     const JsonView view(root);
     RebalanceOptions options;
@@ -191,17 +191,18 @@ Result<RebalanceOptions> read_rebalance_options(const Json::Value& root) {
     options.disks = options.disks || !options.empty.empty();
     if (options.disks && (!options.leave.empty() || !options.topic.empty() || options.leaders ||
                           !options.given.empty())) {
-        return wrong(
+        return bad_option(
             "/disks: moves replicas within each broker and cannot be combined with leave, topic, "
             "leaders or plan");
     }
     if (root.isMember("replicas") != !options.topic.empty()) {
-        return wrong("/replicas: must be given together with /topic");
+        return bad_option("/replicas: must be given together with /topic");
     }
     if (!options.topic.empty()) {
         const auto replicas = integer_within(root["replicas"], 1, static_cast<int>(kMaxReplicas));
         if (!replicas) {
-            return wrong(fmt::format("/replicas: must be an integer from 1 to {}", kMaxReplicas));
+            return bad_option(
+                fmt::format("/replicas: must be an integer from 1 to {}", kMaxReplicas));
         }
         options.replicas = *replicas;
     }

@@ -28,7 +28,6 @@ namespace {
 namespace net = boost::asio;
 using http::Request;
 using http::Response;
-using http::Role;
 
 constexpr std::size_t kMostTopics = 1000;
 constexpr std::size_t kPlanBody = std::size_t{128} << 10U;
@@ -196,7 +195,7 @@ ApiOperation get(std::string pattern, http::Handler handler, std::string id, std
                  std::string answer) {
     return {.route = {.method = "GET",
                       .pattern = std::move(pattern),
-                      .least = Role::viewer,
+                      .least = http::Role::viewer,
                       .handler = std::move(handler)},
             .id = std::move(id),
             .summary = std::move(summary),
@@ -299,7 +298,7 @@ ApiOperation departures(ApiParts& parts) {
                          "MayStop");
     operation.route.method = "POST";
     operation.route.only_reads = true;
-    operation.route.least = Role::node;
+    operation.route.least = http::Role::node;
     operation.needs_view = true;
     operation.refusals = {403};
     return operation;
@@ -309,7 +308,7 @@ ApiOperation rack(ApiParts& parts) {
     auto operation =
         get("/v1/rack", bind(parts, get_rack), "getRack",
             "Returns the rack of the Kubernetes node on which the calling broker runs", "Rack");
-    operation.route.least = Role::node;
+    operation.route.least = http::Role::node;
     operation.needs_view = true;
     operation.refusals = {403, 409, 502};
     return operation;
@@ -320,7 +319,7 @@ ApiOperation birth(ApiParts& parts) {
                          "Tells a calling ZooKeeper server without data whether it should "
                          "bootstrap a new ensemble with the other servers",
                          "Birth");
-    operation.route.least = Role::node;
+    operation.route.least = http::Role::node;
     operation.needs_view = true;
     operation.refusals = {403, 409};
     return operation;
@@ -365,7 +364,7 @@ ApiOperation healthz(ApiParts& parts) {
         "/healthz", bind(parts, get_healthz), "isAlive",
         "Checks that the coordinator is responding. It does not check the health of the cluster",
         "Alive");
-    operation.route.least = Role::none;
+    operation.route.least = http::Role::none;
     return operation;
 }
 
@@ -441,7 +440,7 @@ http::Policy make_policy(ApiParts& parts) {
 std::vector<http::Route> make_metrics_routes(ApiParts& parts) {
     return {{.method = "GET",
              .pattern = "/metrics",
-             .least = Role::none,
+             .least = http::Role::none,
              .handler = bind(parts, get_metrics),
              .body_limit = 0}};
 }

@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include <map>
+#include <memory>
 #include "common/base/clock.hpp"
 #include "common/cluster/desired_state.hpp"
 #include "common/cluster/metadata_from.hpp"
@@ -156,6 +158,14 @@ struct CoordinatorState {
     std::optional<WallTime> last_backup = {};
 };
 
+// What is known about a cluster whose brokers have no agents.
+struct Agentless {
+    bool uses_zookeeper = false;
+    bool allows_changes = false;
+    std::string blind_spot = {};  // why the login may not see every topic; empty if it does
+    std::map<std::string, std::string> failed_restarts = {};  // the reasons, by command ID
+};
+
 struct ClusterView {
     std::string cluster;
     SteadyTime now{};             // when it was put together: ages count from here
@@ -170,6 +180,7 @@ struct ClusterView {
     std::chrono::milliseconds metadata_fresh{5000};
     Strays strays = {};  // Read its nodes with running_strays().
     CoordinatorState own = {};
+    std::shared_ptr<const Agentless> agentless = {};  // null if the nodes have agents
 };
 
 }  // namespace ballast::coordinator

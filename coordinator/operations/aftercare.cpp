@@ -22,6 +22,9 @@ boost::asio::awaitable<bool> Aftercare::send(Order order, std::uint64_t epoch,
 }
 
 boost::asio::awaitable<void> Aftercare::tend_leaders(std::uint64_t epoch) {
+    if (parts_.view().agentless) {
+        co_return;  // An attached cluster gets no change that nobody asked for.
+    }
     const auto next = look_after_leaders(leaders_, situation(epoch));
     for (const auto& event : next.events) {
         parts_.log(event);

@@ -75,12 +75,19 @@ class Follower {
     }
 
     NodePhase look(OperationNode& node) {
+        if (const auto& cluster = now_.view.agentless;
+            cluster && cluster->failed_restarts.contains(node.command_id)) {
+            lose(kNodeFailed, cluster->failed_restarts.at(node.command_id));
+            node.turn = Turn::waiting;  // A resume tries it again.
+            attention_.nodes.erase(node.name);
+            return NodePhase::waiting;
+        }
         auto& attention =
             attention_.nodes.try_emplace(node.name, Attention::Node{.moved = now_.now})
                 .first->second;
         const auto* const seen = find_node(now_.view, node.name);
         if (seen == nullptr || !is_fresh(now_.view, seen->heard)) {
-            wait("NODE_SILENT", node, fmt::format("the agent of {} is not responding", node.name));
+            wait("NODE_SILENT", node, describe_silence(now_.view, {.name = node.name}));
             give_up(node, attention, "its agent is not responding");
             return NodePhase::stopping;
         }
@@ -214,7 +221,8 @@ class Follower {
                 return take_back(node, attention);
             }
             // With ZooKeeper, a reorder stalls clients as long as the stop itself does.
-            if (node.role == Role::kafka && !needs_zookeeper(now_.view) &&
+            if (node.role == Role::kafka && has_controllers(now_.view) &&
+                !needs_zookeeper(now_.view) &&
                 !hand_over_leaders(operation_, attention_, now_, step_)) {
                 attention.moved = now_.now;
                 return NodePhase::stopping;
@@ -238,6 +246,9 @@ class Follower {
 
     // Why a node whose turn has come, and that has not obeyed yet, goes on running all the same.
     std::string objection() const {
+        if (!lost_.empty()) {
+            return lost_;
+        }
         if (operation_.state != OperationState::running) {
             return "the operation is " + to_lower(to_string(operation_.state));
         }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include "common/document/members.hpp"
+#include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/plan/generations.hpp"
 
 namespace ballast::coordinator {
@@ -14,6 +15,13 @@ bool changes_desired_state(OperationKind kind) {
 }
 
 Result<void> check_may_act(OperationKind kind, const ClusterView& view) {
+    if (view.agentless) {
+        using enum OperationKind;
+        if (kind != roll && kind != rebalance && kind != disks && kind != drain) {
+            return needs_agents();
+        }
+        return view.agentless->allows_changes ? Result<void>() : attached_read_only();
+    }
     if (view.nodes.empty() && view.own.generation > 0) {
         return fail(
             ErrorKind::refused,

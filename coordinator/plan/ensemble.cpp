@@ -150,6 +150,9 @@ std::string Ensemble::code(std::string_view what) const {
 }
 
 bool has_controllers(const ClusterView& view) {
+    if (view.agentless) {
+        return !view.agentless->uses_zookeeper;
+    }
     // Those of a migration that was taken back are all stopped.
     return view.zookeeper.empty() || !view.kafka.quorum.voters.empty() ||
            std::ranges::any_of(view.nodes, [](const NodeView& node) {

@@ -18,8 +18,7 @@ Blocker doubt_of(const ClusterView& view, std::int32_t id, const NodeView* node,
     doubt.node = node->name;
     if (!is_fresh(view, node->heard)) {
         doubt.code = "NODE_SILENT";
-        doubt.message = fmt::format("the agent of {} is not responding{}{}", node->name,
-                                    node->silence.empty() ? "" : ": ", node->silence);
+        doubt.message = describe_silence(view, *node);
         return doubt;
     }
     const bool serving = node->state == "SERVING";
@@ -103,6 +102,9 @@ Evidence weigh(const ClusterView& view, const NodeView* asked) {
 
 std::vector<Blocker> missing_facts(const ClusterView& view) {
     const auto& kafka = view.kafka;
+    if (view.agentless && !view.agentless->blind_spot.empty()) {
+        return {{.code = "TOPICS_HIDDEN", .message = view.agentless->blind_spot, .unknown = true}};
+    }
     if (!kafka.taken) {
         return {{.code = "NO_SNAPSHOT",
                  .message = fmt::format("there is no snapshot of Kafka's metadata yet{}{}",
@@ -142,6 +144,18 @@ Blocker not_heard(const NodeView& node) {
             .message = fmt::format("the state of {} is not known", node.name),
             .node = node.name,
             .unknown = true};
+}
+
+std::string describe_silence(const ClusterView& view, const NodeView& node) {
+    return fmt::format("{}{} is not responding{}{}", view.agentless ? "" : "the agent of ",
+                       node.name, node.silence.empty() ? "" : ": ", node.silence);
+}
+
+std::string not_checked(const Agentless& cluster) {
+    return fmt::format(
+        "whether a broker would start again, its heap, CPU and traffic, {}and followers that "
+        "stalled within replica.lag.time.max.ms",
+        cluster.uses_zookeeper ? "the health of ZooKeeper, " : "");
 }
 
 }  // namespace ballast::coordinator

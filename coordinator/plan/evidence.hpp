@@ -34,4 +34,8 @@ Evidence weigh(const ClusterView& view, const NodeView* asked = nullptr);
 // What must be known before anything is called safe: a fresh snapshot with its reassignments.
 std::vector<Blocker> missing_facts(const ClusterView& view);
 
+std::string describe_silence(const ClusterView& view, const NodeView& node);
+// What every answer leaves out if the cluster has no agents.
+std::string not_checked(const Agentless& cluster);
+
 }  // namespace ballast::coordinator

@@ -50,12 +50,10 @@ const HarmRow* find_row(std::string_view code) {
 std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node) {
     std::vector<Blocker> blockers;
     if (!is_fresh(view, node.heard)) {
-        blockers.push_back(
-            {.code = "NODE_SILENT",
-             .message = fmt::format("the agent of {} is not responding{}{}", node.name,
-                                    node.silence.empty() ? "" : ": ", node.silence),
-             .node = node.name,
-             .unknown = true});
+        blockers.push_back({.code = "NODE_SILENT",
+                            .message = describe_silence(view, node),
+                            .node = node.name,
+                            .unknown = true});
     } else if (node.on_hold) {
         blockers.push_back(
             {.code = "NODE_ON_HOLD",

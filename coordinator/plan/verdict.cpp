@@ -161,10 +161,9 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
                             .partitions = {}});
     };
     if (!is_fresh(view, node.heard)) {
-        add("NODE_SILENT", Severity::warning, true,
-            fmt::format("the agent of {} is not responding{}{}", node.name,
-                        node.silence.empty() ? "" : ": ", node.silence),
-            "run `ballast status` to check whether the agent is running");
+        add("NODE_SILENT", Severity::warning, true, describe_silence(view, node),
+            view.agentless ? "check that this host can reach the address that the broker advertises"
+                           : "run `ballast status` to check whether the agent is running");
         return;
     }
     if (node.on_hold) {

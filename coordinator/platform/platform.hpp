@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "common/agent_api/agent.hpp"
 #include "common/base/result.hpp"
 #include "common/document/document.hpp"
 #include "common/kafka/features.hpp"
@@ -79,6 +80,14 @@ class Platform {
 
     // Whether an operation that nobody asked for at this moment may start.
     virtual bool is_in_maintenance_window() const { return true; }
+
+    // Only a platform whose brokers have no agents returns these.
+    struct StandIns {
+        std::shared_ptr<const Agentless> state;
+        agent_api::Agents watchers;  // for the event loop
+        agent_api::Agents relays;    // for other threads; they only pass on Kafka requests
+    };
+    virtual std::optional<StandIns> stand_ins() { return std::nullopt; }
 
     // Starts, stops and removes nodes. It lives as long as this platform.
     virtual NodePlatform& nodes() = 0;

@@ -7,6 +7,8 @@
 
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/cluster/cluster_nodes.hpp"
+#include "coordinator/model/agentless_errors.hpp"
 
 namespace ballast {
 namespace {
@@ -26,6 +28,24 @@ Result<ClusterRecord> parse_record(std::string_view text) {
     return record;
 }
 
+// The coordinator of an attached cluster keeps this list up to date.
+Result<std::vector<NodeIdentity>> read_attached_nodes(const ClusterFolder& folder) {
+    TRY(const auto text, read_file(folder.coordinator_identity()));
+    TRY(const auto root, parse_json(text));
+    TRY(const auto cluster, JsonView(root).string("cluster"));
+    TRY(const auto members, nodes_in(JsonView(root)));
+    std::vector<NodeIdentity> nodes;
+    for (const auto& node : members) {
+        nodes.push_back({.cluster = cluster,
+                         .role = node.role,
+                         .id = node.id,
+                         .name = node.name,
+                         .address = node.address,
+                         .ports = node.ports});
+    }
+    return nodes;
+}
+
 }  // namespace
 
 std::filesystem::path canonical_folder(const std::filesystem::path& path) {
@@ -34,6 +54,11 @@ std::filesystem::path canonical_folder(const std::filesystem::path& path) {
     const auto canonical = std::filesystem::weakly_canonical(absolute, error);
     const auto folder = error ? absolute.lexically_normal() : canonical;
     return folder.has_filename() ? folder : folder.parent_path();
+}
+
+bool is_attached(const ClusterFolder& folder) {
+    std::error_code ignored;
+    return std::filesystem::exists(folder.attachment(), ignored);
 }
 
 Result<ClusterRecord> read_record(const ClusterFolder& folder) {
@@ -73,6 +98,9 @@ Result<void> write_record(const ClusterFolder& folder, const ClusterRecord& reco
 }
 
 Result<document::Document> read_cluster_document(const ClusterFolder& folder) {
+    if (is_attached(folder)) {
+        return needs_agents();
+    }
     TRY(const auto text, read_file(folder.document()));
     auto document = document::read_accepted(text, folder.document().string());
     if (document) {
@@ -100,6 +128,9 @@ Result<void> write_cluster_document(const ClusterFolder& folder, const document:
 }
 
 Result<std::vector<NodeIdentity>> read_nodes(const ClusterFolder& folder) {
+    if (is_attached(folder)) {
+        return read_attached_nodes(folder);
+    }
     std::vector<NodeIdentity> nodes;
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(folder.nodes(), error)) {

@@ -26,6 +26,8 @@ struct ClusterFolder {
     std::filesystem::path cluster_id() const { return root / "cluster-id"; }
     // Of a cluster on machines of its own, whose nodes nobody here starts.
     std::filesystem::path hosts() const { return root / "hosts.yaml"; }
+    // Only a cluster that was attached has this file.
+    std::filesystem::path attachment() const { return root / "attached.json"; }
     std::filesystem::path lock() const { return root / "up.lock"; }
     // Held while keys, credentials, tokens or members change.
     std::filesystem::path state_lock() const { return root / "state.lock"; }
@@ -48,6 +50,8 @@ struct ClusterFolder {
 
 // Absolute, without links and without a slash at its end: one folder has one name.
 std::filesystem::path canonical_folder(const std::filesystem::path& path);
+
+bool is_attached(const ClusterFolder& folder);
 
 // cluster.json.
 struct ClusterRecord {

@@ -5,6 +5,7 @@
 
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "coordinator/model/agentless_errors.hpp"
 
 namespace ballast {
 namespace {
@@ -93,6 +94,9 @@ Result<std::optional<HelmRelease>> read_release(const ClusterFolder& folder) {
 }
 
 Result<void> check_is_local(const ClusterFolder& folder, LocalCommand command) {
+    if (is_attached(folder)) {
+        return needs_agents();
+    }
     if (is_on_machines(folder)) {
         const auto name = folder.root.filename().string();
         return fail(ErrorKind::refused,

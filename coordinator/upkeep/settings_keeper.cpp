@@ -126,6 +126,9 @@ net::awaitable<void> SettingsKeeper::run() {
 }
 
 net::awaitable<void> SettingsKeeper::catch_up() {
+    if (parts_.views.view().agentless) {
+        co_return;
+    }
     constexpr std::chrono::seconds kLongest{4};
     const auto ticket = ++asked_;
     const auto ends = parts_.clock.steady() + kLongest;

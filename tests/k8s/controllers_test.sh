@@ -11,7 +11,7 @@ source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
 newest=4.4.0
-steps=(born_without installed_again without_quorum forget with_zookeeper migrated newer fewer_and_more
+steps=(born_without installed_again without_quorum forget with_zookeeper migrated attached newer fewer_and_more
   forget with_zookeeper reverted forget)
 logins=(--set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]'
   --set authorization.allowEveryoneIfNoAclFound=true)
@@ -96,6 +96,20 @@ migrated() {
   helm_demo upgrade "${logins[@]}" --set controllers.replicas=3,zookeeper.replicas=0
   check "its pods go" well_with 6
   check "clients notice nothing" clients_noticed_nothing
+}
+
+# The second chart sees this cluster as any client does.
+attached() {
+  local inside=(kube exec deploy/outside-coordinator -- ballast)
+  kube create secret generic outside --from-literal client.properties=security.protocol=PLAINTEXT >/dev/null
+  local release=(outside "$chart-attach" --set 'bootstrapServers=demo-kafka-bootstrap:9092,clientSecret=outside' --wait --timeout 120s)
+  check "a coordinator attaches by its chart" in_node helm install "${release[@]}"
+  check "and sees the brokers" says kafka-2 "${inside[@]}" top
+  check "read-only" says allow-changes "${inside[@]}" topic create outside
+  check "its pod is replaced" in_node helm upgrade "${release[@]}" --set allowChanges=true
+  check "and may change the cluster" says '[Cc]reated' "${inside[@]}" topic create outside
+  in_node helm uninstall outside --wait >/dev/null
+  kube delete pvc/outside-coordinator secret/outside >/dev/null
 }
 
 reverted() {

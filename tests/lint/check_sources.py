@@ -22,7 +22,7 @@ INCLUDES = [
     (r"agent/(?!(api|commands|start|stop|watch)/|[^/]+$)", r"agent/api/", None, "only api/ and the program know api/"),
     (r"(common|agent|coordinator)/", r"boost/beast/", r"common/(http/[^/]+\.cpp|net/boost_impl\.cpp)$",
      "Beast is slow to compile: only in common/http/*.cpp"),
-    (r"(common|agent|coordinator)/", r"boost/asio/ssl", r"common/((http|tls)/[^/]+\.cpp|net/boost_impl\.cpp)$",
+    (r"(common|agent|coordinator)/", r"boost/asio/ssl", r"common/((http|tls)/[^/]+\.cpp|kafka_client/client_tls\.cpp|net/boost_impl\.cpp)$",
      "TLS streams are slow to compile: only in common/http and common/tls"),
     (r"(common|agent|coordinator)/", r"librdkafka/", r"common/kafka/([^/]+\.cpp|rdkafka\.hpp)$", "behind common/kafka"),
     (r"(common|agent|coordinator)/.*\.hpp$", r"json/json\.h$", None, "use json/forwards.h in headers"),

@@ -51,6 +51,18 @@ std::vector<Resource> resources_of(const AclOptions& options) {
     return found;
 }
 
+// kafka-acls writes DESCRIBE_CONFIGS as DescribeConfigs.
+std::string with_word_breaks(std::string_view word) {
+    std::string broken;
+    for (const char c : word) {
+        if (c >= 'A' && c <= 'Z' && !broken.empty() && broken.back() >= 'a') {
+            broken += '_';
+        }
+        broken += c;
+    }
+    return broken;
+}
+
 // "describe-configs" as well as "DESCRIBE_CONFIGS".
 Result<std::vector<std::string>> operations_of(const std::string& word, std::string_view resource) {
     if (std::ranges::find(kDeeds, word, &Deed::word) != kDeeds.end()) {
@@ -64,7 +76,7 @@ Result<std::vector<std::string>> operations_of(const std::string& word, std::str
         std::erase(operations, "");
         return operations;
     }
-    auto operation = to_upper(word);
+    auto operation = to_upper(with_word_breaks(word));
     std::ranges::replace(operation, '-', '_');
     return acl_code(AclPart::operation, operation)
                ? Result<std::vector<std::string>>({operation})

@@ -136,6 +136,24 @@ std::vector<Entry> in_order_of(const Names& names, const std::vector<Entry>& ans
     return ordered;
 }
 
+net::awaitable<Result<std::vector<kafka::GroupOffsets>>> ask_committed(kafka::Exchange& exchange,
+                                                                       Names groups,
+                                                                       kafka::CallLimit limit) {
+    constexpr std::int16_t kOneGroup = 7;
+    if (exchange.version(ApiKey::offset_fetch).value_or(0) != kOneGroup) {
+        co_return co_await exchange.ask(ApiKey::offset_fetch, kafka::encode_offset_fetch(groups),
+                                        kafka::decode_offset_fetch, limit);
+    }
+    std::vector<kafka::GroupOffsets> all;
+    for (const auto& group : groups) {
+        CO_TRY(const auto body,
+               co_await exchange.exchange(ApiKey::offset_fetch, kOneGroup,
+                                          kafka::encode_offset_fetch_v7(group), limit));
+        CO_TRY(all.emplace_back(), kafka::decode_offset_fetch_v7(group, body));
+    }
+    co_return all;
+}
+
 // Replaces what OffsetFetch said about share groups.
 net::awaitable<Result<void>> ask_share_offsets(kafka::Exchange& exchange, const Groups& groups,
                                                std::vector<kafka::GroupOffsets>& offsets,
@@ -192,9 +210,7 @@ net::awaitable<Result<ToldGroups>> ask_groups(kafka::Exchange& exchange, Names n
         CO_TRY(auto groups,
                co_await exchange.ask(ApiKey::describe_groups, kafka::encode_describe_groups(asked),
                                      kafka::decode_describe_groups, limit));
-        CO_TRY(auto offsets,
-               co_await exchange.ask(ApiKey::offset_fetch, kafka::encode_offset_fetch(asked),
-                                     kafka::decode_offset_fetch, limit));
+        CO_TRY(auto offsets, co_await ask_committed(exchange, asked, limit));
         groups = in_order_of(asked, groups, &kafka::DescribedGroup::name);
         offsets = in_order_of(asked, offsets, &kafka::GroupOffsets::group);
         CO_TRY_VOID(co_await describe_new_types(exchange, groups, limit));

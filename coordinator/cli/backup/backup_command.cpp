@@ -12,6 +12,7 @@
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
@@ -102,6 +103,9 @@ void report_backup(const std::string& file, const Backup& backup, bool encrypted
 
 Result<void> create_backup(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    if (is_attached(folder)) {
+        return needs_agents();
+    }
     TRY_VOID(check_not_in_kubernetes(folder, false));
     TRY_VOID(read.argument() == "-"
                  ? check_standard_output(read, terminal)

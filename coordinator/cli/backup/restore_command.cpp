@@ -14,6 +14,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
+#include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
@@ -139,6 +140,9 @@ Result<void> restore_from_file(const Reader& read, const ClusterChoice& choice,
     TRY(const auto folders, user_folders());
     ClusterIndex index(folders.data);
     TRY(const auto folder, restore_target(backup, choice, index));
+    if (is_attached(folder)) {
+        return needs_agents();
+    }
     const RestoreRequest request{.only = read.text("only").value_or(""),
                                  .dry_run = read.flag("dry-run"),
                                  .confirmed = read.flag("yes"),

@@ -84,7 +84,7 @@ Result<Json::Value> call_admin(const ClusterChoice& choice, const AdminCall& cal
             return served;
         }
     }
-    if (routed.route->needs_coordinator_state && runs_elsewhere(folder)) {
+    if (is_attached(folder) || (routed.route->needs_coordinator_state && runs_elsewhere(folder))) {
         return std::unexpected(alive ? outdated_coordinator() : alive.error());
     }
     TRY(const auto cluster, direct_cluster(choice));

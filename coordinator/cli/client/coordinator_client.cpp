@@ -109,7 +109,9 @@ Error explain(Error error, const Coordinator& coordinator) {
                 ? fmt::format("on its host, run `systemctl status ballast-{}-coordinator`; if that "
                               "host is lost, run `ballast restore FILE --take-over` on another one",
                               coordinator.cluster)
-                : fmt::format("`ballast up --name {}` starts it", coordinator.cluster));
+                : fmt::format("`ballast {} {}` starts it",
+                              coordinator.folder.root.empty() ? "up --name" : "attach",
+                              coordinator.cluster));
     }
     return error;
 }
@@ -153,6 +155,9 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
     if (is_on_machines(folder)) {
         coordinator.endpoint = {.address = address, .port = ports::kCoordinatorTls};
         TRY(coordinator.context, operator_context(folder));
+        coordinator.folder = folder;
+    }
+    if (is_attached(folder)) {
         coordinator.folder = folder;
     }
     // The coordinator takes no token file but its own user's, or root's.
@@ -211,7 +216,7 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
     auto response =
         run_here(http::request(coordinator.endpoint, coordinator.context, request, limit));
     // A replaced coordinator has changed nothing, so the request can be repeated.
-    if (!coordinator.folder.root.empty() &&
+    if (coordinator.context && !coordinator.folder.root.empty() &&
         (!response || says_replaced(*response, request.target))) {
         if (const auto moved = find_moved(coordinator)) {
             response = run_here(http::request(moved->endpoint, moved->context, request, limit));

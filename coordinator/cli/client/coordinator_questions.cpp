@@ -24,6 +24,9 @@ void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& 
     terminal.write(format == OutputFormat::json   ? to_answer(answer).json()
                    : format == OutputFormat::yaml ? to_answer(answer).yaml()
                                                   : terminal.suggested(page(answer, terminal)));
+    if (!is_structured(format) && answer.isObject() && answer["not_checked"].isString()) {
+        terminal.write("\nnot checked without agents: " + answer["not_checked"].asString() + "\n");
+    }
 }
 
 void add_to_result(const Json::Value& members, Terminal& terminal) {

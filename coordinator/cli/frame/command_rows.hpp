@@ -44,6 +44,8 @@ std::vector<CommandSpec> node_show_rows();
 std::vector<CommandSpec> node_order_rows();
 std::vector<CommandSpec> node_replace_rows();
 std::vector<CommandSpec> node_drain_rows();
+std::vector<CommandSpec> doctor_rows();
+std::vector<CommandSpec> attach_rows();
 std::vector<CommandSpec> node_rows();
 std::vector<CommandSpec> machine_rows();
 std::vector<CommandSpec> host_rows();
@@ -112,6 +114,8 @@ inline constexpr std::array kCommandRows{up_rows,
                                          restore_rows,
                                          support_rows,
                                          kafka_rows,
+                                         doctor_rows,
+                                         attach_rows,
                                          help_rows,
                                          version_rows};
 

@@ -116,4 +116,12 @@ ArgumentSpec any_nodes() {
             .many = true};
 }
 
+OptionSpec restart_command() {
+    return {.name = "restart-command",
+            .value = value(ValueKind::text, "COMMAND"),
+            .help =
+                "For an attached cluster, the command that restarts the broker {host} or {id}; it "
+                "is stored for later rolls"};
+}
+
 }  // namespace ballast::cli

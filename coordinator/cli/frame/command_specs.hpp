@@ -35,5 +35,6 @@ ArgumentSpec any_nodes();
 OptionSpec dry_run();
 OptionSpec operation_reason();
 OptionSpec wait_for_end();
+OptionSpec restart_command();
 
 }  // namespace ballast::cli

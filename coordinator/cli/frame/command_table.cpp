@@ -47,6 +47,7 @@ std::span<const GroupSpec> command_groups() {
 std::span<const SubjectSpec> command_subjects() {
     static const std::vector<SubjectSpec> kSubjects{
         {"Start and stop", {"up", "down"}},
+        {"Existing clusters", {"doctor", "attach", "detach"}},
         {"Observe", {"status", "health", "top", "logs", "events", "dashboard", "metrics"}},
         {"Topics and consumers", {"topic", "group", "quota", "export", "import", "kafka"}},
         {"Configuration", {"diff", "apply", "edit", "revisions", "drift", "config"}},

@@ -59,7 +59,7 @@ int run_events(const Reader& read, const ClusterChoice& choice, Terminal& termin
         return report_error(terminal, chosen.error());
     }
     const auto& folder = chosen->folder;
-    auto nodes = chosen->nodes;
+    auto nodes = is_attached(folder) ? std::vector<NodeIdentity>() : chosen->nodes;
     const auto coordinator = find_coordinator(folder);
     const bool has_files = std::filesystem::exists(folder.coordinator().log());
     if (read.all_arguments().empty() && (coordinator || has_files)) {
@@ -68,13 +68,14 @@ int run_events(const Reader& read, const ClusterChoice& choice, Terminal& termin
             warn_of_missing_events(coordinator, terminal);
         }
     }
-    const auto agent = make_agent_log_source(folder, "/v1/events");
+    const auto agent = is_attached(folder) ? std::unique_ptr<LogSource>()
+                                           : make_agent_log_source(folder, "/v1/events");
     if (!agent) {
         return report_error(terminal, agent.error());
     }
     const SystemClock clock;
     EventFileSource files(folder, clock);
-    EventSource direct(**agent, files);
+    EventSource direct(*agent ? **agent : files, files);
     CoordinatorLogSource source(coordinator, "events", &direct);
     std::size_t width = 0;
     for (const NodeIdentity& node : nodes) {

@@ -15,6 +15,8 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/status/pages.hpp"
+#include "coordinator/platform/attached/attachment.hpp"
+#include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -69,7 +71,33 @@ int run_plan_roll_command(const Reader& read, const ClusterChoice& choice, Termi
     return run_plan_roll(read_plan(read), choice, terminal);
 }
 
+// The command goes into a local file, because the API must not let anyone run programs.
+Result<void> settle_restart_command(const Reader& read, const ClusterChoice& choice) {
+    const auto command = read.text("restart-command");
+    const auto folder = find_cluster(choice.name, choice.dir);
+    if (!folder || read.flag("dry-run")) {
+        return {};
+    }
+    if (command) {
+        // A roll that is running must not continue with the command of one that is refused.
+        TRY(const auto active, active_operation(choice));
+        return active.empty() || read.flag("supersede")
+                   ? coordinator::set_restart_command(*folder, *command)
+                   : Result<void>();
+    }
+    const auto attachment = coordinator::read_attachment(*folder);
+    if (attachment && attachment->restart_command.empty()) {
+        return fail(ErrorKind::invalid,
+                    "an attached cluster needs --restart-command, such as 'ssh {host} sudo "
+                    "systemctl restart kafka'");
+    }
+    return {};
+}
+
 int run_roll_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (const auto settled = settle_restart_command(read, choice); !settled) {
+        return report_error(terminal, settled.error());
+    }
     return run_roll({.plan = read_plan(read),
                      .reason = read.text("reason").value_or(""),
                      .progress_deadline = read.duration("progress-deadline"),
@@ -144,6 +172,7 @@ CommandSpec roll_spec() {
             "and restarts no other node.",
         .options = with_roll_options(
             {operation_reason(),
+             restart_command(),
              {.name = "progress-deadline",
               .value = duration("DURATION", 30, 86'400),
               .fallback = "15m",

@@ -1,6 +1,7 @@
 // health, top, may-stop and dashboard.
 #include <fmt/format.h>
 
+#include "common/base/text.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
@@ -16,8 +17,10 @@ namespace ballast::cli {
 namespace {
 
 // Nodes are looked up first: a slip of the pen gets the names that there are.
-Result<std::string> may_stop_target(const ClusterChoice& choice,
-                                    const std::vector<std::string>& nodes) {
+Result<std::string> may_stop_target(const ClusterChoice& choice, std::vector<std::string> nodes) {
+    for (auto& node : nodes) {
+        node.insert(0, parse_integer(node) ? "kafka-" : "");
+    }
     TRY_VOID(find_nodes(choice, nodes));
     std::string target = "/v1/may-stop";
     for (const auto& node : nodes) {
@@ -167,8 +170,8 @@ CommandSpec may_stop_spec() {
                 "keeps min.insync.replicas and the controller quorum or ZooKeeper ensemble keeps "
                 "its majority. The answer is based on what Kafka and the agents report, and is "
                 "never yes if that state is unknown. Any other answer lists its reasons.",
-            .arguments = {{.value = value(ValueKind::node, "NODE"),
-                           .help = "A node name, such as kafka-0 or zookeeper-1",
+            .arguments = {{.value = value(ValueKind::maybe_node, "NODE"),
+                           .help = "A node name, such as kafka-0 or zookeeper-1, or a broker ID",
                            .required = true,
                            .many = true}},
             .options = {output({"text", "json", "yaml"})},

@@ -129,6 +129,9 @@ int run_status(const Reader& read, const ClusterChoice& choice, Terminal& termin
     if (!folder) {
         return report_error(terminal, folder.error());
     }
+    if (is_attached(*folder)) {
+        return commands_under("top").front()->run(read, choice, terminal);
+    }
     if (read.flag("watch")) {
         return watch(read.output(), *folder, terminal);
     }

@@ -247,7 +247,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 3f1f7dbc3540ebc7bc16dd2d26fceb45050f71cc488d88687f5b873313d20aab
+          value: 6c101d2564fd33475803f1ec8ef865eceedff1067173389a220167f0b17127fb
         - name: KAFKA_HEAP_OPTS
           value: -Xmx128m
         - name: XDG_DATA_HOME

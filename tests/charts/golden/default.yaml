@@ -82,7 +82,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 7b7d319b72f7411989d83e231e3572919a9ecc9d29839ad5b656a623048030d3
+          value: d8d36712c290b8df2b25bcf8d518d440f992875cda522157645f7e7a890604dd
         - name: KAFKA_HEAP_OPTS
           value: -Xmx128m
         - name: XDG_DATA_HOME

@@ -260,6 +260,7 @@ TEST_F(Reader, KeepsTheLastSnapshotWithItsAge) {
     EXPECT_EQ(view_.partitions.partitions(), 3U);
     for (auto& node : nodes_) {
         node.pid = 0;
+        node.ready = false;
     }
     take();
     EXPECT_THAT(view_.failure, HasSubstr("no agent reports a running broker"));

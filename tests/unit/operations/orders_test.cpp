@@ -23,6 +23,7 @@ bool is_command(OrderKind kind) {
         case OrderKind::hand_back:
         case OrderKind::set:  // to Kafka, as all below
         case OrderKind::move:
+        case OrderKind::reorder:
         case OrderKind::limit:
         case OrderKind::limit_topics:
         case OrderKind::add_vote:

@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "agent/relay/allowed_apis.hpp"
+#include "common/kafka/allowed_apis.hpp"
 #include "common/kafka/metadata.hpp"
 #include "tests/unit/relay/agent_listener.hpp"
 
@@ -94,8 +94,11 @@ TEST_F(Relay, KnowsEveryApiThatWeSpeakButLogins) {
     for (const auto& api : kafka::apis()) {
         const bool login =
             api.key == ApiKey::sasl_handshake || api.key == ApiKey::sasl_authenticate;
+        const bool is_sent_directly =
+            api.key == ApiKey::produce || api.key == ApiKey::broker_heartbeat;
         const auto frame = request(api.key);
-        EXPECT_EQ(right_of(*kafka::decode_request_head(frame), frame) == RelayRight::none, login)
+        EXPECT_EQ(right_of(*kafka::decode_request_head(frame), frame) == RelayRight::none,
+                  login || is_sent_directly)
             << api.name;
     }
 }

@@ -6,7 +6,7 @@
 
 #include "common/kafka/api.hpp"
 
-namespace ballast::agent {
+namespace ballast {
 
 // A request that may change something needs an operator, and is never sent twice: nobody knows
 // whether the first one was carried out.
@@ -14,4 +14,4 @@ enum class RelayRight : std::uint8_t { none, reads, changes };
 
 RelayRight right_of(const kafka::RequestHead& head, std::string_view frame);
 
-}  // namespace ballast::agent
+}  // namespace ballast

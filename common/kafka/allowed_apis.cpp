@@ -1,4 +1,4 @@
-#include "agent/relay/allowed_apis.hpp"
+#include "common/kafka/allowed_apis.hpp"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 
 #include "common/kafka/wire.hpp"
 
-namespace ballast::agent {
+namespace ballast {
 namespace {
 
 using enum kafka::ApiKey;
@@ -97,4 +97,4 @@ RelayRight right_of(const kafka::RequestHead& head, std::string_view frame) {
     return may_create ? RelayRight::changes : found->right;
 }
 
-}  // namespace ballast::agent
+}  // namespace ballast

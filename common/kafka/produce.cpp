@@ -1,0 +1,64 @@
+#include "common/kafka/produce.hpp"
+
+#include <boost/crc.hpp>
+#include "common/kafka/api.hpp"
+#include "common/kafka/wire.hpp"
+
+namespace ballast::kafka {
+namespace {
+
+// Source: DefaultRecordBatch of Kafka 3.9.
+std::string empty_record_batch(std::int64_t timestamp) {
+    Writer checked;
+    checked.int16(0);  // attributes
+    checked.int32(0);  // last offset delta
+    checked.int64(timestamp);
+    checked.int64(timestamp);
+    checked.int64(-1);                       // producer ID
+    checked.int16(-1);                       // producer epoch
+    checked.int32(-1);                       // sequence
+    checked.int32(1);                        // records
+    checked.raw({"\x0c\0\0\0\x01\0\0", 7});  // six bytes: no deltas, a null key, an empty value
+    boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc32c;
+    crc32c.process_bytes(checked.bytes().data(), checked.bytes().size());
+    Writer batch;
+    batch.int64(0);  // base offset
+    batch.int32(static_cast<std::int32_t>(4 + 1 + 4 + checked.bytes().size()));
+    batch.int32(-1);  // leader epoch
+    batch.int8(2);    // format
+    batch.int32(static_cast<std::int32_t>(crc32c.checksum()));
+    batch.raw(checked.bytes());
+    return batch.take();
+}
+
+}  // namespace
+
+std::string encode_produce_probe(std::string_view topic, std::int32_t partition, WallTime now,
+                                 std::chrono::milliseconds timeout) {
+    Writer body;
+    body.compact_nullable_string(std::nullopt);  // transactional ID
+    body.int16(-1);                              // acks
+    body.timeout(timeout);
+    body.compact_array(1);
+    body.compact_string(topic);
+    body.compact_array(1);
+    body.int32(partition);
+    body.compact_bytes(empty_record_batch(
+        std::chrono::duration_cast<std::chrono::milliseconds>(now.time_since_epoch()).count()));
+    body.no_tags();
+    body.no_tags();
+    body.no_tags();
+    return body.take();
+}
+
+Result<void> decode_produce(std::string_view body) {
+    Reader reader(body);
+    reader.compact_array(1);
+    reader.compact_string();  // topic
+    reader.compact_array(1);
+    reader.int32();  // partition
+    const auto error = reader.int16();
+    return reader.failed() ? reader.finish("Produce") : check_error(error, {});
+}
+
+}  // namespace ballast::kafka

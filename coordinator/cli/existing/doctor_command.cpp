@@ -1,0 +1,215 @@
+// `ballast doctor`.
+#include <fmt/format.h>
+#include "common/base/core_dumps.hpp"
+#include "common/base/display_width.hpp"
+#include "common/base/plural.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/existing/connection_options.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/status/pages.hpp"
+#include "coordinator/doctor/examination.hpp"
+#include "coordinator/doctor/report.hpp"
+
+namespace ballast::cli {
+namespace {
+
+constexpr Json::ArrayIndex kShownEntries = 5;
+
+Colour severity_colour(const Json::Value& finding) {
+    return finding["severity"] == "critical" ? Colour::red
+           : finding["severity"] == "info"   ? Colour::dim
+                                             : Colour::yellow;
+}
+
+std::string finding_lines(const Json::Value& findings, const Terminal& terminal) {
+    std::string out;
+    for (const auto& finding : findings) {
+        const auto& all = finding["subjects"];
+        std::vector<std::string> subjects;
+        for (Json::ArrayIndex i = 0; i < std::min(all.size(), kShownEntries); ++i) {
+            subjects.push_back(printable(all[i].asString()));
+        }
+        out += fmt::format(
+            "  {}: {}{}\n    {}\n    Remedy: {}\n",
+            terminal.paint(severity_colour(finding),
+                           text_member(finding, "severity") + " " + text_member(finding, "code")),
+            join(subjects, ", "),
+            all.size() > kShownEntries ? fmt::format(" and {} more", all.size() - kShownEntries)
+                                       : "",
+            text_member(finding, "reason"), text_member(finding, "remedy"));
+    }
+    return out;
+}
+
+std::string broker_table(const Json::Value& report, const Terminal& terminal) {
+    Table table({{"BROKER"},
+                 {"HOST"},
+                 {"RACK"},
+                 {"STATE"},
+                 {"REPLICAS", true},
+                 {"LEADERS", true},
+                 {"DATA", true},
+                 {"CERT-EXPIRES"},
+                 {"MAY-STOP"}});
+    for (const auto& broker : report["brokers"]) {
+        const auto cell = [](const std::string& text) { return Cell{text.empty() ? "-" : text}; };
+        const auto member = [&](const char* name) { return cell(broker[name].asString()); };
+        const auto& blockers = broker["blockers"];
+        table.add({member("name"),
+                   member("host"),
+                   member("rack"),
+                   member("state"),
+                   member("replicas"),
+                   member("leaders"),
+                   cell(broker["bytes"].isNull() ? "" : rounded_size(broker["bytes"].asInt64())),
+                   cell(report["certificates"][broker["name"].asString()].asString().substr(0, 10)),
+                   {broker["may_stop"].asString() +
+                        (blockers.empty() ? "" : " (" + blockers[0]["code"].asString() + ")"),
+                    blockers.empty() ? Colour::green : Colour::red}});
+    }
+    return table.render(terminal);
+}
+
+std::string lag_table(const Json::Value& groups, const Terminal& terminal) {
+    Table table({{"GROUP"}, {"STATE"}, {"MEMBERS", true}, {"LAG", true}});
+    for (Json::ArrayIndex i = 0; i < std::min(groups.size(), kShownEntries); ++i) {
+        const auto& group = groups[i];
+        table.add({{group["name"].asString()},
+                   {group["state"].asString()},
+                   {group["members"].asString()},
+                   {group["lag"].isNull() ? "-" : group["lag"].asString()}});
+    }
+    return groups.empty() ? "" : table.render(terminal);
+}
+
+std::string doctor_page(const Json::Value& report, const Terminal& terminal) {
+    auto out = fmt::format(
+        "Cluster {} ({}): {}, {}, {}\n\n{}\nHealth: {}\n", text_member(report, "cluster_id"),
+        text_member(report, "quorum"), counted(report["brokers"].size(), "broker"),
+        counted(report["topics"].asUInt(), "topic"),
+        counted(report["partitions"].asUInt(), "partition"), broker_table(report, terminal),
+        text_member(report["health"], "verdict"));
+    for (const auto& finding : report["health"]["findings"]) {
+        out += fmt::format(
+            "  {}: {}\n",
+            terminal.paint(severity_colour(finding),
+                           text_member(finding, "severity") + " " + text_member(finding, "code")),
+            text_member(finding, "message"));
+    }
+    for (const auto& gap : report["unreadable"]) {
+        out += fmt::format("  {}: {}\n", terminal.paint(Colour::yellow, "unknown"),
+                           printable(gap.asString()));
+    }
+    out +=
+        fmt::format("\nAudit: {} from {} rules\n{}", counted(report["findings"].size(), "finding"),
+                    report["rules_checked"].asUInt(), finding_lines(report["findings"], terminal));
+    out += "\nRolling restart:\n" + plan_page(report["roll_plan"], terminal);
+    const auto& balance = report["balance"];
+    out += balance.isNull()
+               ? "\nBalance: no plan is possible in this state\n"
+               : fmt::format(
+                     "\nBalance: brokers hold {:.0f}% to {:.0f}% of an even share; a rebalance "
+                     "would reassign {} and copy {}\n",
+                     100 * balance["least"].asDouble(), 100 * balance["most"].asDouble(),
+                     counted(balance["partitions_to_move"].asUInt(), "partition"),
+                     rounded_size(balance["bytes_to_copy"].asInt64()));
+    out += fmt::format(
+        "\nConsumer lag: {}{}\n{}", counted(report["groups"].size(), "group"),
+        report["groups"].size() > kShownEntries ? ", of which these are furthest behind" : "",
+        lag_table(report["groups"], terminal));
+    return out +
+           fmt::format(
+               "\nKRaft and Kafka 4: {}; Kafka 4 also needs Java 17 and clients from 2.1 on\n{}",
+               counted(report["upgrade_blockers"].size(), "blocker"),
+               finding_lines(report["upgrade_blockers"], terminal));
+}
+
+int doctor_exit_code(const Json::Value& report, const std::string& fail_on) {
+    const auto has = [&](const char* severity) {
+        const auto is_such = [&](const Json::Value& finding) {
+            return finding["severity"] == severity;
+        };
+        return std::ranges::any_of(report["findings"], is_such) ||
+               std::ranges::any_of(report["health"]["findings"], is_such);
+    };
+    if (has("unknown") || !report["unreadable"].empty()) {
+        return kExitUnreachable;
+    }
+    return has("critical") || (fail_on != "critical" && has("warning")) ||
+                   (fail_on == "info" && has("info"))
+               ? kExitNo
+               : kExitDone;
+}
+
+Result<Json::Value> make_doctor_report(const Reader& read) {
+    const auto rules = coordinator::audit_rules();
+    const auto ignored = read.texts("ignore");
+    for (const auto& code : ignored) {
+        if (std::ranges::count(rules, code, &coordinator::AuditRule::code) == 0) {
+            return fail(ErrorKind::invalid, fmt::format("--ignore: '{}' is not an audit rule; use "
+                                                        "a code from the report, such as NO_RACKS",
+                                                        code));
+        }
+    }
+    TRY(const auto cluster,
+        coordinator::DirectCluster::open({.bootstrap = read.text("bootstrap-server").value_or(""),
+                                          .properties = read.text("command-config").value_or("")}));
+    TRY(const auto facts, coordinator::examine(cluster, read.duration("timeout")));
+    auto report = coordinator::doctor_report(facts);
+    for (const auto& finding : std::exchange(report["findings"], Json::arrayValue)) {
+        if (std::ranges::count(ignored, finding["code"].asString()) == 0) {
+            report["findings"].append(finding);
+        }
+    }
+    return report;
+}
+
+int run_doctor(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
+    forbid_core_dumps();
+    const auto report = make_doctor_report(read);
+    if (!report) {
+        return report_error(terminal, report.error());
+    }
+    print(*report, read.output(), doctor_page, terminal);
+    return doctor_exit_code(*report, read.text("fail-on").value_or("warning"));
+}
+
+}  // namespace
+
+std::vector<CommandSpec> doctor_rows() {
+    return {
+        {.path = "doctor",
+         .run = run_doctor,
+         .summary = "Examine any Kafka cluster without changing it",
+         .text = "Reports health, which brokers may stop, a plan for a rolling restart, balance, "
+                 "consumer lag, certificate expiry, risky settings, and what blocks a move to "
+                 "KRaft or Kafka 4. It works with Kafka 2.8 and later, and needs no agents, no "
+                 "coordinator and no Java.\nThe login needs five ACLs: Describe and "
+                 "DescribeConfigs on the cluster and on all topics, and Describe on all groups.",
+         .options = {bootstrap_option(),
+                     client_config_option(),
+                     {.name = "fail-on",
+                      .value = choice("SEVERITY", {"info", "warning", "critical"}),
+                      .fallback = "warning",
+                      .help = "Exit with 1 for findings of at least this severity"},
+                     {.name = "ignore",
+                      .value = value(ValueKind::text, "CODE"),
+                      .help = "Skip this audit rule",
+                      .repeatable = true},
+                     timeout("10s", "Time limit of each request"),
+                     output({"text", "json", "yaml"})},
+         .examples = {{"ballast doctor --bootstrap-server kafka-1:9092",
+                       "Examine a plaintext cluster"},
+                      {"ballast doctor --command-config client.properties -o json",
+                       "Check a secured cluster in CI"}},
+         .exit_codes = {{0, "there is no finding as severe as --fail-on"},
+                        {1, "there is such a finding"},
+                        {3, "the connection failed, or a part of the cluster could not be read"}},
+         .ignores_context = true}};
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,256 @@
+#include "coordinator/doctor/examination.hpp"
+
+#include <fmt/format.h>
+#include "common/kafka/broker_questions.hpp"
+#include "common/net/address.hpp"
+#include "common/net/run_here.hpp"
+#include "common/tls/authority.hpp"
+#include "common/tls/served_certificate.hpp"
+#include "coordinator/admin/groups/group_reader.hpp"
+#include "coordinator/agents/metadata_reader.hpp"
+#include "coordinator/direct/topic_rights.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+using boost::asio::awaitable;
+
+Settings to_settings(const kafka::ResourceConfig& config) {
+    Settings settings;
+    for (const auto& entry : config.entries) {
+        settings.values[entry.name] = entry.value.value_or("");
+        if (entry.source != kafka::ConfigSource::built_in) {
+            settings.changed.insert(entry.name);
+        }
+    }
+    return settings;
+}
+
+std::vector<BrokerAgent> direct_agents(const std::shared_ptr<DirectCluster>& cluster) {
+    std::vector<BrokerAgent> agents;
+    for (const auto& [id, broker] : cluster->brokers()) {
+        agents.push_back(
+            {.name = broker_name(id), .id = id, .api = std::make_unique<DirectAgent>(cluster, id)});
+    }
+    return agents;
+}
+
+class Examination {
+  public:
+    Examination(std::shared_ptr<DirectCluster> cluster, std::chrono::milliseconds limit)
+        : cluster_(std::move(cluster)), limit_(limit), brokers_(direct_agents(cluster_), limit) {}
+
+    Result<AuditFacts> run(const kafka::ApiVersions& versions) {
+        facts_.features = versions.features;
+        agentless_->uses_zookeeper =
+            !kafka::choose_version(kafka::ApiKey::describe_quorum, versions.ranges);
+        auto& view = facts_.view;
+        view = {.cluster = cluster_->cluster_id(), .agentless = agentless_};
+        ask(brokers_.all(), &Examination::greet, "");
+        if (reached_.empty()) {
+            return fail(
+                ErrorKind::unreachable,
+                "the bootstrap server answers, but " + view.nodes.front().silence +
+                    "; correct advertised.listeners, or run this command where that address works",
+                "ADVERTISED_ADDRESS_UNREACHABLE");
+        }
+        ask({reached_.front()}, &Examination::read_snapshot, "");
+        if (!view.kafka.taken) {
+            return fail(ErrorKind::unreachable,
+                        "cannot read Kafka's metadata: " + view.kafka.failure);
+        }
+        add_stopped_brokers();
+        ask(reached_, &Examination::read_disks, "the log directories");
+        ask(reached_, &Examination::read_broker_settings,
+            "the broker settings (ACL DescribeConfigs on the cluster)");
+        ask({reached_.front()}, &Examination::read_topic_settings,
+            "the topic settings (ACL DescribeConfigs on all topics)");
+        ask({reached_.front()}, &Examination::read_acls, "the ACLs (ACL Describe on the cluster)");
+        if (const auto& tls = cluster_->connector().tls(); tls.context) {
+            ask(reached_, &Examination::read_certificate, "a broker's certificate");
+            if (tls.expires) {
+                facts_.certificates["this client"] = *tls.expires;
+            }
+        }
+        read_groups();
+        const auto& server = cluster_->servers().front().address;
+        facts_.is_remote = server != "localhost" && !is_loopback(server);
+        // The report is about the moment of its snapshot, however long the rest took.
+        view.now = *view.kafka.taken;
+        view.wall = clock_.wall();
+        view.fresh = view.metadata_fresh = std::chrono::hours{1};
+        return std::move(facts_);
+    }
+
+  private:
+    std::shared_ptr<DirectCluster> cluster_;
+    std::chrono::milliseconds limit_;
+    SystemClock clock_;
+    AskedBrokers brokers_;
+    AskedBrokers::List reached_;
+    std::set<std::string> visible_;
+    std::shared_ptr<Agentless> agentless_ = std::make_shared<Agentless>();
+    AuditFacts facts_;
+
+    // Asks all of them at once. The first failure is reported as a gap in `subject`.
+    void ask(const AskedBrokers::List& brokers,
+             awaitable<Result<void>> (Examination::*step)(AskedBroker&), std::string_view subject) {
+        for (const auto& done : brokers_.ask_each<void>(
+                 brokers, [&](AskedBroker& broker, auto) { return (this->*step)(broker); })) {
+            if (!done && !subject.empty()) {
+                facts_.gaps.push_back(
+                    fmt::format("cannot read {}: {}", subject, done.error().message));
+                return;
+            }
+        }
+    }
+
+    awaitable<Result<void>> greet(AskedBroker& broker) {
+        auto greeted = co_await broker.exchange.negotiate({.time = limit_});
+        const auto address = cluster_->broker(broker.agent.id).address;
+        NodeView node{.name = broker.agent.name,
+                      .id = address.id,
+                      .address = address.host,
+                      .rack = address.rack};
+        if (greeted) {
+            node.heard = clock_.steady();
+            node.state = "SERVING";
+            node.ready = true;
+            node.incarnation = "running";
+            reached_.push_back(&broker);
+        } else {
+            node.silence = greeted.error().message;
+            agentless_->blind_spot = fmt::format(
+                "{} cannot be asked, so it may have topics that this login does not see",
+                node.name);
+        }
+        facts_.view.nodes.push_back(std::move(node));
+        co_return greeted;
+    }
+
+    awaitable<Result<void>> read_snapshot(AskedBroker& /*any*/) {
+        std::map<std::int32_t, agent_api::Agent*> agents;
+        for (const auto* const broker : reached_) {
+            agents[broker->agent.id] = broker->agent.api.get();
+        }
+        MetadataReader reader(
+            clock_, std::move(agents),
+            {.call = limit_, .longest = limit_, .brokers = kMaxBrokers, .brokers_time = limit_});
+        co_await reader.take(facts_.view.nodes, facts_.view.kafka);
+        for (const auto& topic : facts_.view.kafka.partitions.topics()) {
+            visible_.insert(topic.name);
+        }
+        co_return Result<void>();
+    }
+
+    void add_stopped_brokers() {
+        auto& nodes = facts_.view.nodes;
+        for (const auto id : facts_.view.kafka.partitions.brokers()) {
+            if (brokers_.find(id) == nullptr) {
+                nodes.push_back({.name = broker_name(id),
+                                 .id = id,
+                                 .heard = clock_.steady(),
+                                 .state = "STOPPED",
+                                 .reason = kNotListed,
+                                 .next_step = kStartBroker});
+            }
+        }
+        std::ranges::sort(nodes, {}, &NodeView::id);
+    }
+
+    awaitable<Result<void>> read_disks(AskedBroker& broker) {
+        auto disks = co_await read_visible_disks(*broker.agent.api, visible_, limit_);
+        if (disks) {
+            facts_.disks[broker.agent.id] = *std::move(disks);
+        } else {
+            agentless_->blind_spot = disks.error().message;
+        }
+        co_return Result<void>();
+    }
+
+    awaitable<Result<void>> read_broker_settings(AskedBroker& broker) {
+        CO_TRY(const auto configs,
+               co_await kafka::ask_configs(
+                   broker.exchange,
+                   {.resources = {{.resource = {kafka::ResourceType::broker,
+                                                std::to_string(broker.agent.id)}}}},
+                   {.time = limit_}));
+        for (const auto& config : configs) {
+            CO_TRY_VOID(kafka::check_error(config.error, config.message));
+            facts_.brokers[broker.agent.id] = to_settings(config);
+        }
+        co_return Result<void>();
+    }
+
+    awaitable<Result<void>> read_topic_settings(AskedBroker& broker) {
+        constexpr std::size_t kTopicsAtOnce = 500;
+        constexpr std::int16_t kDeletedMeanwhile = 3;
+        for (auto next = visible_.begin(); next != visible_.end();) {
+            kafka::DescribeConfigs request;
+            for (; next != visible_.end() && request.resources.size() < kTopicsAtOnce; ++next) {
+                request.resources.push_back({.resource = {kafka::ResourceType::topic, *next}});
+            }
+            CO_TRY(const auto configs, co_await kafka::ask_configs(
+                                           broker.exchange, std::move(request), {.time = limit_}));
+            for (const auto& config : configs) {
+                if (config.error != kDeletedMeanwhile) {
+                    CO_TRY_VOID(kafka::check_error(config.error, config.message));
+                    facts_.topics[config.resource.name] = to_settings(config);
+                }
+            }
+        }
+        co_return Result<void>();
+    }
+
+    awaitable<Result<void>> read_acls(AskedBroker& broker) {
+        CO_TRY(auto acls, co_await broker.exchange.ask(
+                              kafka::ApiKey::describe_acls, kafka::encode_describe_acls(),
+                              kafka::decode_describe_acls, {.time = limit_}));
+        facts_.acls = std::move(acls).value_or(std::vector<kafka::Acl>());
+        co_return Result<void>();
+    }
+
+    awaitable<Result<void>> read_certificate(AskedBroker& broker) {
+        const auto address = cluster_->broker(broker.agent.id).address;
+        CO_TRY(const auto pem, co_await tls::served_certificate(
+                                   address.host, static_cast<std::uint16_t>(address.port),
+                                   cluster_->connector().tls().context, limit_));
+        CO_TRY(facts_.certificates[broker.agent.name], tls::not_after(pem));
+        co_return Result<void>();
+    }
+
+    void read_groups() {
+        constexpr std::size_t kMostGaps = 3;
+        GroupReader reader(direct_agents(cluster_), limit_);
+        const auto groups = reader.list({});
+        if (!groups) {
+            facts_.gaps.push_back("cannot read the consumer groups: " + groups.error().message);
+            return;
+        }
+        std::copy_n(reader.gaps().begin(), std::min(reader.gaps().size(), kMostGaps),
+                    std::back_inserter(facts_.gaps));
+        for (const auto& group : *groups) {
+            facts_.groups.push_back({.name = group.name,
+                                     .state = group.state,
+                                     .members = group.members.size(),
+                                     .lag = lag_of(group).records,
+                                     .has_missed_records = std::ranges::any_of(
+                                         group.partitions, [](const GroupPartition& one) {
+                                             return one.committed && one.committed < one.start;
+                                         })});
+        }
+        std::ranges::sort(facts_.groups, [](const GroupLag& one, const GroupLag& other) {
+            return std::tie(other.lag, one.name) < std::tie(one.lag, other.name);
+        });
+    }
+};
+
+}  // namespace
+
+Result<AuditFacts> examine(const std::shared_ptr<DirectCluster>& cluster,
+                           std::chrono::milliseconds limit) {
+    TRY(const auto versions, run_here(cluster->bootstrap(limit)));
+    return Examination(cluster, limit).run(versions);
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,108 @@
+#include "coordinator/doctor/report.hpp"
+
+#include "common/base/json.hpp"
+#include "coordinator/api/answers.hpp"
+#include "coordinator/api/json_parts.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/rebalance_plan.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+Json::Value broken_rules(const std::vector<AuditRule>& rules, const AuditFacts& facts) {
+    Json::Value out(Json::arrayValue);
+    for (const auto& rule : rules) {
+        if (const auto subjects = rule.check(facts); !subjects.empty()) {
+            auto& entry = out.append(Json::Value());
+            entry["code"] = std::string(rule.code);
+            entry["severity"] = std::string(to_string(rule.severity));
+            entry["reason"] = std::string(rule.reason);
+            entry["remedy"] = std::string(rule.remedy);
+            entry["subjects"] = text_array(subjects);
+        }
+    }
+    return out;
+}
+
+Json::Value broker_rows(const AuditFacts& facts) {
+    const auto& view = facts.view;
+    const auto& table = view.kafka.partitions;
+    std::map<std::int32_t, std::size_t> replicas;
+    std::map<std::int32_t, std::size_t> leaders;
+    for (std::size_t place = 0; place < table.partitions(); ++place) {
+        const auto partition = table.at(place);
+        for (int position = 0; const auto broker : partition.replicas) {
+            ++replicas[table.brokers()[broker]];
+            leaders[table.brokers()[broker]] += position++ == partition.leader ? 1 : 0;
+        }
+    }
+    Json::Value out(Json::arrayValue);
+    for (const auto& node : view.nodes) {
+        const auto may = may_stop(view, {&node.name, 1}, {});
+        const auto disks = facts.disks.find(node.id);
+        auto& entry = out.append(Json::Value());
+        entry["name"] = node.name;
+        entry["id"] = node.id;
+        entry["host"] = node.address;
+        entry["rack"] = node.rack;
+        entry["state"] = node.heard ? node.state : "UNREACHABLE";
+        entry["replicas"] = count_value(replicas[node.id]);
+        entry["leaders"] = count_value(leaders[node.id]);
+        entry["bytes"] =
+            disks == facts.disks.end() ? Json::Value() : Json::Int64{disks->second.bytes};
+        entry["may_stop"] = std::string(to_string(may.answer));
+        entry["blockers"] = blockers_value(may.blockers);
+    }
+    return out;
+}
+
+// Null if no plan is possible now.
+Json::Value balance_summary(const AuditFacts& facts) {
+    Json::Value out;
+    if (const auto plan = plan_rebalance(facts.view, facts.disks, {}); plan.refused.empty()) {
+        out["least"] = plan.before.least;
+        out["most"] = plan.before.most;
+        out["partitions_to_move"] = count_value(plan.moves.size() + plan.later);
+        out["bytes_to_copy"] = Json::Int64{plan.bytes};
+    }
+    return out;
+}
+
+}  // namespace
+
+Json::Value doctor_report(const AuditFacts& facts) {
+    const auto& view = facts.view;
+    const Moment moment{view.now, view.wall};
+    Json::Value out;
+    out["cluster_id"] = view.cluster;
+    out["quorum"] = view.agentless->uses_zookeeper                         ? "ZooKeeper"
+                    : kafka::level_of(facts.features, "kraft.version") > 0 ? "dynamic KRaft"
+                                                                           : "static KRaft";
+    out["topics"] = count_value(view.kafka.partitions.topics().size());
+    out["partitions"] = count_value(view.kafka.partitions.partitions());
+    out["health"] = health_answer(view, moment);
+    out["brokers"] = broker_rows(facts);
+    out["roll_plan"] = plan_answer(view, moment, {});
+    out["balance"] = balance_summary(facts);
+    out["groups"] = Json::arrayValue;
+    for (const auto& group : facts.groups) {
+        auto& entry = out["groups"].append(Json::Value());
+        entry["name"] = group.name;
+        entry["state"] = group.state;
+        entry["members"] = count_value(group.members);
+        entry["lag"] = group.lag ? Json::Int64{*group.lag} : Json::Value();
+    }
+    out["certificates"] = Json::objectValue;
+    for (const auto& [owner, expires] : facts.certificates) {
+        out["certificates"][owner] = to_rfc3339(expires);
+    }
+    const auto rules = audit_rules();
+    out["rules_checked"] = count_value(rules.size());
+    out["findings"] = broken_rules(rules, facts);
+    out["upgrade_blockers"] = broken_rules(upgrade_rules(), facts);
+    out["unreadable"] = text_array(facts.gaps);
+    out["not_checked"] = not_checked(*view.agentless);
+    return out;
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,140 @@
+// Audit rules for topics, partitions and consumer groups.
+#include <fmt/format.h>
+#include <algorithm>
+#include "common/base/text.hpp"
+#include "coordinator/doctor/audit.hpp"
+#include "coordinator/plan/min_isr.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+AuditCheck partitions_where(bool (*is_broken)(const TopicEntry&, const PartitionView&,
+                                              std::optional<int> min_isr)) {
+    return [is_broken](const AuditFacts& facts) {
+        const auto& table = facts.view.kafka.partitions;
+        const MinIsr min_isr(facts.view.kafka);
+        Subjects found;
+        for (const auto& topic : table.topics()) {
+            for (auto place = topic.first; place < topic.first + topic.count; ++place) {
+                if (const auto partition = table.at(place);
+                    is_broken(topic, partition, min_isr.least(partition))) {
+                    found.push_back(topic.name);
+                    break;
+                }
+            }
+        }
+        return found;
+    };
+}
+
+bool moves_no_replica(const AuditFacts& facts) {
+    return facts.view.kafka.reassignments_known &&
+           partitions_where([](auto&, auto& partition, auto) {
+               return (partition.adding | partition.removing) != 0;
+           })(facts)
+               .empty();
+}
+
+Subjects groups_behind_retention(const AuditFacts& facts) {
+    Subjects found;
+    for (const auto& group : facts.groups) {
+        if (group.has_missed_records) {
+            found.push_back(group.name);
+        }
+    }
+    return found;
+}
+
+}  // namespace
+
+std::vector<AuditRule> topic_rules() {
+    using enum Severity;
+    return {
+        {"INTERNAL_TOPIC_REPLICAS", critical,
+         "An internal topic has one replica, so one stopped broker halts consumer groups or "
+         "transactions.",
+         "Reassign the topic to 3 replicas. The broker setting applies only when the topic is "
+         "created.",
+         partitions_where([](auto& topic, auto& partition, auto) {
+             return topic.internal && partition.replicas.size() == 1;
+         })},
+        {"SINGLE_REPLICA", warning,
+         "With one replica, every restart is an outage and a lost disk loses the records.",
+         "Reassign the topic to 3 replicas.",
+         partitions_where([](auto& topic, auto& partition, auto) {
+             return !topic.internal && partition.replicas.size() == 1;
+         })},
+        {"TWO_REPLICAS", info, "With two replicas, a restart leaves only one copy of new records.",
+         "Reassign the topic to 3 replicas.", partitions_where([](auto&, auto& partition, auto) {
+             return partition.replicas.size() == 2;
+         })},
+        {"MIN_ISR_TOO_HIGH", warning,
+         "min.insync.replicas is not below the replication factor, so acks=all writes fail during "
+         "every restart.",
+         "Add a replica, or lower min.insync.replicas.",
+         partitions_where([](auto&, auto& partition, auto min_isr) {
+             return partition.replicas.size() > 1 &&
+                    min_isr.value_or(0) >= std::ssize(partition.replicas);
+         })},
+        {"MIN_ISR_ONE", warning,
+         "With min.insync.replicas=1, a write with acks=all can be acknowledged by one broker and "
+         "then lost.",
+         "Set min.insync.replicas=2.", partitions_where([](auto&, auto& partition, auto min_isr) {
+             return partition.replicas.size() >= 3 && min_isr == 1;
+         })},
+        {"LEADERS_NOT_PREFERRED", info,
+         "The preferred leader is in sync but does not lead, which loads other brokers more.",
+         "Run kafka-leader-election with --election-type preferred.",
+         partitions_where([](auto&, auto& partition, auto) {
+             return partition.leader > 0 && (partition.isr & 1U) != 0;
+         })},
+        {"UNCLEAN_ELECTION", warning,
+         "An out-of-sync replica may become the leader, which loses acknowledged records.",
+         "Set unclean.leader.election.enable=false.", topics_where([](const Settings& topic) {
+             return topic.text("unclean.leader.election.enable") == "true";
+         })},
+        {"TINY_SEGMENTS", warning,
+         "Segments roll below 1 MiB or within a minute, and many segments exhaust file handles and "
+         "memory maps.",
+         "Raise segment.bytes or segment.ms.", topics_where([](const Settings& topic) {
+             return topic.number("segment.bytes", INT32_MAX) < 1 << 20U ||
+                    topic.number("segment.ms", INT32_MAX) < 60'000;
+         })},
+        {"UNLIMITED_RETENTION", info,
+         "The topic is not compacted and has no retention limit, so it grows until the disks are "
+         "full.",
+         "Set retention.ms or retention.bytes, or use tiered storage.",
+         topics_where([](const Settings& topic) {
+             return topic.text("cleanup.policy") == "delete" &&
+                    topic.number("retention.ms", 0) < 0 && topic.number("retention.bytes", 0) < 0 &&
+                    topic.text("remote.storage.enable") != "true";
+         })},
+        {"FLUSH_EVERY_RECORD", info, "An fsync after every record limits throughput severely.",
+         "Remove flush.messages and rely on replication.", topics_where([](const Settings& topic) {
+             return topic.number("flush.messages", 0) == 1;
+         })},
+        {"TOPIC_THROTTLE_LEFT", warning,
+         "Replicas are marked as throttled although no reassignment is running, which can slow "
+         "their recovery.",
+         "Delete leader.replication.throttled.replicas and follower.replication.throttled.replicas "
+         "with kafka-configs.",
+         only_if(moves_no_replica, topics_where([](const Settings& topic) {
+                     return topic.is_set("leader.replication.throttled.replicas") ||
+                            topic.is_set("follower.replication.throttled.replicas");
+                 }))},
+        {"BROKER_THROTTLE_LEFT", warning,
+         "A replication throttle is set although no reassignment is running.",
+         "Delete leader.replication.throttled.rate and follower.replication.throttled.rate with "
+         "kafka-configs.",
+         only_if(moves_no_replica, brokers_where([](const Settings& broker) {
+                     return broker.changed.contains("leader.replication.throttled.rate") ||
+                            broker.changed.contains("follower.replication.throttled.rate");
+                 }))},
+        {"GROUP_BEHIND_RETENTION", warning,
+         "Records were deleted before the consumer group read them.",
+         "Speed up the consumers or lengthen the retention. Delete the group if it is unused.",
+         groups_behind_retention},
+    };
+}
+
+}  // namespace ballast::coordinator

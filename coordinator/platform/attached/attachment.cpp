@@ -1,0 +1,134 @@
+#include "coordinator/platform/attached/attachment.hpp"
+
+#include <fmt/format.h>
+#include <json/value.h>
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
+#include "common/jvm_options/shell_words.hpp"
+#include "common/net/address.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+Result<Attachment> parse_attachment(std::string_view text) {
+    TRY(const auto root, parse_json(text));
+    const JsonView view(root);
+    Attachment attachment;
+    auto& connection = attachment.connection;
+    TRY(connection.bootstrap, view.string("bootstrap"));
+    TRY(connection.properties, view.string("command_config"));
+    TRY(connection.directory, view.string("directory"));
+    TRY(connection.cluster_id, view.string("cluster_id"));
+    TRY(connection.allows_changes, view.boolean_or("allow_changes", false));
+    TRY(attachment.restart_command, view.strings("restart_command"));
+    return attachment;
+}
+
+// ssh hands its arguments to a remote shell, and takes a leading dash for an option.
+bool is_plain_host(const std::string& host) {
+    return check_address(host) && !host.starts_with('-') &&
+           std::ranges::all_of(host, [](unsigned char c) {
+               return std::isalnum(c) != 0 ||
+                      std::string_view("._:-").contains(static_cast<char>(c));
+           });
+}
+
+}  // namespace
+
+Result<Attachment> read_attachment(const ClusterFolder& folder) {
+    TRY(const auto text, read_file(folder.attachment()));
+    auto attachment = parse_attachment(text);
+    return attachment
+               ? attachment
+               : std::unexpected(in_context(attachment.error(), folder.attachment().string()));
+}
+
+Result<void> write_attachment(const ClusterFolder& folder, const Attachment& attachment) {
+    const auto& connection = attachment.connection;
+    Json::Value root;
+    root["bootstrap"] = connection.bootstrap;
+    root["command_config"] = connection.properties.string();
+    root["directory"] = connection.directory.string();
+    root["cluster_id"] = connection.cluster_id;
+    root["allow_changes"] = connection.allows_changes;
+    root["restart_command"] = text_array(attachment.restart_command);
+    return write_file_durably(folder.attachment(), to_json(root, true), kPrivateFile);
+}
+
+Result<void> set_restart_command(const ClusterFolder& folder, std::string_view text) {
+    if (!is_attached(folder)) {
+        return fail(ErrorKind::invalid,
+                    "--restart-command is only for attached clusters; the agents restart the nodes "
+                    "of this one");
+    }
+    TRY(auto attachment, read_attachment(folder));
+    TRY(attachment.restart_command, parse_restart_command(text));
+    return write_attachment(folder, attachment);
+}
+
+Result<std::vector<std::string>> parse_restart_command(std::string_view text) {
+    const auto wrong = [](const std::string& why) {
+        return fail(ErrorKind::invalid, "--restart-command: " + why);
+    };
+    auto words = split_words(text);
+    if (!words) {
+        return wrong(words.error().message);
+    }
+    if (!text.contains("{host}") && !text.contains("{id}")) {
+        return wrong(
+            "name the broker with {host} or {id}, as in 'ssh {host} sudo systemctl restart kafka'");
+    }
+    if (words->front().contains("{host}")) {
+        return wrong("the program's name must not depend on {host}");
+    }
+    for (const auto& word : *words) {
+        if (word == "&&" || word == "||" || word == "|" || word == ";") {
+            return wrong(fmt::format(
+                "no shell runs the command, so '{}' does not work; put the steps into a script",
+                word));
+        }
+    }
+    return words;
+}
+
+Result<std::vector<std::string>> restart_arguments(std::vector<std::string> command,
+                                                   const kafka::Broker& broker) {
+    if (command.empty()) {
+        return fail(ErrorKind::refused,
+                    "no restart command is set; run `ballast attach NAME --restart-command "
+                    "COMMAND` on the coordinator's host");
+    }
+    if (!is_plain_host(broker.host)) {
+        return fail(ErrorKind::refused,
+                    "the host that it advertises is not a valid DNS name or IP address");
+    }
+    for (auto& word : command) {
+        for (const auto& [mark, value] :
+             {std::pair<std::string_view, std::string>{"{host}", broker.host},
+              {"{id}", std::to_string(broker.id)}}) {
+            for (auto at = word.find(mark); at != std::string::npos;
+                 at = word.find(mark, at + value.size())) {
+                word.replace(at, mark.size(), value);
+            }
+        }
+    }
+    return command;
+}
+
+std::vector<NodeIdentity> attached_members(const DirectCluster& cluster) {
+    std::vector<NodeIdentity> members;
+    for (const auto& [id, broker] : cluster.brokers()) {
+        members.push_back(
+            {.role = Role::kafka,
+             .id = id,
+             .name = broker_name(id),
+             .address =
+                 is_plain_host(broker.address.host) ? broker.address.host : "unknown.invalid",
+             .ports = {.control = broker.address.port > 0 && broker.address.port <= UINT16_MAX
+                                      ? static_cast<std::uint16_t>(broker.address.port)
+                                      : ports::kBroker}});
+    }
+    return members;
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,55 @@
+#include "coordinator/platform/attached/broker_restart.hpp"
+
+#include <fmt/format.h>
+#include <json/value.h>
+#include "common/base/json.hpp"
+
+namespace ballast::coordinator {
+
+BrokerRestart follow_restart(BrokerRestart restart, const RestartObservation& seen) {
+    // A command may return before the broker's controlled shutdown has ended.
+    constexpr std::chrono::minutes kLeaves{2};
+    if (!restart.is_active) {
+        return restart;
+    }
+    if (seen.presence == Presence::gone) {
+        restart.incarnation = restart.command_id;
+    }
+    if (seen.exit_status.value_or(0) != 0) {
+        restart.failure =
+            fmt::format("the restart command exited with status {}", *seen.exit_status);
+    } else if (!restart.has_left() && seen.since_exit >= kLeaves) {
+        restart.failure = "the restart command has ended, but the broker was not seen to stop";
+    }
+    restart.is_active = restart.failure.empty() && !(restart.has_left() && seen.since_exit &&
+                                                     seen.presence == Presence::serves);
+    return restart;
+}
+
+std::string restart_to_json(const BrokerRestart& restart) {
+    Json::Value root;
+    root["command_id"] = restart.command_id;
+    root["incarnation"] = restart.incarnation;
+    root["pid"] = restart.process.pid;
+    root["start_ticks"] = Json::UInt64{restart.process.start_ticks};
+    root["active"] = restart.is_active;
+    root["failure"] = restart.failure;
+    return to_json(root);
+}
+
+Result<BrokerRestart> parse_restart(std::string_view text) {
+    TRY(const auto root, parse_json(text));
+    const JsonView view(root);
+    BrokerRestart restart;
+    TRY(restart.command_id, view.string("command_id"));
+    TRY(restart.incarnation, view.string("incarnation"));
+    TRY(const auto pid, view.integer("pid"));
+    TRY(const auto ticks, view.integer("start_ticks"));
+    restart.process = {.pid = static_cast<pid_t>(pid),
+                       .start_ticks = static_cast<std::uint64_t>(ticks)};
+    TRY(restart.is_active, view.boolean_or("active", false));
+    TRY(restart.failure, view.string("failure"));
+    return restart;
+}
+
+}  // namespace ballast::coordinator

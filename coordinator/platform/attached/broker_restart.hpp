@@ -1,0 +1,38 @@
+// Follows one run of the user's restart command. Its exit status alone proves nothing, so a restart
+// counts only once the broker was seen to leave and to return. Pure.
+#pragma once
+
+#include <optional>
+#include <string>
+#include "common/base/clock.hpp"
+#include "common/base/process_identity.hpp"
+#include "common/base/result.hpp"
+
+namespace ballast::coordinator {
+
+struct BrokerRestart {
+    std::string command_id;
+    std::string incarnation = "attached";  // the last command during which the broker left
+    ProcessIdentity process;
+    bool is_active = false;
+    std::string failure;
+
+    bool has_left() const { return incarnation == command_id; }
+    bool operator==(const BrokerRestart&) const = default;
+};
+
+enum class Presence : std::uint8_t { serves, gone, unknown };
+
+struct RestartObservation {
+    Presence presence = Presence::unknown;
+    std::optional<SteadyTime::duration> since_exit = {};  // empty while the command runs
+    std::optional<int> exit_status = {};  // An earlier coordinator's child has none.
+};
+
+BrokerRestart follow_restart(BrokerRestart restart, const RestartObservation& seen);
+
+std::string restart_to_json(const BrokerRestart& restart);
+// Errors: invalid.
+Result<BrokerRestart> parse_restart(std::string_view text);
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,82 @@
+"""What the tests of `doctor` and `attach` share."""
+
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+import warnings
+
+import bare_kafka
+from bare_kafka import wait_for
+
+BALLAST = pathlib.Path(os.environ["BALLAST_BIN"]) / "ballast"
+PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
+AUTHORIZER = {
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "super.users": "User:ANONYMOUS;User:admin;User:CN=localhost",
+    "inter.broker.listener.name": "PEERS",
+}
+INNER_LISTENERS = "RAFT://localhost:1910{n},PEERS://localhost:1920{n}"
+
+
+def codes(findings):
+    return {finding["code"] for finding in findings}
+
+
+class ExistingCluster(unittest.TestCase):
+    def prepare(self, version, first_id):
+        warnings.simplefilter("ignore", ResourceWarning)  # Brokers are stopped by their pid files.
+        # A rule objects to log directories below /tmp.
+        self.folder = pathlib.Path(
+            self.enterContext(tempfile.TemporaryDirectory(prefix="ballast-", dir="/var/tmp"))
+        )
+        os.environ["XDG_DATA_HOME"] = str(self.folder)
+        self.kafka = bare_kafka.BareKafka(self.folder, version, first_id)
+        self.restart = f"{bare_kafka.__file__} {self.folder} {{id}} {{host}}"
+        self.addCleanup(self.kafka.stop)
+        self.addCleanup(self.ballast, "detach", "prod", "--force", code=None)
+
+    def ballast(self, *words, code=0, says=""):
+        done = subprocess.run(
+            [BALLAST, *map(str, words)],
+            capture_output=True,
+            text=True,
+            timeout=300,
+            check=False,
+            cwd=self.folder,
+            stdin=subprocess.DEVNULL,
+        )
+        said = done.stdout + done.stderr
+        with self.subTest(" ".join(map(str, words))):
+            self.assertIn(code, (None, done.returncode), said)
+            self.assertIn(says, said)
+            self.assertNotIn("s3cret", said)
+        return done.stdout
+
+    def ask(self, *words, code=None):
+        return json.loads(self.ballast(*words, "-o", "json", code=code))
+
+    def connection(self, properties=None, server=None):
+        file = bare_kafka.write_properties(self.folder / "client.properties", properties or {})
+        return ["--bootstrap-server", server or self.kafka.bootstrap, "--command-config", file.name]
+
+    def doctor(self, properties=None, code=None):
+        """The state of the test host's disk is no part of these tests."""
+        return self.ask("doctor", *self.connection(properties), "--ignore", "DISK_NEARLY_FULL", code=code)
+
+    def wait_until_healthy(self):
+        wait_for(
+            "three brokers are healthy",
+            lambda: self.ask("health").get("verdict") == "OK" and len(self.ask("top")["nodes"]) == 3,
+        )
+
+    def attach_and_fill(self, properties=None):
+        wait_for("all brokers are registered", lambda: len(self.doctor(properties).get("brokers", [])) == 3)
+        self.ballast("attach", "prod", *self.connection(properties), says="read-only")
+        self.ballast("topic", "create", "orders", code=4, says="--allow-changes")
+        self.ballast("attach", "prod", "--allow-changes")
+        for topic in ["orders", *(f"topic-{i}" for i in range(24))]:
+            self.ballast("topic", "create", topic, "--partitions", 3)
+        self.wait_until_healthy()

@@ -1,0 +1,178 @@
+#!/usr/bin/env python3
+"""`doctor` and `attach` on Kafka 2.8 with ZooKeeper and a chroot."""
+
+import collections
+import contextlib
+import itertools
+import json
+import os
+import signal
+import subprocess
+import unittest
+
+import bare_kafka
+from bare_kafka import wait_for
+from fixture import ExistingCluster, codes
+
+FILLER = b"x" * 1000 + b"\n"
+FAULTS = {
+    "SINGLE_REPLICA": ["--replication-factor", "1", "--config", "min.insync.replicas=1"],
+    "MIN_ISR_TOO_HIGH": ["--config", "min.insync.replicas=3"],
+    "UNCLEAN_ELECTION": ["--config", "unclean.leader.election.enable=true"],
+    "TINY_SEGMENTS": ["--config", "segment.ms=1000"],
+    "TOPIC_THROTTLE_LEFT": ["--config", "leader.replication.throttled.replicas=*"],
+}
+
+
+class WithZooKeeper(ExistingCluster):
+    @contextlib.contextmanager
+    def load(self, title, topic):
+        """Kafka's own producer writes numbers, and kcat reads them back."""
+        config = bare_kafka.write_properties(
+            self.folder / "producer", {"retries": 1000, "enable.idempotence": "true"}
+        )
+        log = self.folder / f"{topic}.log"
+        bare_kafka.start(
+            self.folder,
+            topic,
+            self.kafka.tool(
+                "org.apache.kafka.tools.VerifiableProducer",
+                "--topic",
+                topic,
+                "--throughput",
+                50,
+                "--repeating-keys",
+                60,
+                "--producer.config",
+                config,
+            ),
+        )
+        wait_for("the producer writes", lambda: "producer_send_success" in log.read_text())
+        harm = {}
+        yield harm
+        self.wait_until_healthy()
+        bare_kafka.stop(self.folder, topic)
+        events = [json.loads(line) for line in log.read_text().splitlines() if line.startswith("{")]
+        acknowledged = [event for event in events if event["name"] == "producer_send_success"]
+        read = collections.Counter(
+            subprocess.check_output(
+                ["kcat", "-C", "-q", "-e", "-b", self.kafka.bootstrap, "-t", topic], text=True, timeout=60
+            ).split()
+        )
+        del read[FILLER.decode().strip()]
+        harm.update(
+            failed=sum(
+                one["name"] == "producer_send_error" and "close" not in one["message"] for one in events
+            ),
+            lost=sum(event["value"] not in read for event in acknowledged),
+            duplicated=read.total() - len(read),
+        )
+        times = [[event["timestamp"] for event in acknowledged if event["partition"] == n] for n in range(3)]
+        stall = max(after - before for one in times for before, after in itertools.pairwise(one))
+        print(f"{title}: {len(acknowledged)} records, {harm}, longest stall {stall} ms")
+
+    def kill_coordinator(self):
+        pattern = f"^[^ ]*ballast-coordinator .*{self.folder}"
+        os.kill(int(subprocess.check_output(["pgrep", "-f", pattern]).split()[0]), signal.SIGKILL)
+        wait_for("the next coordinator answers", lambda: "verdict" in self.ask("health"))
+
+    def throttle(self, *change):
+        subprocess.run(
+            self.kafka.tool("kafka.admin.ConfigCommand", "--alter", "--broker", 2, *change), check=True
+        )
+
+    def find_planted_faults(self):
+        before = codes(self.doctor(code=1)["findings"])
+        self.assertEqual(before, {"NO_AUTHORIZER", "FEW_ZOOKEEPER_SERVERS"})
+        for code, options in FAULTS.items():
+            self.ballast("topic", "create", code, *options)
+        self.throttle("--add-config", "leader.replication.throttled.rate=1000")
+        subprocess.run(
+            ["kcat", "-P", "-b", self.kafka.bootstrap, "-t", "topic-0"], input=b"x\n" * 500, check=True
+        )
+        for group in range(24):
+            self.ballast(
+                "group", "reset", f"group-{group}", "--topic", "topic-0", "--to-earliest", "--create", "--yes"
+            )
+        print(self.ballast("doctor", *self.connection(), code=1))
+        report = self.doctor()
+        self.assertEqual(
+            {one["code"]: one["subjects"] for one in report["findings"] if one["code"] not in before},
+            {code: [code] for code in FAULTS} | {"BROKER_THROTTLE_LEFT": ["kafka-2"]},
+        )
+        self.assertEqual([broker["may_stop"] for broker in report["brokers"]], ["no"] * 3)
+        self.assertEqual([group["lag"] for group in report["groups"]], [500] * 24)
+        self.assertEqual(codes(report["upgrade_blockers"]), {"USES_ZOOKEEPER", "PROTOCOL_TOO_OLD"})
+        self.ballast("roll", "--restart-command", self.restart, code=4, says="MIN_ISR_TOO_HIGH")
+        self.throttle("--delete-config", "leader.replication.throttled.rate")
+        for code in FAULTS:
+            self.ballast("topic", "delete", code, "--yes")
+        wait_for("a broker may stop", lambda: self.ask("may-stop", 3)["answer"] == "yes")
+        return before
+
+    def roll_and_rebalance(self):
+        self.ballast("roll")
+        wait_for("a restart is running", (self.folder / "restarts").exists)
+        self.kill_coordinator()
+        self.ballast("detach", "prod", code=4, says="has not finished")
+        self.assertNotIn("cannot be measured", self.ballast("operations", "watch"))
+        restarts = sorted((self.folder / "restarts").read_text().splitlines())
+        self.assertEqual(restarts, ["1 localhost", "2 localhost", "3 localhost"])
+        # The throttle only slows a copy that takes several fetches.
+        subprocess.run(
+            ["kcat", "-P", "-b", self.kafka.bootstrap, "-t", "orders"], input=FILLER * 20_000, check=True
+        )
+        self.ballast("rebalance", "--topic", "orders", "--replication-factor", 2, "--yes", "--wait")
+        self.ballast("rebalance", "--topic", "orders", "--replication-factor", 3, "--throttle", "500KB/s")
+        wait_for("replicas are being copied", lambda: "REASSIGNING" in codes(self.ask("health")["findings"]))
+        self.kill_coordinator()
+        self.ballast("operations", "watch")
+
+    def test_doctor_and_attach(self):
+        self.prepare("2.8.2", 1)
+        self.kafka.start({"listeners": "PLAINTEXT://localhost:1900{n}"})
+        self.attach_and_fill()
+        self.ballast("roll", code=2, says="--restart-command")
+        before = self.find_planted_faults()
+        for command in (
+            ["up"],
+            ["down", "--purge", "--yes"],
+            ["node", "stop", "kafka-1"],
+            ["scale", "kafka", "5"],
+            ["user", "list"],
+            ["certificates", "rotate"],
+            ["drift"],
+        ):
+            self.ballast(*command, code=4, says="attached cluster")
+        for command in (
+            ["status"],
+            ["group", "list"],
+            ["topic", "list"],
+            ["quota", "list"],
+            ["export"],
+            ["events"],
+            ["rebalance", "--dry-run"],
+            ["dashboard"],
+        ):
+            self.ballast(*command)
+        with self.load("Ballast's roll and rebalance", "orders") as harm:
+            self.roll_and_rebalance()
+        self.assertEqual(harm, {"failed": 0, "lost": 0, "duplicated": 0})
+        with self.load("A restart loop that waits for each port", "topic-1"):
+            for n, broker in enumerate(self.kafka.ids):
+                subprocess.run([bare_kafka.__file__, self.folder, str(broker)], check=True)
+                wait_for("the broker listens", lambda n=n: bare_kafka.is_listening(19000 + n))
+        self.ballast("detach", "prod")
+        self.assertFalse((self.folder / "ballast/prod").exists())
+        wait_for("the canary topic is gone", lambda: self.doctor()["topics"] == 26)
+        self.assertEqual(codes(self.doctor()["findings"]) - {"LEADERS_NOT_PREFERRED"}, before)
+        bare_kafka.stop(self.folder, 3)
+        wait_for(
+            "doctor sees the stopped broker",
+            lambda: [(one["state"], one["may_stop"]) for one in self.doctor()["brokers"]][1:]
+            == [("SERVING", "no"), ("STOPPED", "yes")],
+        )
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,3 @@
+ballast_test(existing_unit_test SOURCES audit_test.cpp client_login_test.cpp restart_command_test.cpp
+  DEPS ballast_coordinator_audit ballast_platform_attached)
+target_compile_definitions(existing_unit_test PRIVATE BALLAST_SOURCES="${PROJECT_SOURCE_DIR}")

@@ -1,0 +1,180 @@
+// Each rule of `ballast doctor` against one planted fault.
+#include "coordinator/doctor/audit.hpp"
+#include <gmock/gmock.h>
+#include <cstdlib>
+#include "common/base/files.hpp"
+#include "tests/unit/plan/clusters.hpp"
+
+namespace ballast::coordinator::test {
+namespace {
+
+using Fault = std::function<void(AuditFacts&)>;
+
+Fault broker_has(const char* key, const char* value) {
+    return [=](AuditFacts& facts) {
+        for (const int id : {0, 1, 2}) {
+            facts.brokers[id].values[key] = value;
+            facts.brokers[id].changed.insert(key);
+        }
+    };
+}
+
+Fault topic_has(const char* key, const char* value) {
+    return [=](AuditFacts& facts) {
+        facts.topics["orders"].values[key] = value;
+        facts.topics["orders"].changed.insert(key);
+    };
+}
+
+Fault partition_is(std::int16_t min_isr, const std::vector<int>& replicas,
+                   const std::vector<int>& isr) {
+    return [=](AuditFacts& facts) {
+        facts.view.kafka.partitions =
+            cluster_of(3, 0, {{"orders", min_isr, {{replicas, isr}}}}).kafka.partitions;
+    };
+}
+
+std::set<std::string> rules_broken_by(const Fault& fault, bool uses_zookeeper = false) {
+    AuditFacts facts{.view = cluster_of(3, 0, {}, {"a", "b", "c"}),
+                     .features = {{"metadata.version", 21}}};
+    facts.view.agentless = std::make_shared<Agentless>(uses_zookeeper);
+    for (const auto& step :
+         {partition_is(2, {0, 1, 2}, {0, 1, 2}),
+          broker_has("listeners", "APPS://:9093,LOCAL://127.0.0.1:9092"),
+          broker_has("listener.security.protocol.map", "APPS:SASL_SSL,LOCAL:PLAINTEXT"),
+          broker_has("authorizer.class.name", "StandardAuthorizer"), broker_has("broker.id", "1"),
+          topic_has("cleanup.policy", "delete"), topic_has("retention.bytes", "-1"), fault}) {
+        step(facts);
+    }
+    std::set<std::string> broken;
+    for (const auto& rules : {audit_rules(), upgrade_rules()}) {
+        for (const auto& rule : rules) {
+            if (!rule.check(facts).empty()) {
+                broken.emplace(rule.code);
+            }
+        }
+    }
+    return broken;
+}
+
+const std::map<std::string, Fault> kFaults{
+    {"INTERNAL_TOPIC_REPLICAS",
+     [](AuditFacts& facts) {
+         PartitionTableBuilder table;
+         table.begin_topic("__consumer_offsets", true, 1);
+         ASSERT_TRUE(table.add_partition({.replicas = {0}, .isr = {0}, .leader = 0}));
+         facts.view.kafka.partitions = std::move(table).build();
+     }},
+    {"SINGLE_REPLICA", partition_is(1, {0}, {0})},
+    {"TWO_REPLICAS", partition_is(1, {0, 1}, {0, 1})},
+    {"MIN_ISR_TOO_HIGH", partition_is(3, {0, 1, 2}, {0, 1, 2})},
+    {"MIN_ISR_ONE", partition_is(1, {0, 1, 2}, {0, 1, 2})},
+    {"LEADERS_NOT_PREFERRED", partition_is(2, {0, 1, 2}, {1, 0, 2})},
+    {"UNCLEAN_ELECTION", topic_has("unclean.leader.election.enable", "true")},
+    {"TINY_SEGMENTS", topic_has("segment.bytes", "1024")},
+    {"UNLIMITED_RETENTION", topic_has("retention.ms", "-1")},
+    {"FLUSH_EVERY_RECORD", topic_has("flush.messages", "1")},
+    {"TOPIC_THROTTLE_LEFT", topic_has("follower.replication.throttled.replicas", "0:1")},
+    {"BROKER_THROTTLE_LEFT", broker_has("follower.replication.throttled.rate", "")},
+    {"GROUP_BEHIND_RETENTION",
+     [](AuditFacts& facts) { facts.groups = {{.has_missed_records = true}}; }},
+    {"LOG_DIR_OFFLINE",
+     [](AuditFacts& facts) { facts.disks[0].directories.directories = {{.error = 56}}; }},
+    {"LOG_DIR_IN_TMP",
+     [](AuditFacts& facts) {
+         facts.disks[0].directories.directories = {{.path = "/tmp/kafka-logs"}};
+     }},
+    {"DISK_NEARLY_FULL",
+     [](AuditFacts& facts) {
+         facts.disks[0].directories.directories = {{.total_bytes = 100, .usable_bytes = 19}};
+     }},
+    {"FEW_BROKERS", [](AuditFacts& facts) { facts.view.nodes.pop_back(); }},
+    {"QUORUM_SIZE", [](AuditFacts& facts) { facts.view.kafka.quorum.voters.resize(4); }},
+    {"FEW_ZOOKEEPER_SERVERS", broker_has("zookeeper.connect", "a:2181,b:2181/kafka")},
+    {"NO_RACKS", [](AuditFacts& facts) { facts.view.kafka.brokers = {{.id = 0}}; }},
+    {"RACK_MISSING", [](AuditFacts& facts) { facts.view.kafka.brokers[1].rack.clear(); }},
+    {"ADVERTISES_LOOPBACK", [](AuditFacts& facts) { facts.is_remote = true; }},
+    {"SETTINGS_DIFFER",
+     [](AuditFacts& facts) { facts.brokers[1].values["message.max.bytes"] = "1"; }},
+    {"TOO_MANY_REPLICAS",
+     [](AuditFacts& facts) {
+         TopicOf topic{"large", 2, {}};
+         topic.partitions.assign(10'001, {{0, 1, 2}, {0, 1, 2}});
+         facts.view.kafka.partitions = cluster_of(3, 0, {topic}).kafka.partitions;
+     }},
+    {"DEFAULT_ONE_REPLICA", broker_has("default.replication.factor", "1")},
+    {"INTERNAL_DEFAULT_ONE_REPLICA", broker_has("offsets.topic.replication.factor", "1")},
+    {"AUTO_CREATE_TOPICS", broker_has("auto.create.topics.enable", "true")},
+    {"NO_CONTROLLED_SHUTDOWN", broker_has("controlled.shutdown.enable", "false")},
+    {"LOG_CLEANER_OFF", broker_has("log.cleaner.enable", "false")},
+    {"SHORT_OFFSET_RETENTION", broker_has("offsets.retention.minutes", "1440")},
+    {"PLAINTEXT_LISTENER", broker_has("listeners", "APPS://:9093, local://:9092")},
+    {"SASL_WITHOUT_TLS", broker_has("listener.security.protocol.map", "APPS:SASL_PLAINTEXT")},
+    {"NO_AUTHORIZER", broker_has("authorizer.class.name", "")},
+    {"OPEN_ACL",
+     [](AuditFacts& facts) {
+         facts.acls = {{.principal = "User:*", .host = "*", .operation = 2, .permission = 3}};
+     }},
+    {"OLD_TLS_VERSIONS", broker_has("ssl.enabled.protocols", "TLSv1.2,TLSv1.1")},
+    {"CERTIFICATE_EXPIRES_NOW",
+     [](AuditFacts& facts) { facts.certificates["a"] = WallTime() - std::chrono::days{1}; }},
+    {"CERTIFICATE_EXPIRES_SOON",
+     [](AuditFacts& facts) { facts.certificates["a"] = WallTime() + std::chrono::days{29}; }},
+    {"ZOOKEEPER_AUTHORIZER",
+     broker_has("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer")},
+    {"CONTROL_PLANE_LISTENER", broker_has("control.plane.listener.name", "APPS")},
+    {"OLD_MESSAGE_FORMAT", topic_has("message.format.version", "0.10.2-IV0")},
+    {"METADATA_VERSION_TOO_OLD", [](AuditFacts& facts) { facts.features[0].level = 6; }},
+    {"REMOVED_SETTINGS", broker_has("inter.broker.protocol.version", "3.9")},
+};
+const std::map<std::string, Fault> kZooKeeperFaults{
+    {"USES_ZOOKEEPER", broker_has("inter.broker.protocol.version", "3.9-IV0")},
+    {"PROTOCOL_TOO_OLD", broker_has("inter.broker.protocol.version", "2.8-IV1")},
+    {"GENERATED_BROKER_ID", broker_has("broker.id", "-1")},
+    {"POLICY_PLUGINS", broker_has("create.topic.policy.class.name", "org.example.Policy")},
+};
+
+TEST(Audit, EachFaultBreaksItsRuleAndNoOther) {
+    for (const auto& [code, fault] : kFaults) {
+        EXPECT_EQ(rules_broken_by(fault), std::set{code});
+    }
+    for (const auto& [code, fault] : kZooKeeperFaults) {
+        EXPECT_EQ(rules_broken_by(fault, true), (std::set<std::string>{code, "USES_ZOOKEEPER"}));
+    }
+    EXPECT_EQ(kFaults.size() + kZooKeeperFaults.size(),
+              audit_rules().size() + upgrade_rules().size());
+}
+
+TEST(Audit, AThrottleDuringAReassignmentIsNoFault) {
+    EXPECT_THAT(
+        rules_broken_by([](AuditFacts& facts) {
+            kFaults.at("TOPIC_THROTTLE_LEFT")(facts);
+            facts.view.kafka.partitions =
+                cluster_of(3, 0, {{"orders", 2, {{{0, 1, 2}, {0, 1}}}, {2}}}).kafka.partitions;
+        }),
+        ::testing::IsEmpty());
+}
+
+TEST(Audit, TheReferencePageListsEveryRule) {
+    std::string page =
+        "# Rules of `ballast doctor`\n\nThis page is generated from the rules. To update it, run "
+        "`BALLAST_UPDATE_DOCS=1 tests/run --unit existing_unit`.\n";
+    for (const auto& [title, rules] :
+         {std::pair("Audit", audit_rules()), std::pair("KRaft and Kafka 4", upgrade_rules())}) {
+        page += fmt::format("\n## {}\n\n| Code | Severity | Reason | Remedy |\n|---|---|---|---|\n",
+                            title);
+        for (const auto& rule : rules) {
+            page += fmt::format("| `{}` | {} | {} | {} |\n", rule.code, to_string(rule.severity),
+                                rule.reason, rule.remedy);
+        }
+    }
+    const auto* const file = BALLAST_SOURCES "/docs/reference/doctor-rules.md";
+    if (std::getenv("BALLAST_UPDATE_DOCS") != nullptr) {
+        ASSERT_TRUE(write_file_durably(file, page));
+    }
+    EXPECT_EQ(read_file(file).value_or(""), page);
+}
+
+}  // namespace
+
+}  // namespace ballast::coordinator::test
