@@ -1,5 +1,5 @@
 ballast_add_folders(model plan agents inventory operations reconcile store web api admin state pki cli
-  platform upkeep direct doctor)
+  platform upkeep direct doctor usage)
 
 # The parts of the program that tests look at, too.
 ballast_library(coordinator_identity SOURCES coordinator_identity.cpp DEPS ballast_base)

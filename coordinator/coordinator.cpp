@@ -28,6 +28,7 @@
 #include "coordinator/upkeep/healing_keeper.hpp"
 #include "coordinator/upkeep/registration_keeper.hpp"
 #include "coordinator/upkeep/state_keeper.hpp"
+#include "coordinator/usage/usage_keeper.hpp"
 
 namespace ballast::coordinator {
 
@@ -281,6 +282,10 @@ int Coordinator::run() {
         start_upkeep();
     }
     attend_to_platform();
+    net::co_spawn(loop_, keep_lag(api_, api_.usage, upkeep_parts(NoticesOf::lag).set_notices),
+                  rethrow_failure);
+    net::co_spawn(loop_, keep_load_history(api_, api_.usage), rethrow_failure);
+    net::co_spawn(loop_, keep_topic_use(api_, api_.usage), rethrow_failure);
     net::co_spawn(loop_, run_reconciler(api_, [this] { return settings_.catch_up(); }),
                   rethrow_failure);
     if (in_.init_fd) {

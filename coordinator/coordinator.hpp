@@ -55,7 +55,8 @@ class Coordinator {
         declarations,
         certificates,
         backups,
-        healing
+        healing,
+        lag
     };
 
     Inputs in_;

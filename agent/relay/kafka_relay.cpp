@@ -23,11 +23,12 @@ net::awaitable<Result<std::string>> KafkaRelay::forward(std::string frame, http:
                        "API_NOT_ALLOWED");
     }
     const bool changes = right == RelayRight::changes;
-    if (changes && caller < http::Role::operator_) {
+    if (right != RelayRight::reads && caller < http::Role::operator_) {
         co_return fail(ErrorKind::refused,
-                       fmt::format("a request with API key {} can make changes, so it requires the "
+                       fmt::format("a request with API key {} can {}, so it requires the "
                                    "role '{}' or higher",
-                                   head.key, tls::role_name(http::Role::operator_)),
+                                   head.key, changes ? "make changes" : "read records",
+                                   tls::role_name(http::Role::operator_)),
                        "FORBIDDEN");
     }
     // The broker hands it on, and without controllers holds back all that comes behind it.

@@ -12,6 +12,8 @@ find_package(prometheus-cpp CONFIG REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(rdkafka REQUIRED IMPORTED_TARGET rdkafka)
 pkg_check_modules(libarchive REQUIRED IMPORTED_TARGET libarchive)
+find_library(BALLAST_SNAPPY libsnappy.a REQUIRED)
+find_program(BALLAST_ESBUILD esbuild REQUIRED)
 find_package(rapidcheck CONFIG QUIET)
 
 find_program(BALLAST_CCACHE ccache)

@@ -16,6 +16,7 @@ struct Peer {
     std::string address;  // IP literal
     std::string name;     // CN of the verified certificate; empty on a plain connection
     Role role = Role::none;
+    bool reads_records = false;  // No role includes this right.
 };
 
 using Headers = std::vector<std::pair<std::string, std::string>>;

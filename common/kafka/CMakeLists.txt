@@ -12,3 +12,5 @@ ballast_library(kafka
     describe_new_groups.cpp share_group_offsets.cpp
     allowed_apis.cpp broker_fence.cpp produce.cpp metadata_log.cpp stored_metadata.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)
+ballast_library(kafka_records SOURCES decompress.cpp fetch.cpp
+  DEPS ballast_kafka PkgConfig::libarchive ${BALLAST_SNAPPY})

@@ -85,9 +85,21 @@ bool may_create_topics(const kafka::RequestHead& head, std::string_view frame) {
     return may || reader.failed();
 }
 
+// A Fetch with a replica ID would tell the leader that this follower has the records.
+bool is_consumer_fetch(const kafka::RequestHead& head, std::string_view frame) {
+    constexpr int kFetchVersion = 12;
+    kafka::Reader reader(frame.substr(8));
+    reader.nullable_string();  // client id
+    reader.skip_tags();
+    return head.version == kFetchVersion && reader.int32() == -1;
+}
+
 }  // namespace
 
 RelayRight right_of(const kafka::RequestHead& head, std::string_view frame) {
+    if (kafka::ApiKey{head.key} == fetch) {
+        return is_consumer_fetch(head, frame) ? RelayRight::reads_records : RelayRight::none;
+    }
     const auto* const found =
         std::ranges::find(kAllowed, kafka::ApiKey{head.key}, &AllowedApi::key);
     if (found == kAllowed.end()) {

@@ -9,8 +9,8 @@
 namespace ballast {
 
 // A request that may change something needs an operator, and is never sent twice: nobody knows
-// whether the first one was carried out.
-enum class RelayRight : std::uint8_t { none, reads, changes };
+// whether the first one was carried out. Reading records needs an operator too.
+enum class RelayRight : std::uint8_t { none, reads, reads_records, changes };
 
 RelayRight right_of(const kafka::RequestHead& head, std::string_view frame);
 

@@ -10,8 +10,9 @@ namespace ballast::kafka {
 
 namespace {
 
-constexpr std::array<Api, 43> kApis{{
+constexpr std::array<Api, 44> kApis{{
     {ApiKey::produce, "Produce", 9, 9, 9},
+    {ApiKey::fetch, "Fetch", 12, 12, 12},
     {ApiKey::list_offsets, "ListOffsets", 6, 6, 6},
     {ApiKey::metadata, "Metadata", 9, 12, 9},
     {ApiKey::offset_commit, "OffsetCommit", 8, 8, 8},

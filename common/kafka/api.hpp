@@ -15,6 +15,7 @@ namespace ballast::kafka {
 
 enum class ApiKey : std::int16_t {
     produce = 0,
+    fetch = 1,
     list_offsets = 2,
     metadata = 3,
     offset_commit = 8,

@@ -47,7 +47,8 @@ const std::vector<AdminRoute>& admin_routes() {
         std::vector<AdminRoute> all;
         for (const auto rows :
              {topic_routes, group_routes, access_routes, user_routes, certificate_routes,
-              token_routes, support_routes, host_routes, declaration_routes, backup_routes}) {
+              token_routes, support_routes, host_routes, declaration_routes, backup_routes,
+              record_routes, broker_setting_routes}) {
             std::ranges::move(rows(), std::back_inserter(all));
         }
         return all;

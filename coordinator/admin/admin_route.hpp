@@ -60,6 +60,8 @@ std::vector<AdminRoute> support_routes();
 std::vector<AdminRoute> host_routes();
 std::vector<AdminRoute> declaration_routes();
 std::vector<AdminRoute> backup_routes();
+std::vector<AdminRoute> record_routes();
+std::vector<AdminRoute> broker_setting_routes();
 const std::vector<AdminRoute>& admin_routes();
 
 }  // namespace ballast

@@ -64,6 +64,9 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.clients_wait = report.canary && report.canary->error.empty()
                             ? std::optional(report.canary->waiting)
                             : std::nullopt;
+    node.canary_p99 = report.canary && report.canary->acknowledged > 0
+                          ? std::optional(report.canary->p99)
+                          : std::nullopt;
     node.topics_known = report.topics_known;
     node.born = report.born;
     node.never_served = report.never_served.value_or(false);

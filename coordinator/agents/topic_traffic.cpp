@@ -48,4 +48,18 @@ boost::asio::awaitable<Result<TopicTraffic>> read_topic_traffic(agent_api::Agent
     co_return traffic;
 }
 
+boost::asio::awaitable<Result<double>> read_broker_rate(agent_api::Agent& agent, std::string meter,
+                                                        std::chrono::milliseconds limit) {
+    const auto target = http::make_target(
+        "/v1/jmx", {{"pattern", "kafka.server:type=BrokerTopicMetrics,name=" + meter},
+                    {"attribute", "OneMinuteRate"}});
+    CO_TRY(const auto text, co_await agent.ask({.target = target}, limit));
+    CO_TRY(const auto root, parse_json(text));
+    const auto& rate = Json::Path(".beans[0].attributes[0].value").resolve(root);
+    if (!rate.isNumeric()) {
+        co_return fail(ErrorKind::invalid, "the broker does not report " + meter);
+    }
+    co_return rate.asDouble();
+}
+
 }  // namespace ballast::coordinator

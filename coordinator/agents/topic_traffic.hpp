@@ -13,4 +13,8 @@ using TopicTraffic = std::unordered_map<std::string, double>;
 boost::asio::awaitable<Result<TopicTraffic>> read_topic_traffic(agent_api::Agent& agent,
                                                                 std::chrono::milliseconds limit);
 
+// The same average of one meter, such as BytesInPerSec, for all topics together.
+boost::asio::awaitable<Result<double>> read_broker_rate(agent_api::Agent& agent, std::string meter,
+                                                        std::chrono::milliseconds limit);
+
 }  // namespace ballast::coordinator

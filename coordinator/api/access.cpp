@@ -66,7 +66,9 @@ std::expected<http::Peer, http::Response> Access::identify(std::string_view meth
     http::Peer nobody{.address = connection.address};
     if (headers.contains("authorization")) {
         const auto token = token_of(headers);
-        return token ? http::Peer{connection.address, token->name, token->role} : nobody;
+        return token
+                   ? http::Peer{connection.address, token->name, token->role, token->reads_records}
+                   : nobody;
     }
     if (may_be_of_another_page(method, headers, options_.cookie)) {
         return std::unexpected(http::error_response(
@@ -86,7 +88,8 @@ std::expected<http::Peer, http::Response> Access::identify(std::string_view meth
     const auto page = headers.find("x-ballast");
     const bool is_page = page != headers.end() && Sessions::is_from_page(*cookie, page->second);
     return http::Peer{connection.address, session->name,
-                      is_page ? session->role : std::min(session->role, http::Role::viewer)};
+                      is_page ? session->role : std::min(session->role, http::Role::viewer),
+                      is_page && session->reads_records};
 }
 
 bool Access::is_session(const HeaderMap& headers) const {
@@ -142,6 +145,7 @@ std::optional<Grant> Access::session_of(const HeaderMap& headers) {
         return std::nullopt;
     }
     grant->role = std::min(grant->role, token->role);
+    grant->reads_records = token->reads_records;
     return grant;
 }
 

@@ -16,6 +16,7 @@
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/operation_routes.hpp"
 #include "coordinator/api/revision_routes.hpp"
+#include "coordinator/api/route_guards.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/change_gate.hpp"
 #include "coordinator/plan/document_change.hpp"
@@ -79,7 +80,7 @@ Json::Value change_answer(const DocumentChange& change, const Document& from, co
     return out;
 }
 
-net::awaitable<Response> get_document(ApiParts& parts, Request /*request*/) {
+net::awaitable<Response> get_document(ApiParts& parts, Request request) {
     const auto present = co_await parts.document();
     if (!present) {
         co_return http::error_response(present.error());
@@ -87,6 +88,9 @@ net::awaitable<Response> get_document(ApiParts& parts, Request /*request*/) {
     Json::Value out;
     out["revision"] = document::revision(*present);
     out["text"] = document::to_yaml(*present);
+    if (const auto may = check_may_read(parts.access, request, out["text"].asString()); !may) {
+        co_return http::error_response(may.error());
+    }
     if (parts.revisions) {
         if (const auto revisions = co_await parts.revisions()) {
             out["number"] = revisions->back().number;

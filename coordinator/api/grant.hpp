@@ -12,6 +12,7 @@ struct Grant {
     http::Role role = http::Role::none;
     // Of the token that it comes from, and ends with; empty: of a certificate.
     std::string token_digest;
+    bool reads_records = false;  // This is not stored, but taken from the token for each request.
     bool operator==(const Grant&) const = default;
 };
 

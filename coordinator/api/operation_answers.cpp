@@ -183,7 +183,10 @@ Json::Value operation_answer(const Operation& operation, const Step& last_step, 
     for (Json::ArrayIndex i = 0; i < out["nodes"].size(); ++i) {
         const auto phase =
             i < step.phases.size() ? step.phases[i] : phase_of(operation.nodes[i].turn);
-        out["nodes"][i]["phase"] = std::string(to_string(phase));
+        // A drain moves leaders and stops nothing.
+        const bool is_draining =
+            operation.work.kind == OperationKind::drain && phase == NodePhase::stopping;
+        out["nodes"][i]["phase"] = std::string(to_string(is_draining ? NodePhase::moving : phase));
         out["nodes"][i].removeMember("command_id");
         out["nodes"][i].removeMember("incarnation");
     }

@@ -249,6 +249,7 @@ ApiOperation journal_row(ApiParts& parts) {
         row(parts, "GET", "/v1/journal", copy_journal, "copyJournal",
             "Exports the state that a coordinator on another host needs to take over", "Journal");
     operation.route.least = http::Role::operator_;  // documents may hold secrets
+    operation.session_refusal = kSessionGetsNoCredential;
     operation.refusals = {409};
     return operation;
 }

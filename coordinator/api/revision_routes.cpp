@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
+#include "coordinator/api/route_guards.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -60,6 +61,9 @@ net::awaitable<Response> get_revision(ApiParts& parts, Request request) {
              fmt::format("there is no revision {}; revisions {} to {} are available", asked,
                          revisions->front().number, revisions->back().number),
              {}});
+    }
+    if (const auto may = check_may_read(parts.access, request, revision->text); !may) {
+        co_return http::error_response(may.error());
     }
     co_return http::json_response(to_json_value(*revision));
 }

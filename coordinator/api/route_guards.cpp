@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "common/document/document.hpp"
+#include "common/document/secrets.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/plan/generations.hpp"
 
@@ -82,6 +84,21 @@ void guard_route(ApiOperation& operation, const ApiParts& parts) {
     if (!operation.session_refusal.empty()) {
         refuse_sessions(operation, parts.access);
     }
+}
+
+Result<void> check_may_read(const Access& access, const Request& request,
+                            const std::string& configuration) {
+    if (!access.is_session(request.headers)) {
+        return {};
+    }
+    const auto parsed = document::read_accepted(configuration, "");
+    if (parsed && document::literal_secrets(*parsed).empty()) {
+        return {};
+    }
+    return fail(ErrorKind::refused,
+                "a browser session cannot read a cluster configuration that contains a secret; use "
+                "`ballast edit`, or replace the secret with a reference",
+                std::string(kSessionGetsNoCredential));
 }
 
 }  // namespace ballast::coordinator

@@ -14,4 +14,8 @@ void guard_route(ApiOperation& operation, const ApiParts& parts);
 
 boost::asio::awaitable<http::Response> answer_now(http::Response response);
 
+// Refuses a browser session if this cluster configuration contains a literal secret.
+Result<void> check_may_read(const Access& access, const http::Request& request,
+                            const std::string& configuration);
+
 }  // namespace ballast::coordinator

@@ -17,6 +17,7 @@
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/route_guards.hpp"
 #include "coordinator/api/setting_routes.hpp"
+#include "coordinator/api/usage_routes.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/birth.hpp"
@@ -180,7 +181,8 @@ net::awaitable<Response> get_metrics(ApiParts& parts, Request /*request*/) {
     co_return Response{
         .content_type = std::string(kMetricsType),
         .body = parts.metrics.text(parts.view().get(), now_of(parts), parts.events.subscribers(),
-                                   {parts.operations.book(), parts.operations.last_step()})};
+                                   {parts.operations.book(), parts.operations.last_step()}) +
+                consumer_metrics(parts.usage.lag)};
 }
 
 net::awaitable<Response> get_healthz(ApiParts& /*parts*/, Request /*request*/) {
@@ -401,7 +403,7 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
         healthz(parts),
     };
     for (const auto rows : {make_operation_rows, make_document_rows, make_revision_rows,
-                            make_setting_rows, make_admin_rows, make_log_rows}) {
+                            make_setting_rows, make_admin_rows, make_log_rows, make_usage_rows}) {
         std::ranges::move(rows(parts), std::back_inserter(operations));
     }
     operations.push_back(get("/openapi.json", {}, "getDocument",

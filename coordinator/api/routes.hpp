@@ -24,6 +24,7 @@
 #include "coordinator/plan/broker_setting.hpp"
 #include "coordinator/plan/departures.hpp"
 #include "coordinator/reconcile/gate/gate.hpp"
+#include "coordinator/usage/usage.hpp"
 
 namespace ballast::coordinator {
 
@@ -48,6 +49,7 @@ struct ApiParts : GateParts {
     // For a streaming connection to the agent of a member. Empty if there is no such member.
     std::function<std::optional<http::Endpoint>(const std::string& node)> agent_endpoint = {};
     tls::Context agent_context = {};
+    Usage usage = {};
 };
 
 // The API alone, for its document and its tests.

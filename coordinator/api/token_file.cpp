@@ -80,7 +80,10 @@ Result<std::vector<Token>> parse_named_file(std::string_view text) {
     TRY(const auto named, parse_named_tokens(text));
     std::vector<Token> tokens;
     for (const auto& token : named) {
-        tokens.push_back({.name = token.name, .role = token.role, .digest = token.digest});
+        tokens.push_back({.name = token.name,
+                          .role = token.role,
+                          .digest = token.digest,
+                          .reads_records = token.reads_records});
     }
     return tokens;
 }

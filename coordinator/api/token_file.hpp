@@ -20,6 +20,7 @@ struct Token {
     std::string name;  // who asks, for records
     http::Role role = http::Role::none;
     std::string digest;  // SHA-256, hexadecimal
+    bool reads_records = false;
 };
 
 // Two forms. Lines "role:token", where blank ones and those with '#' in front do not count; the

@@ -142,7 +142,8 @@ awaitable<Result<std::string>> DirectAgent::ask(http::ClientRequest request, mil
         co_return needs_agents();
     }
     CO_TRY(const auto head, kafka::decode_request_head(request.body));
-    const bool only_reads = right_of(head, request.body) == RelayRight::reads;
+    const auto right = right_of(head, request.body);
+    const bool only_reads = right == RelayRight::reads || right == RelayRight::reads_records;
     if (!only_reads && !cluster_->allows_changes()) {
         co_return attached_read_only();
     }

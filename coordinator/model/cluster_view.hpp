@@ -79,6 +79,7 @@ struct NodeView {
     CoordinatorPlacement placement = {};
     std::string fenced_coordinator = {};
     std::string unserved_certificate = {};  // why its JVM presents an outdated certificate
+    std::optional<std::chrono::milliseconds> canary_p99 = {};  // over the last 10 s
 };
 
 // Who keeps the metadata where there is no ZooKeeper, as the leader of them tells it.

@@ -9,10 +9,12 @@ namespace embedded {
 extern const std::string_view kIndexHtml;
 extern const std::string_view kPageCss;
 extern const std::string_view kPageJs;
-extern const std::string_view kRollJs;
-extern const std::string_view kDocumentJs;
+extern const std::string_view kConsoleJs;
+extern const std::string_view kConsoleCss;
 extern const std::string_view kLiveJs;
 extern const std::string_view kIconSvg;
+extern const std::string_view kPreactLicense;
+extern const std::string_view kUplotLicense;
 }  // namespace embedded
 
 namespace web {
@@ -22,10 +24,12 @@ std::span<const Asset> assets() {
         Asset{"/", "text/html; charset=utf-8", embedded::kIndexHtml},
         Asset{"/page.css", "text/css; charset=utf-8", embedded::kPageCss},
         Asset{"/page.js", "text/javascript; charset=utf-8", embedded::kPageJs},
-        Asset{"/roll.js", "text/javascript; charset=utf-8", embedded::kRollJs},
-        Asset{"/document.js", "text/javascript; charset=utf-8", embedded::kDocumentJs},
+        Asset{"/console.js", "text/javascript; charset=utf-8", embedded::kConsoleJs},
+        Asset{"/console.css", "text/css; charset=utf-8", embedded::kConsoleCss},
         Asset{"/live.js", "text/javascript; charset=utf-8", embedded::kLiveJs},
         Asset{"/icon.svg", "image/svg+xml", embedded::kIconSvg},
+        Asset{"/licenses/preact", "text/plain; charset=utf-8", embedded::kPreactLicense},
+        Asset{"/licenses/uplot", "text/plain; charset=utf-8", embedded::kUplotLicense},
     };
     return kAssets;
 }

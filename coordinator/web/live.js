@@ -1,6 +1,6 @@
 "use strict";
 
-// The coordinator's stream: what it says is shown by page.js and roll.js, and here how old that is.
+// The coordinator's stream: what it says is shown by page.js and the console, and here how old that is.
 
 const SILENT_MS = 3000; // the server sends each second; then it is not taken for live
 const DEAD_MS = 20000; // then the connection is taken for dead
@@ -60,11 +60,10 @@ function showSnapshot(snapshot) {
   byId("cluster").textContent = snapshot.health.cluster;
   showVerdict(snapshot);
   showFindings(snapshot.health.findings);
-  showOperation(snapshot.operation);
   const isKnown = latest.ages.metadata !== null && latest.ages.metadata <= snapshot.metadata_fresh_seconds;
   showTopics(snapshot.topics, snapshot.more_topics, isKnown);
   byId("login").hidden = true;
-  byId("live").hidden = false;
+  dispatchEvent(new Event("snapshot"));
   showAge();
 }
 
@@ -102,7 +101,7 @@ function connect() {
 
 function showLogin() {
   latest.snapshot = null;
-  byId("live").hidden = true;
+  dispatchEvent(new Event("snapshot"));
   byId("stale").hidden = true;
   byId("age").replaceChildren();
   document.title = "Ballast";
@@ -125,14 +124,6 @@ async function findOut() {
   retry = setTimeout(connect, isStranger ? LOGIN_MS : RETRY_MS);
 }
 
-byId("plan-button").addEventListener("click", () => onlyOnce(byId("plan-button"), askPlan));
-// One question stands between the plan and the restart; Escape is a no.
-byId("begin-button").addEventListener("click", () => byId("sure").showModal());
-for (const button of document.querySelectorAll("dialog button")) button.addEventListener("click", () => button.closest("dialog").close());
-byId("sure-button").addEventListener("click", () => onlyOnce(byId("begin-button"), begin));
-for (const button of byId("steering").children) {
-  button.addEventListener("click", () => onlyOnce(button, () => steer(button.dataset.event)));
-}
 showLegend();
 connect();
 setInterval(() => {

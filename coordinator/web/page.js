@@ -108,7 +108,7 @@ function restartWords({ restart_blockers }) {
   const nodes = [...new Set(restart_blockers.map((blocker) => blocker.node))];
   if (!nodes.length) return "All nodes can be restarted safely now, one after another.";
   const rest = nodes.length - 6;
-  return `Not safe to restart now: ${nodes.slice(0, 6).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}. To see why, select "Show the plan".`;
+  return `Not safe to restart now: ${nodes.slice(0, 6).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}. To see why, open the node in the cluster map.`;
 }
 
 function showVerdict({ health, cluster }) {

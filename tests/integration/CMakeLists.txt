@@ -181,7 +181,7 @@ endforeach()
 
 ballast_integration_test(page_test SOURCES page/page_test.cpp TIMEOUT 900)
 target_compile_definitions(page_test PRIVATE
-  BALLAST_PAGE_CHECK="${CMAKE_CURRENT_SOURCE_DIR}/page/page_check.py"
+  BALLAST_PAGE_CHECKS="${CMAKE_CURRENT_SOURCE_DIR}/page"
   BALLAST_PAGE_OUTPUT="${CMAKE_CURRENT_BINARY_DIR}/page")
 
 ballast_integration_test(schema_test SOURCES schema/schema_test.cpp TIMEOUT 700)

@@ -23,6 +23,7 @@ ballast_lint(dropped_results.all
   ${here}/each_source.py dropped_results ${root} ${CMAKE_BINARY_DIR} ${product})
 ballast_lint(tidy.all ${here}/each_source.py tidy ${root} ${CMAKE_BINARY_DIR} ${product} tests)
 ballast_lint(python ${here}/check_python.sh ${root})
+ballast_lint(web ${here}/check_web.sh ${root})
 ballast_lint(suite ${root}/tests/suite/suite_test.py)
 ballast_lint(areas ${root}/tests/suite/check_tables.py ${CMAKE_BINARY_DIR})
 # They take all cores.

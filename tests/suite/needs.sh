@@ -21,6 +21,7 @@ can_run_kubernetes() {
 packages_for() {
   case $1 in
     linters) say clang-tidy-19 clang-format-19 shellcheck python3-venv ;;
+    npm) command -v npm >/dev/null || say npm ;;
     yaml) say python3-yaml ;;
     sanitizers) say libclang-rt-19-dev ;;
     browser) say chromium chromium-driver python3-selenium ;;

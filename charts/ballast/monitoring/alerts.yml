@@ -171,3 +171,24 @@ groups:
         annotations:
           summary: The coordinator's cluster state is {{ $value | humanizeDuration }} old
           description: An agent or broker is not responding to the coordinator. Run `ballast top` to see which one.
+      - alert: KafkaConsumerGroupStalled
+        expr: ballast_consumergroup_stalled_seconds > 600
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The consumer group {{ $labels.consumergroup }} has not advanced for {{ $value | humanizeDuration }}
+          description: A member has unread records but commits no new offset. Run `ballast group describe` to find it.
+      - alert: KafkaConsumerGroupBehind
+        expr: ballast_consumergroup_lag_seconds > 900 and max_over_time(kafka_consumergroup_members[1h]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The consumer group {{ $labels.consumergroup }} is at least {{ $value | humanizeDuration }} behind
+          description: Its consumers are too slow, or have stopped within the last hour. Run `ballast group describe` to see its members.
+      - alert: BallastConsumerLagUnknown
+        expr: ballast_consumergroups_complete == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The coordinator cannot measure the lag of all consumer groups
+          description: The lag alerts may miss groups. The Groups page of `ballast dashboard` shows the reason.

@@ -147,12 +147,26 @@ COORDINATOR = [
         ("Connected dashboards", "none", {"": f"ballast_coordinator_event_subscribers{{{JOB}}}"}),
     ]),
 ]
+CONSUMERS = [
+    ("The 20 groups that are furthest behind", [
+        ("Lag in records", "none", {"{{consumergroup}}": f"topk(20, ballast_consumergroup_lag_records{{{JOB}}})"}),
+        ("Lag in time", "s", {"{{consumergroup}}": f"topk(20, ballast_consumergroup_lag_seconds{{{JOB}}})"}),
+        ("Lag by topic", "none", {"{{consumergroup}} {{topic}}": f"topk(20, kafka_consumergroup_lag_sum{{{JOB}}})"}),
+        ("Time without progress", "s", {"{{consumergroup}}": f"topk(20, ballast_consumergroup_stalled_seconds{{{JOB}}})"}),
+    ]),
+    ("Activity", [
+        ("Records consumed", "cps", {"{{consumergroup}}": f"topk(20, sum by (consumergroup) (deriv(kafka_consumergroup_current_offset_sum{{{JOB}}}[5m])))"}),
+        ("Members", "none", {"{{consumergroup}}": f"topk(20, kafka_consumergroup_members{{{JOB}}})"}),
+        ("Groups beyond the limit of series", "none", {"{{level}}": f"ballast_consumergroups_omitted{{{JOB}}}"}),
+    ]),
+]
 DASHBOARDS = {
     "cluster": ("Kafka cluster", CLUSTER, "kafka_server_replicamanager_leadercount"),
     "broker": ("Kafka broker", BROKER, "kafka_server_replicamanager_leadercount"),
     "zookeeper": ("ZooKeeper", ZOOKEEPER, "zookeeper_numaliveconnections"),
     "controllers": ("Kafka controllers", CONTROLLERS, "kafka_server_raftmetrics_current_epoch"),
     "coordinator": ("Ballast coordinator", COORDINATOR, "ballast_coordinator_info"),
+    "consumers": ("Kafka consumer groups", CONSUMERS, "ballast_coordinator_info"),
 }
 
 

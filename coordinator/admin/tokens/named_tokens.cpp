@@ -35,6 +35,9 @@ Json::Value describe_token(const NamedToken& token) {
     json["role"] = std::string(tls::role_name(token.role));
     json["created"] = token.created;
     json["created_by"] = token.created_by;
+    if (token.reads_records) {
+        json["read_records"] = true;
+    }
     return json;
 }
 
@@ -46,7 +49,7 @@ Result<std::vector<NamedToken>> parse_named_tokens(std::string_view text) {
     TRY(const auto entries, file.objects("tokens"));
     std::vector<NamedToken> tokens;
     for (const auto& entry : entries) {
-        TRY_VOID(entry.only({"name", "role", "sha256", "created", "created_by"}));
+        TRY_VOID(entry.only({"name", "role", "sha256", "created", "created_by", "read_records"}));
         NamedToken token;
         TRY(token.name, entry.string("name"));
         TRY(const auto role, entry.string("role"));
@@ -54,6 +57,7 @@ Result<std::vector<NamedToken>> parse_named_tokens(std::string_view text) {
         TRY(token.digest, entry.string("sha256"));
         TRY(token.created, entry.string("created"));
         TRY(token.created_by, entry.string("created_by"));
+        TRY(token.reads_records, entry.boolean_or("read_records", false));
         tokens.push_back(std::move(token));
     }
     return tokens;

@@ -27,6 +27,7 @@ struct NamedToken {
     std::string digest;                // SHA-256, hexadecimal
     std::string created;               // RFC 3339
     std::string created_by;
+    bool reads_records = false;
 };
 
 inline std::filesystem::path named_tokens_file(const ClusterFolder& folder) {

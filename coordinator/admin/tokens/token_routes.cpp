@@ -60,7 +60,7 @@ Result<void> check_room_for(const std::string& name, const std::vector<NamedToke
 Result<AdminAnswer> create_token(const AdminCluster& cluster, const AdminRequest& request) {
     constexpr std::size_t kSecretBytes = 32;
     const JsonView body(request.body);
-    TRY_VOID(body.only({"name", "role"}));
+    TRY_VOID(body.only({"name", "role", "read_records"}));
     const auto secret = "ballast_" + random_hex(kSecretBytes);
     NamedToken token{.digest = sha256_hex(secret),
                      .created = to_rfc3339(SystemClock().wall()),
@@ -69,6 +69,7 @@ Result<AdminAnswer> create_token(const AdminCluster& cluster, const AdminRequest
     TRY_VOID(check_token_name(token.name));
     TRY(const auto role, body.string("role"));
     TRY(token.role, parse_token_role(role));
+    TRY(token.reads_records, body.boolean_or("read_records", false));
 
     TRY(const auto lock, lock_state(cluster.folder));
     TRY(auto tokens, read_named_tokens(cluster.folder));
@@ -84,7 +85,8 @@ Result<AdminAnswer> create_token(const AdminCluster& cluster, const AdminRequest
     }
     AdminAnswer answer{
         .body = describe_token(token),
-        .event = fmt::format("created the API token {} with the role {}", token.name, role)};
+        .event = fmt::format("created the API token {} with the role {}{}", token.name, role,
+                             token.reads_records ? " and the right to read records" : "")};
     answer.body["token"] = secret;
     return answer;
 }
@@ -132,6 +134,9 @@ Result<AdminAnswer> get_caller(const AdminCluster& /*cluster*/, const AdminReque
     AdminAnswer answer;
     answer.body["name"] = request.http.peer.name;
     answer.body["role"] = std::string(tls::role_name(request.http.peer.role));
+    if (request.http.peer.reads_records) {
+        answer.body["read_records"] = true;
+    }
     return answer;
 }
 

@@ -247,4 +247,16 @@ Error outdated_coordinator() {
             kCoordinatorOutdated};
 }
 
+Result<std::string> read_offered_token(const std::string& file) {
+    constexpr std::size_t kLargestTokenFile = 4096;
+    TRY(const auto text, read_file(file == "-" ? "/dev/stdin" : file, kLargestTokenFile));
+    if (!is_token_text(trim(text))) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("{} must contain only the secret that `ballast token create` "
+                                "printed",
+                                file == "-" ? "standard input" : file));
+    }
+    return std::string(trim(text));
+}
+
 }  // namespace ballast::cli

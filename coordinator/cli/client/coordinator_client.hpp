@@ -67,4 +67,7 @@ Result<Json::Value> ask_coordinator(const Coordinator& coordinator, http::Client
 // as ask_coordinator().
 Result<void> check_coordinator_responds(const Result<Coordinator>& found);
 
+// Reads the secret of a token from a file, or from standard input for "-". Errors: io, invalid.
+Result<std::string> read_offered_token(const std::string& file);
+
 }  // namespace ballast::cli

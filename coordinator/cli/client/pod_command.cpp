@@ -170,9 +170,15 @@ void print_forwarded_link(FILE* forwarding, Json::Value link, OutputFormat forma
 }
 
 // This process becomes kubectl, so that any signal ends the forwarding. A child prints the link.
-Result<int> forward_dashboard(const Context& context, OutputFormat format, Terminal& terminal) {
-    const KubectlWords ask{"dashboard", "-o", "json"};
-    TRY(auto answer, ask_pod(context, kubectl_command(context, ask, PodInput::none)));
+Result<int> forward_dashboard(const Context& context, bool pipes_token, OutputFormat format,
+                              Terminal& terminal) {
+    KubectlWords ask{"dashboard", "-o", "json"};
+    if (pipes_token) {
+        ask.emplace_back("--token-stdin");
+    }
+    TRY(auto answer,
+        ask_pod(context,
+                kubectl_command(context, ask, pipes_token ? PodInput::piped : PodInput::none)));
     if (answer.exit_code != 0) {
         return pass_on_failure(answer, terminal);
     }
@@ -232,7 +238,8 @@ int run_in_pod(const Context& context, const Invocation& invocation,
         }
         code = fetch_support_bundle(context, arguments, terminal);
     } else if (arguments.command->path == "dashboard") {
-        code = forward_dashboard(context, invocation.format, terminal);
+        code = forward_dashboard(context, Reader(arguments).flag("token-stdin"), invocation.format,
+                                 terminal);
     } else if (files.copies.empty()) {
         code = become_kubectl(context, kubectl_command(context, words, input), terminal);
     } else {

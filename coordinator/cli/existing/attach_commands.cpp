@@ -7,6 +7,8 @@
 #include "common/net/address.hpp"
 #include "common/net/listener.hpp"
 #include "common/net/run_here.hpp"
+#include "coordinator/admin/tokens/named_tokens.hpp"
+#include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/existing/connection_options.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
@@ -212,13 +214,15 @@ Result<void> detach(const ClusterChoice& choice, bool is_forced) {
         TRY_VOID(AddressClaims().release(record.block, folder.root));
     }
     std::error_code error;
-    for (const auto& path : {folder.record(), folder.coordinator().root, folder.lock(),
-                             folder.state_lock(), folder.attachment()}) {
+    for (const auto& path :
+         {folder.record(), folder.coordinator().root, folder.lock(), folder.state_lock(),
+          named_tokens_file(folder), cli_token_file(folder), folder.attachment()}) {
         std::filesystem::remove_all(path, error);
         if (error) {
             return std::unexpected(system_error("cannot remove " + path.string(), error.value()));
         }
     }
+    std::filesystem::remove(folder.pki(), error);
     std::filesystem::remove(folder.root, error);  // It stays if the user keeps other files in it.
     TRY(const auto folders, user_folders());
     return ClusterIndex(folders.data).remove(folder.root);

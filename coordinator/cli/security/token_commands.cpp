@@ -21,6 +21,9 @@ int run_token_create(const Reader& read, const ClusterChoice& choice, Terminal& 
     Json::Value request;
     request["name"] = read.argument();
     request["role"] = read.text("role").value_or("");
+    if (read.flag("read-records")) {
+        request["read_records"] = true;
+    }
     const auto created =
         call_admin(choice, {.method = "POST", .path = "/v1/tokens", .body = request});
     if (!created) {
@@ -42,12 +45,13 @@ std::string token_page(const Json::Value& answer, const Terminal& terminal) {
         return "there are no named tokens; create one with `ballast token create NAME --role "
                "operator`\n";
     }
-    Table table({{"NAME"}, {"ROLE"}, {"CREATED"}, {"CREATED BY"}});
+    Table table({{"NAME"}, {"ROLE"}, {"CREATED"}, {"CREATED BY"}, {"READS RECORDS"}});
     for (const auto& token : answer["tokens"]) {
         table.add({{token["name"].asString()},
                    {token["role"].asString()},
                    {token["created"].asString()},
-                   {token["created_by"].asString()}});
+                   {token["created_by"].asString()},
+                   {token["read_records"].asBool() ? "yes" : "no"}});
     }
     return table.render(terminal);
 }
@@ -74,18 +78,6 @@ int run_token_revoke(const Reader& read, const ClusterChoice& choice, Terminal& 
     terminal.write(
         fmt::format("revoked the token {} and ended its browser sessions\n", read.argument()));
     return kExitDone;
-}
-
-Result<std::string> read_offered_token(const std::string& file) {
-    constexpr std::size_t kLargestTokenFile = 4096;
-    TRY(const auto text, read_file(file == "-" ? "/dev/stdin" : file, kLargestTokenFile));
-    if (!is_token_text(trim(text))) {
-        return fail(ErrorKind::invalid,
-                    fmt::format("{} must contain only the secret that `ballast token create` "
-                                "printed",
-                                file == "-" ? "standard input" : file));
-    }
-    return std::string(trim(text));
 }
 
 Result<Json::Value> identify_token(const ClusterFolder& folder, const std::string& secret) {
@@ -160,6 +152,9 @@ CommandSpec token_create_spec() {
                          .value = choice("ROLE", {"viewer", "operator"}),
                          .help = "The token's role",
                          .required = true},
+                        {.name = "read-records",
+                         .value = flag(),
+                         .help = "Also allow reading the records of all topics"},
                         result_output()},
             .examples = {{"ballast token create alice --role operator", "Create a token for Alice"},
                          {"ballast token create grafana --role viewer",

@@ -100,7 +100,15 @@ int run_may_stop(const Reader& read, const ClusterChoice& choice, Terminal& term
 }
 
 int run_dashboard(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto coordinator = coordinator_of(choice);
+    auto coordinator = coordinator_of(choice);
+    if (coordinator && read.flag("token-stdin")) {
+        const auto token = read_offered_token("-");
+        if (!token) {
+            return report_error(terminal, token.error());
+        }
+        coordinator->token = *token;
+        coordinator->has_named_token = false;
+    }
     const auto link =
         coordinator ? ask_coordinator(*coordinator,
                                       {.method = "POST", .target = "/v1/login-links", .body = "{}"})
@@ -189,12 +197,15 @@ CommandSpec dashboard_spec() {
             .run = run_dashboard,
             .summary = "Print a one-time login link for the dashboard",
             .text =
-                "The dashboard shows a live map of the cluster, its health and the partitions that "
-                "have problems. The link logs in one browser. The coordinator of a local cluster "
-                "serves the dashboard only on this host. For a Kubernetes context, the command "
-                "forwards "
-                "a local port to the dashboard until you press Ctrl-C.",
-            .options = {output({"text", "json", "yaml"})},
+                "The dashboard shows and manages nodes, topics, consumer groups, operations and "
+                "access. The link logs in one browser, with the rights of the CLI's token. The "
+                "coordinator of a local cluster serves the dashboard only on this host. For a "
+                "Kubernetes context, the command forwards a local port to the dashboard until you "
+                "press Ctrl-C.",
+            .options = {{.name = "token-stdin",
+                         .value = flag(),
+                         .help = "Log in with the token that is on standard input"},
+                        output({"text", "json", "yaml"})},
             .examples = {{"xdg-open \"$(ballast dashboard)\"", "Open the dashboard in a browser"}},
             .exit_codes = {{0, "the link was printed"}, {3, kNoCoordinator}}};
 }

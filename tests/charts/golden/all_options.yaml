@@ -180,6 +180,7 @@ apiVersion: v1
 data:
 - broker.json
 - cluster.json
+- consumers.json
 - controllers.json
 - coordinator.json
 - zookeeper.json

@@ -85,7 +85,9 @@ class WithAcls(ExistingCluster):
         ]
         with urllib.request.urlopen(f"http://{address}:9404/metrics", timeout=10) as metrics:
             self.assertIn(b"kafka-8", metrics.read())
+        self.ballast("token", "create", "grafana", "--role", "viewer")
         self.ballast("detach", "prod")
+        self.assertFalse((self.folder / "ballast/prod").exists())
         wait_for("the canary topic is gone", lambda: self.doctor(login("admin"))["topics"] == 25)
 
 

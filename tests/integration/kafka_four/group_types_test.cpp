@@ -107,6 +107,16 @@ TEST_F(GroupTypesOnJvms, AreListedDescribedResetAndDeleted) {
     EXPECT_THAT(list, ContainsRegex("billing +Empty +consumer +0 +5 +kafka-0 +consumer"));
     EXPECT_THAT(list, ContainsRegex("queue +Empty +share +0 +5 +kafka-0 +share"));
 
+    const auto link = run(0, "dashboard", {});
+    const auto url = link.substr(0, link.rfind(':')) + ":9404/metrics";
+    for (const auto& group : groups) {
+        const auto series =
+            "kafka_consumergroup_lag_sum{consumergroup=\"" + group + "\",topic=\"orders\"} 5\n";
+        EXPECT_TRUE(eventually(
+            [&] { return run_command({"curl", "-s", url}).out.contains(series); }, Seconds{60}))
+            << series;
+    }
+
     // An export holds no groups, and importing it leaves them and their internal topics alone.
     const auto exported = cluster().folder().parent_path() / "export.json";
     ASSERT_TRUE(write_file_durably(exported, cluster().ballast("export").out));

@@ -130,6 +130,8 @@ class Check(unittest.TestCase):
             for target in self.prometheus.ask("targets").get("activeTargets", [])})
 
     def test_2_every_panel_has_data(self):
+        for words in ("topic create lagging", "group reset billing --topic lagging --to-earliest --create --yes"):
+            subprocess.run([BALLAST, *words.split(), *CLUSTER], check=True, stdout=subprocess.DEVNULL)
         panels = [panel for panel in check_monitoring.expressions(ROOT / "charts/ballast/monitoring")
                   if not is_of_other_quorum(panel[0])]
         self.assertGreater(len(panels), 50)

@@ -43,7 +43,7 @@ FAINT_TEXTS = """
 """
 WIDER_THAN_THE_PAGE = """
   return [...document.querySelectorAll("main *")]
-    .filter((one) => one.checkVisibility() && one.getBoundingClientRect().right > innerWidth + 0.5 && !one.closest("thead"))
+    .filter((one) => one.checkVisibility() && one.getBoundingClientRect().right > innerWidth + 0.5 && !one.closest("thead, .uplot"))
     .map((one) => one.outerHTML.slice(0, 120));
 """
 CARDS = """
@@ -72,7 +72,7 @@ def coordinator():
     return int(children[0]) if children else 0
 
 
-class Page(unittest.TestCase):
+class InBrowser(unittest.TestCase):
     """Each test goes on where the one before left the browser and the cluster."""
 
     @classmethod
@@ -131,6 +131,8 @@ class Page(unittest.TestCase):
         self.browser.screenshot(OUTPUT / f"{name}-375px-without-colour.png")
         self.browser.view(DESKTOP)
 
+
+class Page(InBrowser):
     def test_1_shows_nothing_of_the_cluster_without_a_login(self):
         self.browser.view(DESKTOP)
         self.browser.driver.get(self.origin + "/")
@@ -177,15 +179,9 @@ class Page(unittest.TestCase):
 
     def test_4_answers_what_it_is_asked(self):
         self.browser.run("document.querySelector('[data-node=kafka-1] summary').click();"
-                         "document.querySelector('[data-node=kafka-1] button').click();"
-                         "document.getElementById('plan-button').click()")
+                         "document.querySelector('[data-node=kafka-1] button').click()")
         self.browser.wait("yes", "return document.querySelector('[data-node=kafka-1] .answer').textContent.includes('Yes')")
         self.assertRegex(self.text("[data-node=kafka-1] .asking"), r"Checked \d+ s ago")
-        batches = self.browser.wait("a plan", "return [...document.querySelectorAll('#plan ol strong')]"
-                                    ".map((batch) => batch.textContent)")
-        self.assertEqual(sorted(batch.split()[1] for batch in batches),
-                         ["kafka-0", "kafka-1", "kafka-2", "zookeeper-1", "zookeeper-2", "zookeeper-3"])
-        self.assertIn("The last node is", self.text("#plan"))
         self.check_looks("asked")
 
     def test_5_follows_a_broker_that_stops_and_comes_back(self):
@@ -261,82 +257,6 @@ class Page(unittest.TestCase):
         self.check_same_document()
         self.check_console("/v1/events")
 
-    def operation(self, wanted, limit=60):
-        self.browser.wait(f"operation {wanted}", "return document.getElementById('operation').dataset.state === arguments[0]",
-                          wanted, limit=limit)
-
-    def steer(self, event):
-        self.browser.wait(f"the button {event}", "return document.querySelector(`[data-event=${arguments[0]}]:not([aria-disabled=true])`)",
-                          event)
-        self.browser.run("const button = document.querySelector(`[data-event=${arguments[0]}]`); button.click(); button.click()",
-                         event)
-
-    def test_8_begins_a_roll_and_steers_it(self):
-        self.assertFalse(self.is_shown("#operation"))
-        self.browser.run("document.getElementById('plan-button').click()")
-        self.browser.wait("the plan's button", "return document.getElementById('begin-button').checkVisibility()")
-        self.browser.run("document.getElementById('begin-button').click()")
-        self.assertIn("6 nodes in ", self.text("#sure"))
-        self.check_looks("sure")
-        self.browser.run("document.querySelector('#sure [autofocus]').click()")
-        self.assertFalse(self.is_shown("#sure") or self.is_shown("#operation"))
-        self.browser.run("const begin = document.getElementById('begin-button'); begin.click();"
-                         "document.querySelector('#sure [autofocus]').click(); begin.click()")  # quicker than the page is told
-        self.browser.run("document.querySelector('#sure-button').click()")
-        self.operation("RUNNING")
-        self.assertEqual(self.browser.run("return document.querySelector('#live > section').contains(document.activeElement) && "
-                                          "document.getElementById('operation').parentElement.id"), "present")
-        self.assertEqual(self.text("#present-title"), "Rolling restart in progress")
-        self.assertIn("requested from the dashboard", self.text("#operation-head"))
-        self.browser.wait("that it is told", "return document.title.includes('RUNNING') && "
-                          "document.getElementById('announcement').textContent.includes('RUNNING')", limit=10)
-        self.browser.wait("a node in hand", "return document.querySelector('#operation-nodes [data-phase=starting], "
-                          "#operation-nodes [data-phase=stopping]')")
-        self.assertIn("of 6 done", self.text("#operation-figures"))
-        self.browser.wait("what it waits for", "return document.querySelector('#operation-waits li')")
-        self.browser.wait("that it is planned", "const first = document.querySelector('#findings li');"
-                          "return first && / restarts as planned, \\d of 6 /.test(first.textContent)")
-        self.check_looks("roll")
-        self.steer("pause")
-        self.operation("PAUSED")
-        self.browser.wait("that no node is down", "return document.querySelectorAll('#operation-nodes "
-                          "[data-phase=waiting], #operation-nodes [data-phase=done]').length === 6")
-        self.assertEqual(json.loads(ballast("operations show", "-o", "json"))["state"], "PAUSED")
-        self.steer("resume")
-        self.operation("RUNNING")
-        self.steer("cancel")
-        self.operation("CANCELLED")
-        self.assertFalse(self.is_shown("#steering") or self.is_shown("#present"))
-        self.assertTrue(self.is_shown("#last-operation #operation"))
-        self.verdict("OK")
-        self.check_same_document()
-        self.check_console()
-
-    def test_8_changes_the_document(self):
-        self.browser.run("document.getElementById('document-button').click()")
-        self.browser.wait("the document", "return document.getElementById('document-text').value.includes('replicas: 3')")
-        self.assertIn("ballast up", self.text("#revisions"))
-
-        def ask(old, new, answer):
-            self.browser.run("const text = document.getElementById('document-text'); text.value = text.value.replace(...arguments);"
-                             "text.dispatchEvent(new Event('input')); document.getElementById('diff-button').click()", old, new)
-            self.browser.wait(answer, "return document.getElementById('diff').textContent.includes(arguments[0])", answer)
-
-        ask("replicas: 3", "replica: 3", "did you mean")
-        ask("replica: 3", "replicas: 5", "Refused")
-        self.assertFalse(self.is_shown("#apply-button"))
-        ask("replicas: 5", "replicas: 3", "There are no changes")
-        ask("config: {}", "config: {num.io.threads: 9}", "no restart needed")
-        self.check_looks("document")
-        self.browser.run("document.getElementById('apply-button').click()")
-        self.assertIn("1 change: no restart needed", self.text("#apply-sure"))
-        self.browser.run("document.getElementById('apply-sure-button').click()")
-        self.browser.wait("that it is done", "const { id, state } = document.getElementById('operation').dataset;"
-                          "return id.startsWith('settings') && state === 'DONE'", limit=30)
-        self.assertEqual(ballast("config get", "kafka-0", "num.io.threads"), "9")
-        self.check_same_document()
-        self.check_console("422 (Unprocessable")
-
     def test_9_asks_nobody_but_the_coordinator(self):
         self.browser.collect()
         asked = [url for url in self.browser.requests if not url.startswith("data:")]  # those leave for nowhere
@@ -353,8 +273,12 @@ def give_up(*_):
     raise TimeoutError(f"not done within {WHOLE_LIMIT} s")
 
 
-if __name__ == "__main__":
+def main():
     OUTPUT.mkdir(parents=True, exist_ok=True)
     signal.signal(signal.SIGALRM, give_up)
     signal.alarm(WHOLE_LIMIT)
-    unittest.main(argv=sys.argv[:1], failfast=True)
+    unittest.main(argv=sys.argv[:1] + sys.argv[5:], failfast=True)
+
+
+if __name__ == "__main__":
+    main()

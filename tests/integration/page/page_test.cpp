@@ -10,7 +10,13 @@ namespace {
 
 constexpr const char* kDocument = R"(apiVersion: ballast/v1
 name: page
-kafka: {version: 3.9.2, racks: [a, b, c]}
+kafka:
+  version: 3.9.2
+  racks: [a, b, c]
+  listeners:
+    - {name: clients, port: 9092, type: internal}
+    - {name: apps, port: 9093, type: internal, tls: true, authentication: scram-sha-512}
+authorization: {superUsers: ["User:ANONYMOUS"]}
 )";
 
 TEST(Page, ShowsARealClusterInARealBrowser) {
@@ -20,12 +26,14 @@ TEST(Page, ShowsARealClusterInARealBrowser) {
     ASSERT_EQ(cluster.up({"--file", document}).exit_code, 0);
     ASSERT_TRUE(cluster.create_topic("kept", {"--partitions", "6"}));
     // Debian's own Python: another one in PATH would not find Debian's selenium.
-    const auto checked =
-        run_command({"/usr/bin/python3", "-B", BALLAST_PAGE_CHECK, binary_folder() / "ballast",
-                     cluster.name(), cluster.folder(), BALLAST_PAGE_OUTPUT},
-                    Seconds{520});
-    EXPECT_EQ(checked.exit_code, 0) << checked.err;
-    fmt::print("{}screenshots are in {}\n", checked.out, BALLAST_PAGE_OUTPUT);
+    for (const std::string script : {"/page_check.py", "/console_check.py"}) {
+        const auto checked = run_command(
+            {"/usr/bin/python3", "-B", BALLAST_PAGE_CHECKS + script, binary_folder() / "ballast",
+             cluster.name(), cluster.folder(), BALLAST_PAGE_OUTPUT},
+            Seconds{520});
+        EXPECT_EQ(checked.exit_code, 0) << checked.err;
+        fmt::print("{}screenshots are in {}\n", checked.out, BALLAST_PAGE_OUTPUT);
+    }
 }
 
 }  // namespace

@@ -113,6 +113,16 @@ TEST(AccessOf, AWrongTokenIsNotPassedOverForACertificate) {
     EXPECT_EQ(api.call("GET", "/v1/health", ask).status, 200) << "RFC 9110: any case";
 }
 
+TEST_F(Session, DoesNotReadAConfigurationWithALiteralSecret) {
+    const auto login = open(make_link());
+    auto ask = with_cookie(cookie_in(login));
+    ask.headers["x-ballast"] = page_secret_in(login);
+    EXPECT_EQ(api.call("GET", "/v1/document", ask).status, 200);
+    api.document.kafka.config["rsm.config.store.password"] = "s3cret";
+    EXPECT_EQ(code_of(api.call("GET", "/v1/document", ask)), kSessionGetsNoCredential);
+    EXPECT_THAT(api.get_as_operator("/v1/document").body, HasSubstr("s3cret"));
+}
+
 TEST(AccessOf, TellsWhatToShow) {
     Api api;
     const auto refused = api.call("GET", "/v1/health", {});

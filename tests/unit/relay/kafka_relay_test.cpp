@@ -96,6 +96,9 @@ TEST_F(Relay, KnowsEveryApiThatWeSpeakButLogins) {
             api.key == ApiKey::sasl_handshake || api.key == ApiKey::sasl_authenticate;
         const bool is_sent_directly =
             api.key == ApiKey::produce || api.key == ApiKey::broker_heartbeat;
+        if (api.key == ApiKey::fetch) {
+            continue;  // It depends on the body; see usage/records_test.cpp.
+        }
         const auto frame = request(api.key);
         EXPECT_EQ(right_of(*kafka::decode_request_head(frame), frame) == RelayRight::none,
                   login || is_sent_directly)

@@ -1,0 +1,165 @@
+#include "coordinator/usage/usage_keeper.hpp"
+
+#include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/asio/use_awaitable.hpp>
+#include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/admin/groups/group_reader.hpp"
+#include "coordinator/agents/topic_traffic.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/partition_counts.hpp"
+#include "coordinator/usage/lag_metrics.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+using namespace std::chrono_literals;
+
+net::awaitable<void> pause_for(SteadyTime::duration time) {
+    net::steady_timer timer(co_await net::this_coro::executor, time);
+    co_await timer.async_wait(net::use_awaitable);
+}
+
+// A large cluster spends at most a fifth of the time on a measurement.
+net::awaitable<void> pause_after(SteadyTime::duration took) {
+    return pause_for(std::clamp<SteadyTime::duration>(4 * took, 15s, 2min));
+}
+
+LagReading read_lag(const AdminCluster& cluster, LagTracker& tracker, const Clock& clock) {
+    constexpr std::size_t kMostGroups = 10'000;
+    GroupReader reader(broker_agents(cluster), 5s);
+    const auto groups = reader.list({}, {}, kMostGroups);
+    LagReading reading;
+    if (!groups) {
+        reading.warnings = {"cannot read the consumer groups: " + groups.error().message};
+        return reading;
+    }
+    reading.warnings = reader.gaps();
+    reading.warnings.resize(std::min<std::size_t>(reading.warnings.size(), 10));
+    if (reader.next()) {
+        reading.warnings.emplace_back("only the first 10,000 consumer groups by name are measured");
+    }
+    reading.groups = tracker.update(*groups, clock.steady());
+    reading.metrics = lag_metrics(*groups, reading.groups);
+    return reading;
+}
+
+LoadSample sample_of(const ClusterView& view) {
+    LoadSample sample{.at = view.wall};
+    if (has_fresh_metadata(view)) {
+        sample.under_replicated = count_partitions(view).under_replicated;
+    }
+    for (const auto& node : view.nodes) {
+        if (!is_fresh(view, node.heard)) {
+            continue;
+        }
+        if (node.canary_p99) {
+            sample.canary_ms = std::max(sample.canary_ms.value_or(0),
+                                        static_cast<double>(node.canary_p99->count()));
+        }
+        if (node.disk_total_bytes > 0) {
+            const auto free = static_cast<double>(node.disk_free_bytes) /
+                              static_cast<double>(node.disk_total_bytes);
+            sample.disk_percent = std::max(sample.disk_percent.value_or(0), 100 * (1 - free));
+        }
+    }
+    return sample;
+}
+
+// A sum without one of the serving brokers would look like a drop, so there is none in that case.
+net::awaitable<std::optional<double>> read_cluster_rate(const GateParts& parts, const char* meter) {
+    std::vector<std::string> brokers;
+    const auto view = parts.view();
+    for (const auto& node : view->nodes) {
+        if (node.role == Role::kafka && node.state == "SERVING" && is_fresh(*view, node.heard)) {
+            brokers.push_back(node.name);
+        }
+    }
+    std::optional<double> sum;
+    for (const auto& name : brokers) {
+        if (auto* const agent = parts.agent(name)) {
+            const auto rate = co_await read_broker_rate(*agent, meter, 2s);
+            if (!rate) {
+                co_return std::nullopt;
+            }
+            sum = sum.value_or(0) + *rate;
+        }
+    }
+    co_return sum;
+}
+
+void add_topic_use(const DiskUse& disk, std::unordered_map<std::string, TopicUse>& topics) {
+    for (const auto& [name, sizes] : disk.partitions) {
+        auto& use = topics[name];
+        for (const auto size : sizes) {
+            use.bytes += std::max<std::int64_t>(size, 0);
+        }
+        if (disk.traffic) {
+            const auto found = disk.traffic->find(name);
+            use.traffic =
+                use.traffic.value_or(0) + (found == disk.traffic->end() ? 0 : found->second);
+        }
+    }
+}
+
+}  // namespace
+
+net::awaitable<void> keep_lag(const GateParts& parts, Usage& usage,
+                              std::function<void(std::vector<Notice>)> set_notices) {
+    LagTracker tracker;
+    while (!parts.view()->kafka.taken) {
+        co_await pause_for(1s);
+    }
+    for (;;) {
+        const auto began = parts.clock.steady();
+        LagReading reading;
+        const auto done = co_await parts.administer([&](const AdminCluster& cluster) {
+            reading = read_lag(cluster, tracker, parts.clock);
+            return std::string();
+        });
+        if (!done) {
+            reading.warnings = {done.error().message};
+        }
+        reading.taken = began;
+        reading.took = parts.clock.steady() - began;
+        usage.lag = std::move(reading);
+        set_notices(stalled_group_notices(usage.lag.groups));
+        co_await pause_after(usage.lag.took);
+    }
+}
+
+net::awaitable<void> keep_load_history(const GateParts& parts, Usage& usage) {
+    for (;;) {
+        co_await pause_for(10s);
+        auto sample = sample_of(*parts.view());
+        sample.bytes_in = co_await read_cluster_rate(parts, "BytesInPerSec");
+        sample.bytes_out = co_await read_cluster_rate(parts, "BytesOutPerSec");
+        std::erase_if(usage.history, [&](const LoadSample& old) {
+            return old.at < sample.at - 1h || old.at >= sample.at;
+        });
+        usage.history.push_back(sample);
+    }
+}
+
+net::awaitable<void> keep_topic_use(const GateParts& parts, Usage& usage) {
+    for (auto measured = parts.clock.steady();;) {
+        if (!std::exchange(usage.wants_topics, false)) {
+            if (parts.clock.steady() - measured > 5min) {
+                usage.topics.clear();
+            }
+            co_await pause_for(1s);
+            continue;
+        }
+        measured = parts.clock.steady();
+        const auto disks = co_await parts.disk_use();
+        usage.topics.clear();
+        for (const auto& [broker, disk] : disks) {
+            add_topic_use(disk, usage.topics);
+        }
+        co_await pause_after(parts.clock.steady() - measured);
+    }
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,16 @@
+// The background tasks that measure the cluster's use. They only read.
+#pragma once
+
+#include <boost/asio/awaitable.hpp>
+#include "coordinator/reconcile/gate/gate.hpp"
+#include "coordinator/usage/usage.hpp"
+
+namespace ballast::coordinator {
+
+// `parts` and `usage` outlive the tasks, which never end.
+boost::asio::awaitable<void> keep_lag(const GateParts& parts, Usage& usage,
+                                      std::function<void(std::vector<Notice>)> set_notices);
+boost::asio::awaitable<void> keep_load_history(const GateParts& parts, Usage& usage);
+boost::asio::awaitable<void> keep_topic_use(const GateParts& parts, Usage& usage);
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,14 @@
+// These are the globals of page.js, which draws the overview and is loaded first.
+
+/** Rejects with an error whose `refused` is true if the coordinator certainly changed nothing. */
+declare function ask<T>(path: string, options?: RequestInit): Promise<T>;
+declare function pageSecret(): string;
+declare function byId(id: string): HTMLElement;
+declare function seconds(value: number): string;
+declare function size(bytes: number): string;
+declare function plural(count: number, one: string, many?: string): string;
+declare const latest: {
+  snapshot: { health: import("api").Health; operation: import("api").Operation | null } | null;
+};
+
+declare module "*.css";

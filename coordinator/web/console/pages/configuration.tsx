@@ -1,0 +1,104 @@
+import type { ClusterDocument, Diff, Operation, Revisions } from "api";
+import type { VNode } from "preact";
+import { Action, type Change } from "../parts/action";
+import { member, post, useResource } from "../parts/api";
+import { Loaded, Notes, Section, Steps, time } from "../parts/layout";
+import { Table } from "../parts/table";
+import { REASON, starter, watch } from "../plans/start";
+
+const RESTARTS = {
+  "": "cannot change while the cluster runs",
+  none: "no restart",
+  kafka: "brokers restart",
+  zookeeper: "ZooKeeper servers restart",
+  controller: "controllers restart",
+  all: "all nodes restart",
+};
+
+const edit = ({ text, number: against }: ClusterDocument): Change => ({
+  label: "Change configuration",
+  fields: [{ name: "document", label: "cluster.yaml", rows: 16, initial: text, required: true }, REASON],
+  preview: async ({ document = "", reason }) => {
+    const { changes, refused, nodes, notes = [], steps = [] } = await post<Diff>("/v1/diff", { document, against });
+    const loses = changes.some((change) => change.may_lose_records);
+    const restarts = changes.some((change) => change.restarts && change.restarts !== "none");
+    return {
+      summary: (
+        <>
+          <Table
+            rows={changes}
+            columns={[
+              ["Change", (change) => change.what],
+              ["Effect", (change) => RESTARTS[change.restarts]],
+            ]}
+          />
+          <Steps of={steps} />
+          <Notes of={[...notes, restarts && `${plural(nodes.length, "node")} will restart, a few at a time.`]} />
+        </>
+      ),
+      warnings: [
+        loses && "This change can cause records to be lost.",
+        ...changes.flatMap(({ cuts_off = [] }) =>
+          cuts_off.map((listener) => `Clients of ${listener} will be disconnected until they are reconfigured.`),
+        ),
+      ],
+      refusals: [
+        ...refused,
+        ...changes
+          .filter((change) => change.less_secure)
+          .map(
+            ({ key }) => `the change of ${key} weakens security, so it needs \`ballast apply --allow-less-security\``,
+          ),
+        ...(changes.length ? [] : ["there are no changes"]),
+      ],
+      mustType: loses ? "yes" : undefined,
+      run: starter({ kind: "apply", document, against, accept_loss: loses, reason }),
+    };
+  },
+});
+
+export const rollBack = (id: string): Change => ({
+  label: "Roll back",
+  fields: [{ name: "loss", label: "Continue even if the earlier configuration can lose records", type: "checkbox" }],
+  preview: ({ loss }) => ({
+    summary: `This restores the cluster configuration from before ${id}, and restarts nodes if that is necessary.`,
+    mustType: loss && "yes",
+    run: () => post<Operation>(`${member("operations", id)}/rollback`, { accept_loss: Boolean(loss) }).then(watch),
+  }),
+});
+
+export function Configuration(): VNode {
+  const current = useResource<ClusterDocument>("/v1/document");
+  return (
+    <>
+      <Section title="Cluster configuration" actions={current.data && <Action {...edit(current.data)} />}>
+        <Loaded from={current}>
+          {({ text }) => (
+            <>
+              <p class="quiet">
+                To upgrade Kafka, change <code>kafka.version</code>.
+              </p>
+              <pre class="mono">{text}</pre>
+            </>
+          )}
+        </Loaded>
+      </Section>
+      <Section title="Revisions">
+        <Loaded from={useResource<Revisions>("/v1/revisions")}>
+          {({ revisions }) => (
+            <Table
+              rows={revisions}
+              columns={[
+                ["Revision", (one) => one.number],
+                ["Time", (one) => time(one.at), "short"],
+                ["Kafka", (one) => one.kafka_version],
+                ["Requested by", (one) => one.by],
+                ["Reason", (one) => one.reason],
+              ]}
+            />
+          )}
+        </Loaded>
+      </Section>
+    </>
+  );
+}

@@ -1,0 +1,165 @@
+import type { Operation, OperationKind, OperationState, Operations } from "api";
+import type { VNode } from "preact";
+import { Action } from "../parts/action";
+import { member, useResource } from "../parts/api";
+import { bytes, duration, Facts, Loaded, Notes, rate, Section, type Tone, time, toned } from "../parts/layout";
+import { link } from "../parts/route";
+import { Table } from "../parts/table";
+import { rebalance } from "../plans/rebalance";
+import { roll, steer } from "../plans/restart";
+import { STAGED } from "../plans/staged";
+import { rollBack } from "./configuration";
+
+const TITLES: Record<OperationKind, string> = {
+  roll: "Rolling restart",
+  restart: "Restart",
+  "agent-upgrade": "Agent upgrade",
+  apply: "Configuration change",
+  settings: "Configuration change",
+  rebalance: "Partition reassignment",
+  migrate: "KRaft migration",
+  "add-votes": "Quorum change",
+  "remove-votes": "Quorum change",
+  disks: "Log directory reassignment",
+  drain: "Broker drain",
+  scale: "Scaling",
+  "kraft-migration": "KRaft migration",
+  "finalize-upgrade": "Upgrade finalization",
+  "replace-node": "Node replacement",
+  "rotate-certificates": "Certificate rotation",
+  "rotate-ca": "CA rotation",
+  "rotate-password": "Password rotation",
+  "empty-log-dir": "Log directory evacuation",
+};
+const TONES: Partial<Record<OperationState, Tone>> = {
+  DONE: "good",
+  HALTED: "bad",
+  PAUSED: "warn",
+  CANCELLED: "quiet",
+};
+
+const stateOf = ({ state }: { state: OperationState }): VNode => toned(TONES[state] ?? "busy", state);
+const operationLink = (name?: string): VNode | null =>
+  name ? <a href={link("operations", { name })}>{name}</a> : null;
+
+export function Progress({ operation }: { operation: Operation }): VNode {
+  const { moves, ended } = operation;
+  const actions = (
+    <>
+      {operation.may.map((event) => (
+        <Action key={event} {...steer(operation, event)} />
+      ))}
+      {ended && (operation.kind === "apply" || operation.kind === "settings") && <Action {...rollBack(operation.id)} />}
+    </>
+  );
+  return (
+    <Section
+      title={
+        <>
+          {TITLES[operation.kind]} {operationLink(operation.id)}
+        </>
+      }
+      actions={actions}
+    >
+      <Facts
+        of={{
+          State: stateOf(operation),
+          "Requested by": operation.by,
+          "Part of": operationLink(operation.parent),
+          Stage: operation.stage,
+          Nodes: operation.nodes_total > 0 && `${operation.nodes_done} of ${operation.nodes_total} done`,
+          Copied: moves && `${bytes(moves.bytes_done)} of ${bytes(moves.bytes)}`,
+          Rate: moves?.rate ? rate(moves.rate) : null,
+          "Time left": operation.eta_seconds !== null && `about ${duration(operation.eta_seconds)}`,
+          "Partitions catching up": operation.partitions_catching_up || null,
+          "Leaders to return": operation.leaders_to_return || null,
+          "Longest client stall": operation.longest_wait_ms > 0 && duration(operation.longest_wait_ms / 1000),
+        }}
+      />
+      <Notes tone="quiet" of={[operation.reason && `Reason: ${operation.reason}`]} />
+      <Notes tone="warn" of={[operation.message]} />
+      <Notes
+        of={operation.waits.map(
+          ({ code, message }) => `${operation.state === "HALTED" ? "Was waiting" : "Waiting"} (${code}): ${message}`,
+        )}
+      />
+    </Section>
+  );
+}
+
+export function OperationPage({ name }: { name: string }): VNode {
+  return (
+    <Loaded from={useResource<Operation>(member("operations", name), 1)}>
+      {(operation) => {
+        const copied = (node: string): string | undefined => {
+          const broker = operation.moves?.brokers?.find((one) => one.name === node);
+          return broker && `${bytes(broker.bytes_done)} of ${bytes(broker.bytes)} copied`;
+        };
+        return (
+          <>
+            <Progress operation={operation} />
+            {operation.stages && (
+              <Section title="Stages">
+                <Table
+                  rows={operation.stages}
+                  columns={[
+                    ["Stage", (stage) => stage.name],
+                    ["State", (stage) => stage.state],
+                    ["Operation", (stage) => operationLink(stage.operation)],
+                  ]}
+                />
+              </Section>
+            )}
+            {operation.nodes.length > 0 && (
+              <Section title="Nodes">
+                <Table
+                  rows={operation.nodes}
+                  columns={[
+                    ["Node", (node) => <a href={link("nodes", { name: node.name })}>{node.name}</a>],
+                    ["Phase", (node) => node.phase.replace("_", " ")],
+                    ["Note", (node) => node.note || copied(node.name)],
+                  ]}
+                />
+              </Section>
+            )}
+            <Section title="History">
+              <Table
+                rows={operation.history.toReversed()}
+                columns={[
+                  ["Time", ({ at }) => time(at), "short"],
+                  ["Event", ({ text }) => text],
+                ]}
+              />
+            </Section>
+          </>
+        );
+      }}
+    </Loaded>
+  );
+}
+
+export function OperationList(): VNode {
+  return (
+    <Section
+      title="Operations"
+      actions={[roll, rebalance(), ...STAGED].map((change) => <Action key={change.label} {...change} />)}
+    >
+      <Loaded from={useResource<Operations>("/v1/operations", 2)}>
+        {({ operations }) => (
+          <Table
+            rows={operations}
+            empty="No operation has run yet."
+            columns={[
+              ["Operation", ({ id }) => operationLink(id), "short"],
+              ["Kind", ({ kind }) => TITLES[kind]],
+              ["State", stateOf, "short"],
+              ["Started", ({ created }) => time(created), "short"],
+              ["Requested by", ({ by }) => by, "short"],
+              ["Reason", ({ reason }) => reason],
+            ]}
+          />
+        )}
+      </Loaded>
+    </Section>
+  );
+}

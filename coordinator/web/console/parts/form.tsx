@@ -1,0 +1,71 @@
+import type { VNode } from "preact";
+
+export type Field = {
+  name: string;
+  label: string;
+  type?: "number" | "checkbox" | "datetime-local";
+  choices?: string[];
+  /** A field with rows is a text area. */
+  rows?: number;
+  initial?: string | number;
+  hint?: string;
+  required?: boolean;
+};
+
+/** Empty fields and unchecked boxes are missing. */
+export type Values = Record<string, string | undefined>;
+
+export function valuesOf(form: HTMLFormElement): Values {
+  return Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value) || undefined]));
+}
+
+export const numberOf = (text?: string): number | undefined => (text === undefined ? undefined : Number(text));
+export const namesOf = (text?: string): string[] | undefined => text?.split(/[\s,]+/).filter(Boolean);
+
+export function propertiesOf(text = ""): Record<string, string> {
+  const properties = new Map<string, string>();
+  for (const [index, line] of text.split("\n").entries()) {
+    if (/^\s*(#|$)/.test(line)) continue;
+    const [, key, value] = /^\s*([^=\s]+)\s*=(.*)$/s.exec(line) ?? [];
+    if (!key) throw new Error(`Line ${index + 1} must have the form key=value, such as retention.ms=86400000.`);
+    if (properties.has(key)) throw new Error(`Line ${index + 1} sets ${key} a second time.`);
+    properties.set(key, value.trim());
+  }
+  return Object.fromEntries(properties);
+}
+
+function Control({ name, type, choices, rows, initial, hint, required }: Field): VNode {
+  const shared = {
+    name,
+    required,
+    placeholder: hint,
+    defaultValue: initial?.toString(),
+    spellcheck: false,
+    autocomplete: "off",
+  };
+  if (choices)
+    return (
+      <select name={name}>
+        {choices.map((choice) => (
+          <option key={choice} selected={choice === initial}>
+            {choice}
+          </option>
+        ))}
+      </select>
+    );
+  return rows ? <textarea rows={rows} {...shared} /> : <input type={type as "text"} {...shared} />;
+}
+
+export function Fields({ of }: { of: Field[] }): VNode {
+  return (
+    <div class="fields">
+      {of.map((field) => (
+        // biome-ignore lint/a11y/noLabelWithoutControl: Control renders the input.
+        <label key={field.name} class={field.rows ? "wide" : field.type}>
+          <span>{field.label}</span>
+          <Control {...field} />
+        </label>
+      ))}
+    </div>
+  );
+}

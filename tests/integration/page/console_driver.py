@@ -1,0 +1,80 @@
+"""Uses the dashboard's pages and dialogs by their visible text."""
+
+import subprocess
+import urllib.parse
+
+from browser import DESKTOP
+from page_check import BALLAST, FOLDER, NAME, InBrowser
+
+SCOPE = "const scope = document.querySelector('dialog[open]') ?? document.getElementById('console');"
+
+
+class ConsoleDriver(InBrowser):
+    def log_in(self, token=None):
+        words = [BALLAST, "dashboard", "--name", NAME, "--dir", FOLDER, *(["--token-stdin"] if token else [])]
+        self.browser.view(DESKTOP)
+        self.browser.driver.get(subprocess.check_output(words, input=token, text=True).strip())
+        self.browser.wait("a login", "return document.querySelector('nav > span')?.textContent")
+
+    def open(self, page, **query):
+        self.browser.run("document.querySelector('dialog[open]')?.close(); location.hash = '/none'")
+        self.see("There is no such page")
+        self.browser.run("location.hash = arguments[0]", f"/{page}?{urllib.parse.urlencode(query)}")
+        self.see("There is no such page|Loading…", shown=False)
+
+    def see(self, pattern, shown=True, limit=40):
+        script = (
+            "return new RegExp(arguments[0]).test(scope.innerText.replace(/\\s+/g, ' ')) === arguments[1]"
+        )
+        self.browser.wait(f"{pattern} is shown: {shown}", SCOPE + script, pattern, shown, limit=limit)
+
+    def click(self, label, row=""):
+        script = """const found = [...scope.querySelectorAll('a, button')].find((one) =>
+            one.textContent.startsWith(arguments[0]) &&
+            (one.closest('tr')?.innerText ?? '').includes(arguments[1]));
+          found?.click();
+          return Boolean(found)"""
+        self.browser.wait(f"the button {label}", SCOPE + script, label, row, limit=20)
+
+    def fill(self, **values):
+        script = """const field = scope.querySelector(`[name=${arguments[0]}], [type=${arguments[0]}]`);
+          if (!field) return false;
+          field.value = arguments[1];
+          return field.dispatchEvent(new Event('input', {bubbles: true}))"""
+        for name, value in values.items():
+            self.browser.wait(f"the field {name}", SCOPE + script, name, value, limit=20)
+
+    def preview(self, says, **values):
+        self.fill(**values)
+        self.click("Preview")
+        self.see(says)
+
+    def can_confirm(self):
+        return self.browser.run(
+            SCOPE + "return !!scope.querySelector('.preview form > [aria-disabled=false]')"
+        )
+
+    def confirm(self, typed=None, says=None):
+        self.browser.wait(
+            "a preview", SCOPE + "return !!scope.querySelector('.preview form > button')", limit=20
+        )
+        if typed:
+            self.fill(confirm=typed + "x")
+            self.assertFalse(self.can_confirm())
+            self.fill(confirm=typed)
+        self.browser.run(SCOPE + "scope.querySelector('.preview form > button').click()")
+        if says:
+            self.see(says)
+            self.click("Close")
+        self.browser.wait("a closed dialog", "return !document.querySelector('dialog[open]')", limit=20)
+
+    def status(self, path, method="GET", is_page=True):
+        script = """const [path, method, isPage] = arguments;
+          const headers = isPage ? {'X-Ballast': pageSecret(), 'Content-Type': 'application/json'} : {};
+          const body = method === 'POST' ? '{}' : null;
+          return fetch(path, {method, headers, body}).then((response) => response.status)"""
+        return self.browser.run(script, path, method, is_page)
+
+    def tearDown(self):
+        self.check_console("Failed to load resource: the server responded with a status of")
+        super().tearDown()
