@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <algorithm>
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/operations/handover.hpp"
 #include "coordinator/operations/leaders_return.hpp"

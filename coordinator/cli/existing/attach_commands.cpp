@@ -54,9 +54,9 @@ Result<ClusterFolder> folder_to_attach(const std::string& name, const ClusterCho
         return fail(ErrorKind::invalid, problems.front().message + "; " + problems.front().hint);
     }
     const auto known = find_cluster(name, {});
-    const ClusterFolder folder = choice.dir.empty()
-                                     ? known.value_or(ClusterFolder{index.default_folder(name)})
-                                     : ClusterFolder{canonical_folder(choice.dir)};
+    ClusterFolder folder = choice.dir.empty()
+                               ? known.value_or(ClusterFolder{index.default_folder(name)})
+                               : ClusterFolder{canonical_folder(choice.dir)};
     std::error_code ignored;
     const bool is_unused = !std::filesystem::exists(folder.root, ignored) ||
                            std::filesystem::is_empty(folder.root, ignored);

@@ -64,7 +64,7 @@ std::string load_table(const Json::Value& brokers) {
             const auto after = in_words(broker["after"][key].asInt64());
             return broker["before"][key].isNull() ? "not measured"
                    : before == after              ? before
-                                                  : before + " -> " + after;
+                                                  : fmt::format("{} -> {}", before, after);
         };
         out += fmt::format(
             kRow, text_member(broker, "node"), change("bytes", rounded_size),

@@ -2,6 +2,7 @@
 // is made. It can thus be restored on a workstation as well as on a joined host.
 #pragma once
 
+#include "common/base/clock.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 #include "common/document/document.hpp"
 #include "coordinator/state/state_files.hpp"
