@@ -86,6 +86,8 @@ endforeach()
 ballast_integration_test(rack_roll_test SOURCES rack_roll_test.cpp TIMEOUT 3000)
 ballast_integration_test(robustness_test SOURCES robustness_test.cpp TIMEOUT 1200)
 ballast_integration_share(robustness_test 1200 *ManyTimesInARow)
+ballast_integration_run(robustness_test.sample robustness_test TIMEOUT 300
+  ENVIRONMENT GTEST_FILTER=*ManyTimesInARow BALLAST_STOPS=3)
 ballast_integration_test(agents_test SOURCES agents_test.cpp TIMEOUT 900)
 ballast_integration_test(canary_feels_test SOURCES canary_feels_test.cpp TIMEOUT 600)
 ballast_integration_test(broker_faults_test SOURCES broker_faults_test.cpp TIMEOUT 900)
@@ -162,6 +164,7 @@ foreach(scenario OfAStart OfARestart OfARestartByANewDocument)
 endforeach()
 ballast_integration_run(kill_points_test.coordinator kill_points_test TIMEOUT 2400
   ENVIRONMENT BALLAST_KILL_POINTS=1 GTEST_FILTER=Coordinator*)
+ballast_integration_run(kill_points_test.sample kill_points_test TIMEOUT 1200)
 target_compile_definitions(kill_points_test
   PRIVATE BALLAST_KILL_POINT_LIBRARY="$<TARGET_FILE:kill_point>")
 add_dependencies(kill_points_test kill_point)

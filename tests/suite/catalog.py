@@ -53,6 +53,10 @@ def read_tests(tree):
         unmeasured = 1 if labels & {"unit", "fuzz"} else int(properties.get("TIMEOUT", 60))
         directory = defined_in(listed["backtraceGraph"], test["backtrace"]) if "backtrace" in test else ""
         tests.append(Test(test["name"], labels, measured.get(test["name"], unmeasured), directory))
+    repeats = [pattern for patterns, _ in read_table(HERE / "soak.txt") for pattern in patterns]
+    for test in tests:
+        if test.matches(repeats):
+            test.labels = test.labels - {"slow"} | {"soak"}
     return tests
 
 

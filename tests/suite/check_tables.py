@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""check_tables.py BUILD: checks areas.txt and needs.txt against the sources and the tests of a build."""
+"""check_tables.py BUILD: checks the tables in this directory against the sources and tests."""
 import pathlib
 import re
 import sys
@@ -51,6 +51,10 @@ def main():
                 area_problems(catalog.read_table(catalog.HERE / "areas.txt"), files, tests)]
     problems += [f"tests/suite/needs.txt: {problem}" for problem in
                  need_problems(catalog.read_table(catalog.HERE / "needs.txt"), provided, tests)]
+    for repeats, kept in catalog.read_table(catalog.HERE / "soak.txt"):
+        unknown = unknown_tests(repeats, tests)
+        unknown += unknown_tests(kept, [test for test in tests if "soak" not in test.labels])
+        problems += [f"tests/suite/soak.txt: {problem}" for problem in unknown]
     print(*problems, sep="\n")
     return 1 if problems else 0
 

@@ -31,6 +31,7 @@ def find(tests, name, kind):
 def tier(tests, options):
     """The fuzz corpora only run with sanitizers."""
     return [test for test in tests if "fuzz" not in test.labels
+            and options.soak == ("soak" in test.labels)
             and (options.full or "slow" not in test.labels)
             and not (options.no_integration and test.uses_jvms)]
 
@@ -85,7 +86,7 @@ def choose(tests, options):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    for flag in ("--full", "--no-integration", "--list", "--list-shards"):
+    for flag in ("--full", "--soak", "--no-integration", "--list", "--list-shards"):
         parser.add_argument(flag, action="store_true")
     parser.add_argument("--shard", default="1/1")
     parser.add_argument("--unit")

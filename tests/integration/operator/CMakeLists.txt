@@ -1,6 +1,10 @@
 ballast_integration_test(random_operator_test SOURCES random_operator_test.cpp TIMEOUT 2400)
 ballast_integration_run(random_operator_test.zookeeper random_operator_test TIMEOUT 2400
   ENVIRONMENT BALLAST_QUORUM=zookeeper)
+ballast_integration_run(random_operator_test.sample.kraft random_operator_test TIMEOUT 900
+  ENVIRONMENT "BALLAST_SEEDS=1 2 3")
+ballast_integration_run(random_operator_test.sample.zookeeper random_operator_test TIMEOUT 900
+  ENVIRONMENT "BALLAST_SEEDS=4 5 6" BALLAST_QUORUM=zookeeper)
 
 foreach(run local.controller local.zookeeper hosts.controller)
   string(REPLACE "." ";" arguments ${run})

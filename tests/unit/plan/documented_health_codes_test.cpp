@@ -82,10 +82,10 @@ TEST(HealthCodes, AreFoundInEveryFormThatTheSourcesUse) {
 }
 
 TEST(HealthCodes, EachHaveARowInTheTroubleshootingPage) {
-    const auto page = repository_file("docs/troubleshooting.md");
+    const auto page = repository_file("docs/reference/health-codes.md");
     for (const auto& code : reported_health_codes()) {
         EXPECT_TRUE(page.contains(fmt::format("\n| `{}` |", code)))
-            << code << " has no row in docs/troubleshooting.md";
+            << code << " has no row in docs/reference/health-codes.md";
     }
 }
 

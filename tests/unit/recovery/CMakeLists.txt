@@ -49,4 +49,4 @@ target_compile_definitions(recovery_test PRIVATE
   LOG_FIXTURES="${PROJECT_SOURCE_DIR}/tests/unit/logs/fixtures"
   RECOVERY_FIXTURES="${CMAKE_CURRENT_SOURCE_DIR}/fixtures"
   RECOVERY_SOURCES="${PROJECT_SOURCE_DIR}/agent/recovery"
-  CONDITIONS_DOCUMENT="${PROJECT_SOURCE_DIR}/docs/conditions.md")
+  CONDITIONS_DOCUMENT="${PROJECT_SOURCE_DIR}/docs/reference/conditions.md")

@@ -51,7 +51,8 @@ TEST(Conditions, HaveEachOfTheirCodesInTheDocument) {
     const auto codes = codes_of_sources();
     EXPECT_GT(codes.size(), 40U);
     for (const auto& code : codes) {
-        EXPECT_TRUE(documented.contains(code)) << code << " has no row in docs/conditions.md";
+        EXPECT_TRUE(documented.contains(code))
+            << code << " has no row in docs/reference/conditions.md";
     }
 }
 
