@@ -53,19 +53,9 @@ def main():
         cluster.start()
         for number in range(100):
             cluster.create_topic(f"topic-{number}", 100, replicas=1)
-            if number < 20:
-                cluster.ballast(
-                    "group",
-                    "reset",
-                    f"group-{number}",
-                    "--topic",
-                    "topic-0",
-                    "--to-offset",
-                    "0",
-                    "--create",
-                    "--yes",
-                )
         wait_until_quiet(120)
+        for number in range(20):
+            cluster.ballast(*f"group reset group-{number} --topic topic-0 --to-latest --create --yes".split())
         for _ in range(parser.parse_args().runs):
             runs["doctor"].append(seconds_of(lambda: run_doctor(cluster.bootstrap)))
             runs["Kafka's tools"].append(seconds_of(lambda: run_tools(cluster)))
