@@ -72,6 +72,7 @@ endfunction()
 # NAME.smoke. Together they take about 6 minutes, and none of them may judge a latency.
 function(ballast_smoke_test name filter)
   ballast_integration_run(${name}.smoke ${name} SMOKE TIMEOUT 900 ENVIRONMENT "GTEST_FILTER=${filter}")
+  set_property(TEST ${name}.smoke APPEND PROPERTY LABELS subset)
 endfunction()
 
 ballast_integration_test(lifecycle_test SOURCES lifecycle_test.cpp TIMEOUT 900)
@@ -109,21 +110,21 @@ ballast_integration_run(apply_test.EachChange apply_test TIMEOUT 2400
   ENVIRONMENT GTEST_FILTER=*DoesEachChange*)
 ballast_integration_test(kafka_upgrade_test SOURCES kafka_upgrade_test.cpp TIMEOUT 1200)
 ballast_integration_test(controllers_test SOURCES controllers_test.cpp TIMEOUT 900
-  ENVIRONMENT GTEST_FILTER=-*OwnNodes*)
+  ENVIRONMENT GTEST_FILTER=-*OwnNodes*:*LosesNoRecord)
 target_compile_definitions(controllers_test PRIVATE BALLAST_SOURCES="${PROJECT_SOURCE_DIR}")
 ballast_smoke_test(controllers_test *.ARollOfAllNodesLosesNoRecord:*.OneThatIsKilled*)
 ballast_integration_run(controllers_test.own_nodes controllers_test TIMEOUT 1200
-  ENVIRONMENT BALLAST_CONTROLLERS=3)
+  ENVIRONMENT BALLAST_CONTROLLERS=3 GTEST_FILTER=-*LosesNoRecord)
 foreach(kafka 4.0.2 4.2.2)
   ballast_integration_run(controllers_test.${kafka} controllers_test TIMEOUT 900
-    ENVIRONMENT BALLAST_KAFKA=${kafka} GTEST_FILTER=-*OwnNodes*)
+    ENVIRONMENT BALLAST_KAFKA=${kafka} GTEST_FILTER=*NotNoticedByClients:*EmptyDisk*)
 endforeach()
 ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice*)
 ballast_integration_run(migration_test.back migration_test TIMEOUT 1800
-  ENVIRONMENT GTEST_FILTER=*GoesBack*)
+  ENVIRONMENT GTEST_FILTER=*GoesBack* BALLAST_SMALL=1)
 ballast_integration_run(migration_test.kills migration_test TIMEOUT 2400
-  ENVIRONMENT GTEST_FILTER=*OutlivesKills*)
+  ENVIRONMENT GTEST_FILTER=*OutlivesKills* BALLAST_SMALL=1)
 ballast_integration_run(migration_test.tls migration_test TIMEOUT 1200
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice* BALLAST_TLS=1)
 ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900)

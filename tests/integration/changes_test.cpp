@@ -85,20 +85,30 @@ TEST_F(Apply, SaysBeforeWhatEachChangeTakes) {
 }
 
 TEST_F(Apply, DoesEachChangeWithNoOtherRestart) {
-    for (const auto& change : kChanges) {
-        if (change.restarts == "refused" || change.restarts == "wrong") {
-            continue;
+    const auto apply = [](const std::vector<Change>& changes) {
+        std::vector<std::string> words{"--yes", "--wait", "--allow-unavailable"};
+        for (const auto& change : changes) {
+            words.insert(words.end(), {"--set", change.assignment});
         }
+        const auto& [assignment, restarts] = changes.front();
         const auto before = jvms();
-        const auto done = cluster().ballast(
-            "apply", {"--yes", "--wait", "--allow-unavailable", "--set", change.assignment});
-        EXPECT_EQ(done.exit_code, 0) << change.assignment << done.out << done.err;
-        const auto concerned = jvms(change.restarts == "all" ? "" : change.restarts);
+        const auto done = cluster().ballast("apply", words);
+        EXPECT_EQ(done.exit_code, 0) << assignment << done.out << done.err;
+        const auto concerned = jvms(restarts == "all" ? "" : restarts);
         for (const auto& [node, jvm] : jvms()) {
             EXPECT_EQ(jvm != before.at(node), concerned.contains(node))
-                << change.assignment << ": " << node;
+                << assignment << ": " << node;
+        }
+    };
+    std::vector<Change> static_settings;  // They share one rolling restart.
+    for (const auto& change : kChanges) {
+        if (change.restarts == "kafka" && change.assignment.starts_with("kafka.config.")) {
+            static_settings.push_back(change);
+        } else if (change.restarts != "refused" && change.restarts != "wrong") {
+            apply({change});
         }
     }
+    apply(static_settings);
 }
 
 }  // namespace

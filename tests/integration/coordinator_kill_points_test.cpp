@@ -10,6 +10,7 @@
 
 #include "common/base/files.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
+#include "tests/integration/support/sample.hpp"
 
 namespace ballast::test {
 namespace {
@@ -56,9 +57,9 @@ class CoordinatorKillPoints : public FaultFixture<CoordinatorKillPoints> {
                                   const std::array<std::string, 2>& values, int stride,
                                   std::size_t restarts) {
         int kills = 0;
-        for (int step = 1; step < 2000; step += stride) {
+        for (int step = 1 + (sample_number() % stride); step < 2000; step += stride) {
             SCOPED_TRACE(fmt::format("{}, killed at step {}", setting, step));
-            const auto& value = values.at(static_cast<std::size_t>(step / stride % 2));
+            const auto& value = values.at(static_cast<std::size_t>((step - 1) / stride % 2));
             const std::array before{starts("kafka-0"), starts("kafka-1")};
             ASSERT_TRUE(write_file_durably(armed_, std::to_string(step)));
             // Whoever got no answer asks again, until nothing differs.

@@ -12,6 +12,7 @@
 #include "common/base/json.hpp"
 #include "tests/integration/support/broken_machine.hpp"
 #include "tests/integration/support/fault_fixture.hpp"
+#include "tests/integration/support/sample.hpp"
 
 namespace ballast::test {
 namespace {
@@ -76,7 +77,7 @@ class KillPoints : public FaultFixture<KillPoints> {
             return true;
         }) {
         int kills = 0;
-        for (int step = 1; step < 2000; step += stride()) {
+        for (int step = 1 + (sample_number() % stride()); step < 2000; step += stride()) {
             SCOPED_TRACE(fmt::format("{}, killed at step {}", verb, step));
             const auto agent = node()["agent_pid"].asInt();
             const auto id = random_hex(8);

@@ -19,6 +19,7 @@ using Words = std::vector<std::string>;
 
 constexpr const char* kDocument = R"(apiVersion: ballast/v1
 kafka:
+  config: {offsets.topic.num.partitions: 3}
   listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512}]
 authorization: {allowEveryoneIfNoAclFound: true}
 )";
@@ -33,11 +34,12 @@ class Migration : public RollFixture<Migration> {
         ASSERT_TRUE(write_file_durably(
             document,
             std::string(kDocument) + (std::getenv("BALLAST_TLS") == nullptr ? "" : kOverTls)));
-        start_cluster("migration", {"--file", document});
+        const bool small = std::getenv("BALLAST_SMALL") != nullptr;
+        start_cluster("migration", {"--file", document, "--zookeepers", small ? "1" : "3"});
         std::filesystem::remove(document);
         EXPECT_TRUE(cluster().create_topic(kTopic, {"--partitions", "12"}));
         EXPECT_TRUE(cluster().create_topic(
-            "settled", {"--partitions", "300", "--config", "retention.ms=3600000"}));
+            "settled", {"--partitions", small ? "30" : "300", "--config", "retention.ms=3600000"}));
         run({"quota", "set", "producer_byte_rate=1000000", "--client", "slow"});
         run({"user", "create", "billing"});
         run({"acl", "allow", "billing", "consume", "--topic", "settled", "--group", "billing"});

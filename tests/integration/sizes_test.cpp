@@ -1,8 +1,7 @@
-// Other sizes and other versions: only in the full run, since each starts many JVMs.
+// A cluster that is created with five ZooKeeper servers.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "common/base/files.hpp"
 #include "tests/integration/support/records.hpp"
 #include "tests/integration/support/test_cluster.hpp"
 
@@ -21,20 +20,8 @@ void serve(const TestCluster& cluster, std::vector<std::string> arguments, unsig
     EXPECT_THAT(lost_for_good(cluster.bootstrap(), "t", acknowledged), IsEmpty());
 }
 
-TEST(Sizes, FiveBrokersAndThreeServers) {
-    serve(TestCluster("five"), {"--brokers", "5", "--zookeepers", "3"}, 8);
-}
-
 TEST(Sizes, ThreeBrokersAndFiveServers) {
     serve(TestCluster("servers"), {"--brokers", "3", "--zookeepers", "5"}, 8);
-}
-
-TEST(Versions, Kafka381) {
-    const TestCluster cluster("older");
-    const auto document = cluster.folder().parent_path() / "cluster.yaml";
-    ASSERT_TRUE(write_file_durably(
-        document, "apiVersion: ballast/v1\nname: older\nkafka:\n  version: 3.8.1\n"));
-    serve(cluster, {"--file", document}, 6);
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ source "$here/release.sh"
 # shellcheck source=tests/integration/operator/api_scenario.sh
 source "$here/../integration/operator/api_scenario.sh"
 steps=(install_kraft scenario back_to_the_chart)
-values=(--set 'zookeeper.replicas=0,controllers.replicas=1,kafka.config.offsets\.topic\.num\.partitions=3'
+values=(--set 'zookeeper.replicas=0,controllers.replicas=1'
   --set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]')
 api_url=https://demo-coordinator.default.svc:8443
 pods=5

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The chart's values change on a real Kubernetes while clients write and read: settings,
-# replicas, memory and the Kafka version. The exit code is 77, "skipped", if tests/k8s/build was not run.
+# replicas and the Kafka version. The exit code is 77, "skipped", if tests/k8s/build was not run.
 #
 # changes_test.sh [STEP...] runs only these steps, on the existing node and images.
 # shellcheck disable=SC2317  # functions that are called by their names
@@ -11,25 +11,30 @@ source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
 older_kafka=3.8.1
-steps=(install new_document resized more_memory another_kafka)
+older=(--set "kafka.version=$older_kafka")
+steps=(install_older new_document resized another_kafka)
+
+install_older() {
+  install "${older[@]}"
+}
 
 # The chart's document is applied by itself, with no more restarts than Kafka needs, and no other pods.
 new_document() {
   local before
   start_clients
   before=$(node_uids)
-  helm_demo upgrade --set 'kafka.config.num\.io\.threads=9' \
+  helm_demo upgrade "${older[@]}" --set 'kafka.config.num\.io\.threads=9' \
     --set "operations.window=$(LC_ALL=C date -u -d '2 days' +%a) 00:00-01:00"
   check "a change waits for its window" health_tells "until the maintenance window"
-  helm_demo upgrade --set 'kafka.config.num\.io\.threads=9'
+  helm_demo upgrade "${older[@]}" --set 'kafka.config.num\.io\.threads=9'
   check "brokers take a setting while they run" broker_has num.io.threads 9
   check "a person takes it back" ballast operations rollback
   check "which is told" health_tells "was rolled back"
-  helm_demo upgrade --set 'kafka.config.num\.io\.threads=9,kafka.config.queued\.max\.requests=600'
+  helm_demo upgrade "${older[@]}" --set 'kafka.config.num\.io\.threads=9,kafka.config.queued\.max\.requests=600'
   check "and another one by restarts" broker_has queued.max.requests 600
-  helm_demo upgrade --set 'kafka.config.client\.quota\.callback\.class=no.such.Class'
+  helm_demo upgrade "${older[@]}" --set 'kafka.config.client\.quota\.callback\.class=no.such.Class'
   check "what Kafka refuses is told" health_tells "no.such.Class"
-  helm_demo upgrade
+  helm_demo upgrade "${older[@]}"
   check "and all is well when it is taken back" broker_has queued.max.requests 500
   check "in sync" settled
   check "what was before it is kept" topic_was_kept judged
@@ -44,11 +49,11 @@ topic_was_kept() {
 # The chart's number of brokers. Who is sent away by hand comes back: there is data on that volume.
 resized() {
   start_clients
-  helm_demo upgrade --set kafka.replicas=5
+  helm_demo upgrade "${older[@]}" --set kafka.replicas=5
   check "two brokers join, and take their part" spread_over 5
   kube scale statefulset demo-kafka --replicas=3 >/dev/null
   check "scaled by hand there are as many again" spread_over 5
-  helm_demo upgrade
+  helm_demo upgrade "${older[@]}"
   check "two leave, once others have their replicas" spread_over 3
   check "and their volumes stay" test "$(kube get pvc --selector "$cluster,app.kubernetes.io/component=kafka" -o name | wc -l)" = 5
   check "no limit of the moves is left" no_limit
@@ -82,32 +87,13 @@ no_limit() {
   [[ $said == *"configs for broker 0"* && $said != *throttled* ]]
 }
 
-# What a pod runs in is another: the roll makes each anew in its turn.
-more_memory() {
-  start_clients
-  helm_demo upgrade --set kafka.resources.limits.memory=1200Mi
-  check "a roll gives all brokers another memory limit" ballast roll --role kafka --wait
-  check "and they have it" all_have_memory 1200Mi
-  check "clients notice nothing" clients_noticed_nothing
-}
-
-all_have_memory() {
-  [ "$(kube get pods --selector "$cluster,app.kubernetes.io/component=kafka" \
-    -o 'jsonpath={.items[*].spec.containers[0].resources.limits.memory}')" = "$1 $1 $1" ]
-}
-
 # Another Kafka is another image: each broker's pod is made anew in its turn.
 another_kafka() {
-  in_node helm uninstall demo --wait >/dev/null
-  kube delete pvc --selector "$cluster" >/dev/null
-  empty_released_volumes
-  helm_demo install --set "kafka.version=$older_kafka"
-  check "a cluster of Kafka $older_kafka" ready
   start_clients
   helm_demo upgrade
   check "a newer one takes its place" runs_kafka 3.9.2
   check "and speaks as before" broker_has inter.broker.protocol.version "${older_kafka%.*}"
-  helm_demo upgrade --set "kafka.version=$older_kafka"
+  helm_demo upgrade "${older[@]}"
   check "so there is a way back" runs_kafka "$older_kafka"
   helm_demo upgrade --set 'kafka.config.queued\.max\.requests=600'
   check "and there again, with another setting" runs_kafka 3.9.2

@@ -10,7 +10,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(install upgrade broker_pods zookeeper_pods coordinator_in_roll drain outside zones missing_image
+steps=(install upgrade broker_pods zookeeper_pods roll drain missing_image
   node_gone full_volume reinstall wiped_volume wiped_majority refused_option)
 
 upgrade() {
@@ -30,17 +30,6 @@ broker_pods() {
 zookeeper_pods() {
   start_clients
   check "all ZooKeeper pods are deleted at once, and go one by one" delete_at_once demo-zookeeper-{1,2,3}
-  check "clients notice nothing" clients_noticed_nothing
-}
-
-coordinator_in_roll() {
-  settled # The coordinator can see a new pod some seconds after Kubernetes reports it Ready.
-  start_clients
-  local roll
-  roll=$(ballast roll -o json | python3 -c 'import json, sys; print(json.load(sys.stdin)["id"])')
-  kube delete pod --selector app.kubernetes.io/component=coordinator --now >/dev/null
-  coordinator_answers
-  check "a roll goes on when the coordinator's pod was deleted" ballast operations watch "$roll"
   check "clients notice nothing" clients_noticed_nothing
 }
 
@@ -71,11 +60,18 @@ outside_client() {
   in_node java -cp "$kafka/libs/*:$kafka/tools-libs/*" "org.apache.kafka.tools.$1" --bootstrap-server 10.99.0.1:32090 --topic outside "${@:2}"
 }
 
+roll_with_new_coordinator() {
+  local roll
+  roll=$(ballast roll -o json | python3 -c 'import json, sys; print(json.load(sys.stdin)["id"])') &&
+    kube delete pod --selector app.kubernetes.io/component=coordinator --now &&
+    coordinator_answers && ballast operations watch "$roll"
+}
+
 writes_through_a_roll() {
   echo retries=1000 >"$work/producer" # this tool's own default is none
-  outside_client VerifiableProducer --producer.config "$work/producer" --max-messages 3000 --throughput 50 --acks -1 >"$work/produced" &
+  outside_client VerifiableProducer --producer.config "$work/producer" --max-messages 3000 --throughput 30 --acks -1 >"$work/produced" &
   local producer=$!
-  ballast roll --wait || { kill "$producer"; return 1; }
+  roll_with_new_coordinator || { kill "$producer"; return 1; }
   wait "$producer"
   tail -n 1 "$work/produced" # {"sent":3000,"acked":3000,...}
   [[ $(tail -n 1 "$work/produced") == *'"acked":3000'* ]]
@@ -85,18 +81,23 @@ reads_all() {
   outside_client VerifiableConsumer --group-id outside --reset-policy earliest --max-messages 3000 | tail -n 3
 }
 
-outside() {
-  ballast topic create outside --partitions 3 --replication-factor 3 >/dev/null 2>&1 || true
-  check "a client outside writes through a roll" writes_through_a_roll
-  check "and reads all of it" reads_all
+all_have_memory() {
+  [ "$(kube get pods --selector "$cluster,app.kubernetes.io/component=kafka" \
+    -o 'jsonpath={.items[*].spec.containers[0].resources.limits.memory}')" = "$1 $1 $1" ]
 }
 
-# The brokers' racks are the zones of their machines: here there is one.
-zones() {
-  in_node kubectl label node node topology.kubernetes.io/zone=eu-1a --overwrite >/dev/null
-  helm_demo upgrade --set kafka.rack.topologyKey=topology.kubernetes.io/zone
-  check "a roll brings the zone of its machine to each broker" ballast roll --role kafka --wait
-  check "as its rack" test "$(ballast top | grep -c eu-1a)" = 3
+# One rolling restart changes the pods, loses its coordinator, and has clients inside and outside.
+roll() {
+  ballast topic create outside --partitions 3 --replication-factor 3 --if-not-exists >/dev/null
+  kube label node node topology.kubernetes.io/zone=eu-1a --overwrite >/dev/null
+  helm_demo upgrade --set kafka.rack.topologyKey=topology.kubernetes.io/zone,kafka.resources.limits.memory=1200Mi
+  settled # The coordinator can see a new pod some seconds after Kubernetes reports it Ready.
+  start_clients
+  check "a client outside writes through a roll that loses the coordinator's pod" writes_through_a_roll
+  check "and reads all of it" reads_all
+  check "clients notice nothing" clients_noticed_nothing
+  check "all brokers have the new memory limit" all_have_memory 1200Mi
+  check "and the zone of their node as their rack" test "$(ballast top | grep -c eu-1a)" = 3
   in_node kubectl label node node topology.kubernetes.io/zone=eu-1b --overwrite >/dev/null
   check "a machine that is in another zone now is told" health_tells RACK_OUTDATED
 }

@@ -11,8 +11,8 @@ source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
 newest=4.4.0
-steps=(born_without installed_again without_quorum forget with_zookeeper migrated attached newer fewer_and_more
-  forget with_zookeeper reverted forget)
+steps=(born_without installed_again without_quorum forget with_zookeeper reverted migrated attached newer
+  fewer_and_more forget)
 logins=(--set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]'
   --set authorization.allowEveryoneIfNoAclFound=true)
 
@@ -121,6 +121,7 @@ reverted() {
   check "brokers come back to it" ballast migrate revert
   helm_demo upgrade "${logins[@]}"
   check "the controllers' pods go" well_with 6
+  kube delete pvc data-demo-controller-10{0,1,2} >/dev/null
   check "the topics are there" has_topic many
   check "and the ACLs" says billing ballast acl list
   check "clients notice nothing" clients_noticed_nothing

@@ -143,15 +143,18 @@ health_tells() {
   done
 }
 
-install() {
+# shellcheck disable=SC2120  # most callers pass no options
+install() { # [OPTION...] of Helm
   local begin=$SECONDS
   empty_released_volumes
-  helm_demo install
+  helm_demo install "$@"
   check "3 + 3 and the coordinator are Ready" ready
   say "        after $((SECONDS - begin)) s"
   check "and say so themselves" settled
   check "ballast status" ballast status
   check "a record is written and read" in_node helm test demo
+  check "a broker's pod has the public CAs" \
+    kube exec demo-kafka-0 -- grep -q 'BEGIN CERTIFICATE' /etc/ssl/certs/ca-certificates.crt
 }
 
 # The judge runs beside the pods, as a client that knows their names and the operator's certificate.

@@ -31,3 +31,4 @@ ballast_lint(areas ${root}/tests/suite/check_tables.py ${CMAKE_BINARY_DIR})
 set_tests_properties(lint.dropped_results lint.tidy lint.dropped_results.all lint.tidy.all
   PROPERTIES RUN_SERIAL TRUE)
 set_tests_properties(lint.dropped_results.all lint.tidy.all lint.planted PROPERTIES LABELS "lint;slow")
+set_tests_properties(lint.tidy PROPERTIES LABELS "lint;subset")

@@ -29,10 +29,10 @@ def find(tests, name, kind):
 
 
 def tier(tests, options):
-    """The fuzz corpora only run with sanitizers."""
+    """The fuzz corpora only run with sanitizers. A subset is a part of another test of --full."""
     return [test for test in tests if "fuzz" not in test.labels
             and options.soak == ("soak" in test.labels)
-            and (options.full or "slow" not in test.labels)
+            and ("subset" if options.full else "slow") not in test.labels
             and not (options.no_integration and test.uses_jvms)]
 
 
@@ -109,6 +109,7 @@ def main():
         "targets": catalog.targets_of(release, tree),
         "checks": [test.name for test in release if not test.uses_jvms],
         "sanitized": [test.name for test in sanitized],
+        "shard": [] if options.shard == "1/1" else options.shard.split("/"),
         "clusters": [test.name for test in release if test.uses_jvms],
     }
     for name, lines in files.items():

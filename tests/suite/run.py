@@ -73,7 +73,7 @@ def record(plan, phases, results):
     if catalog.SANITIZERS in (plan / "sanitized").read_text().split():
         measured[catalog.SANITIZERS] = sum(seconds for seconds, name in phases if "with sanitizers" in name)
     rounded = {name: max(1, math.ceil(seconds)) for name, seconds in measured.items()}
-    shards.write_durations(shards.read_durations() | rounded)
+    shards.record(rounded, (plan / "shard").read_text().split())
 
 
 def main():

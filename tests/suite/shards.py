@@ -16,6 +16,19 @@ def write_durations(durations, file=DURATIONS):
     file.write_text(HEADER + "".join(f"{name} {durations[name]}\n" for name in sorted(durations)))
 
 
+def record(measured, shard, file=DURATIONS):
+    """`shard` is [I, N] or empty. New durations would move tests between the shards, so from the first
+    recorded shard on they wait in a second file, until shard N has run."""
+    pending = file.with_suffix(".pending.txt")
+    earlier = read_durations(pending) if pending.exists() else {}
+    waiting = shard[0] != shard[1] if shard else pending.exists()
+    if waiting:
+        write_durations(earlier | measured, pending)
+    else:
+        write_durations(read_durations(file) | earlier | measured, file)
+        pending.unlink(missing_ok=True)
+
+
 def split(seconds, count):
     """`count` lists of names; the longest test that is left goes to the shortest shard."""
     shards = [[] for _ in range(count)]

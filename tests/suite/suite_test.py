@@ -35,6 +35,17 @@ class Shards(unittest.TestCase):
     def test_only_a_single_test_exceeds_the_limit(self):
         self.assertEqual(shards.fewest(self.SECONDS, 90), [["long"], ["a", "d", "e"], ["b", "c"]])
 
+    def test_recording_moves_no_test_before_the_last_shard(self):
+        with tempfile.TemporaryDirectory() as folder:
+            file = pathlib.Path(folder, "durations.txt")
+            shards.write_durations(self.SECONDS, file)
+            shards.record({"a": 1}, ["1", "2"], file)
+            shards.record({"b": 2}, [], file)
+            self.assertEqual(shards.read_durations(file), self.SECONDS)
+            shards.record({"c": 3}, ["2", "2"], file)
+            shards.record({"d": 4}, [], file)
+            self.assertEqual(shards.read_durations(file), self.SECONDS | {"a": 1, "b": 2, "c": 3, "d": 4})
+
 
 class Summary(unittest.TestCase):
     def test_skipped_and_missing_tests_have_not_passed(self):

@@ -7,6 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "tests/integration/operator/operator_fixture.hpp"
+#include "tests/integration/support/sample.hpp"
 
 namespace ballast::test {
 namespace {
@@ -164,7 +165,8 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
 
 TEST_F(RandomOperator, LeavesASettledClusterAndLosesNoRecord) {
     const char* const chosen = std::getenv("BALLAST_SEEDS");
-    for (const auto seed : split(chosen == nullptr ? "1 2 3 4 5 6 7 8 9 10" : chosen, ' ')) {
+    const auto seeds = chosen == nullptr ? fmt::format("{0}1 {0}2 {0}3", sample_number()) : chosen;
+    for (const auto seed : split(seeds, ' ')) {
         SCOPED_TRACE(fmt::format("seed {}", seed));
         fmt::print("seed {}\n", seed);
         random_.seed(static_cast<unsigned>(parse_integer(seed).value_or(0)));

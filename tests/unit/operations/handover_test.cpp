@@ -7,6 +7,7 @@
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/operations/operation_json.hpp"
 #include "coordinator/operations/replica_orders.hpp"
+#include "tests/unit/base/seed_count.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {
@@ -161,7 +162,7 @@ TEST(Handover, ADrainNamesWhatCannotMoveAndKeepsOtherPeoplesReassignments) {
 }
 
 TEST(Handover, OrdersAreRestoredAfterCrashesCancelsAndLostOrLateRequests) {
-    for (unsigned seed = 0; seed < 400; ++seed) {
+    for (unsigned seed = 0; seed < seed_count(400); ++seed) {
         std::mt19937 random(seed);
         HandoverCluster cluster(seed % 2 == 0 ? OperationKind::roll : OperationKind::drain);
         cluster.delay = [&] {

@@ -3,6 +3,7 @@
 #include <numeric>
 #include <random>
 #include "coordinator/plan/rebalance_plan.hpp"
+#include "tests/unit/base/seed_count.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {
@@ -107,7 +108,7 @@ TEST(TrafficBalance, DoesNotChaseOneHotPartition) {
 
 TEST(TrafficBalance, SkewedScaleOutsMeetTheGoalsAndThenRest) {
     double worst_ratio = 0;
-    for (unsigned seed = 0; seed < 200; ++seed) {
+    for (unsigned seed = 0; seed < seed_count(200); ++seed) {
         std::mt19937 random(seed);
         std::vector<std::int32_t> old(3 + seed % 7);
         std::iota(old.begin(), old.end(), 0);
