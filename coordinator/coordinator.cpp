@@ -48,7 +48,7 @@ AccessOptions access_options(const Coordinator::Inputs& inputs, net::thread_pool
             [&disk](std::function<void()> write) { net::post(disk, std::move(write)); },
         .cookie = "ballast_session_" + inputs.identity.cluster};
     if (!options.tls) {
-        options.hosts = {inputs.identity.address, "localhost"};
+        options.hosts = {loopback_of(inputs.identity.address), "localhost"};
     }
     return options;
 }

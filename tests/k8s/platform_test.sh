@@ -173,10 +173,11 @@ from_workstation() {
   (cd "$work" && in_node env XDG_DATA_HOME="$work/data" BALLAST_CLUSTER=demo "$program" "$@")
 }
 
-dashboard_answers() {
+dashboard_answers() { # [ARGUMENTS], as text for the shell
   local forwarder code=0
+  rm -f "$work/link"
   # shellcheck disable=SC2016  # for the shell inside
-  from_workstation_shell 'echo $$ >forwarder && exec "$0" dashboard' >"$work/link" &
+  from_workstation_shell 'echo $$ >forwarder && exec "$0" dashboard '"${1:-}" >"$work/link" &
   says '^http://127.0.0.1:' cat "$work/link" &&
     in_node curl --fail --silent --location --cookie-jar "$work/cookies" "$(cat "$work/link")" | grep -i '<html' || code=$?
   forwarder=$(cat "$work/forwarder")
@@ -199,6 +200,8 @@ context() {
   check "a support bundle comes back" from_workstation support --output bundle.tar.gz
   check "with a broker's log" prints kafka-1/log/kafka.log tar -tzf "$work/bundle.tar.gz"
   check "the dashboard is forwarded" dashboard_answers
+  from_workstation token create reader --role viewer >"$work/token"
+  check "also with a named token" dashboard_answers '--token-stdin <token'
   check "clients notice nothing" clients_noticed_nothing
 }
 

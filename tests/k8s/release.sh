@@ -127,8 +127,8 @@ settled() { # nothing is out of sync, and any node may go next
   done
 }
 
-says() { # PATTERN command...: within five minutes, whatever its exit code is
-  local end=$((SECONDS + 300)) said
+says() { # PATTERN command...: within five minutes, or one after a failure, whatever its exit code is
+  local end=$((SECONDS + (failed ? 60 : 300))) said
   until said=$("${@:2}" 2>&1 || true) && grep -Eq -- "$1" <<<"$said"; do
     [ "$SECONDS" -lt "$end" ] || { echo "$said"; return 1; }
     sleep 1
