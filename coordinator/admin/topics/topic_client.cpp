@@ -241,8 +241,10 @@ void TopicClient::add_config(TopicDescription& description) {
     }
     for (const auto leader : leaders) {
         if (!description.min_isr.contains(leader)) {
-            description.config_failure =
-                fmt::format("kafka-{} did not report its effective min.insync.replicas", leader);
+            const auto* const broker = brokers_.find(leader);
+            description.config_failure = fmt::format(
+                "kafka-{} did not report its effective min.insync.replicas{}", leader,
+                broker != nullptr && broker->silence ? ": " + broker->silence->message : "");
         }
     }
 }

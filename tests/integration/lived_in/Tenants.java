@@ -48,7 +48,10 @@ public class Tenants {
 
     static void produce() throws Exception {
         var sent = new ArrayList<Future<RecordMetadata>>();
-        try (var producer = new KafkaProducer<>(settings("linger.ms", 200), new StringSerializer(), new StringSerializer())) {
+        // A broker that is still creating a partition can reject its first batch and accept the second.
+        // The first is then out of order on every retry.
+        var settings = settings("linger.ms", 200, "max.in.flight.requests.per.connection", 1);
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             for (int i = 0; i < GROUPS; i++)
                 for (int n = 0; n < records(i) * partitions(i); n++)
                     sent.add(producer.send(new ProducerRecord<>(topic(i), n % partitions(i), "key", "value")));

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "common/base/files.hpp"
+#include "coordinator/platform/local/new_nodes.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {
@@ -34,6 +35,24 @@ TEST(NodeLayout, PutsZooKeeperFirstAndTellsEachNodeAllServers) {
     EXPECT_TRUE(nodes[4].birth);
     ASSERT_EQ(nodes[4].zookeepers.size(), 3U);
     EXPECT_EQ(nodes[4].zookeepers[2].address, "127.12.1.3");
+}
+
+TEST(NodeLayout, RefusesNewNodesThatDoNotFitIntoMemory) {
+    const test::TemporaryFolder temporary;
+    auto present = document::new_document("4.4.0");
+    present.kafka.jvm.heap = 1LL << 40;
+    auto wanted = present;
+    wanted.kafka.replicas = 50;
+    const auto check = [&](const document::Document& document) {
+        return coordinator::check_room(
+            {temporary.path()}, present, document,
+            lay_out_nodes(document,
+                          {.block = 12, .quorum = {.cluster_id = "id", .controllers = 3}}));
+    };
+    EXPECT_TRUE(check(present));
+    const auto refused = check(wanted);
+    ASSERT_FALSE(refused);
+    EXPECT_THAT(refused.error().message, ::testing::HasSubstr("MiB of memory"));
 }
 
 TEST(NodeLayout, WithoutZooKeeperMakesTheFirstBrokersControllers) {
