@@ -12,7 +12,7 @@ namespace ballast::test {
 
 // The number changes every day, so that runs on different days try different seeds and kill points.
 inline int sample_number() {
-    static const int number = [] {
+    static const int kNumber = [] {
         const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
         const char* const given = std::getenv("BALLAST_SAMPLE");
         const auto chosen =
@@ -20,7 +20,7 @@ inline int sample_number() {
         fmt::print("BALLAST_SAMPLE={} repeats this run\n", chosen);
         return static_cast<int>(chosen);
     }();
-    return number;
+    return kNumber;
 }
 
 }  // namespace ballast::test
