@@ -12,7 +12,10 @@ namespace ballast::agent {
 namespace net = boost::asio;
 
 KafkaRelay::KafkaRelay(BrokerLogin target, RelayLimits limits)
-    : target_(std::move(target)), limits_(limits), turns_(limits.waiting) {}
+    : target_(std::move(target)),
+      limits_(limits),
+      reads_(limits.waiting, limits.concurrent_reads),
+      changes_(limits.waiting) {}
 
 net::awaitable<Result<std::string>> KafkaRelay::forward(std::string frame, http::Role caller) {
     CO_TRY(const auto head, kafka::decode_request_head(frame));
@@ -42,7 +45,7 @@ net::awaitable<Result<std::string>> KafkaRelay::forward(std::string frame, http:
 }
 
 net::awaitable<Result<std::string>> KafkaRelay::forward_in_turn(std::string frame, bool changes) {
-    CO_TRY(const auto turn, co_await turns_.take());
+    CO_TRY(const auto turn, co_await (changes ? changes_ : reads_).take());
     // It is kept again only after a whole answer, however this ends.
     auto connection = std::exchange(kept_, std::nullopt);
     const bool may_be_stale = connection.has_value();

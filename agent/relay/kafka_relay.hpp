@@ -20,10 +20,12 @@ struct RelayLimits {
     std::chrono::milliseconds handed_on{1200};  // likewise; less than who asks has patience
     std::size_t response_bytes = kafka::kMaxMetadataFrame;  // 64 MiB
     std::size_t waiting = 16;                               // requests
+    std::size_t concurrent_reads = 3;
 };
 
-// Owned by the routes; used on one thread. One request at a time over one connection, which is
-// kept, and made anew after the broker closed it or answered badly or late.
+// Owned by the routes; used on one thread. Changes run one at a time, and a few reads run beside
+// them, so that a slow request does not make the broker look unresponsive. A broker serves one
+// request per connection at a time, so each has its own. One connection is kept between requests.
 class KafkaRelay {
   public:
     explicit KafkaRelay(BrokerLogin target, RelayLimits limits = {});
@@ -37,7 +39,8 @@ class KafkaRelay {
   private:
     BrokerLogin target_;
     RelayLimits limits_;
-    Turns turns_;
+    Turns reads_;
+    Turns changes_;
     std::optional<kafka::Connection> kept_;
 
     boost::asio::awaitable<Result<std::string>> forward_in_turn(std::string frame, bool changes);

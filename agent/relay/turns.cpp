@@ -54,7 +54,7 @@ Turns::Turn::~Turn() {
 
 void Turns::pass_on() {
     if (line_.empty()) {
-        taken_ = false;
+        ++free_;
         return;
     }
     auto* const next = line_.front();
@@ -63,7 +63,8 @@ void Turns::pass_on() {
 }
 
 net::awaitable<Result<Turns::Turn>> Turns::take() {
-    if (!std::exchange(taken_, true)) {
+    if (free_ > 0) {
+        --free_;
         co_return Turn(*this);
     }
     if (line_.size() >= most_) {

@@ -1,4 +1,4 @@
-// One at a time: who comes while somebody is in waits in line, and the line has an end.
+// Limits how many callers run at once. The others wait in a bounded queue.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
@@ -24,8 +24,8 @@ class Turns {
         Turns* turns_;
     };
 
-    // So many wait at most.
-    explicit Turns(std::size_t waiting) : most_(waiting) {}
+    // At most `running` callers hold a turn, and at most `waiting` wait for one.
+    explicit Turns(std::size_t waiting, std::size_t running = 1) : most_(waiting), free_(running) {}
     Turns(const Turns&) = delete;
     Turns& operator=(const Turns&) = delete;
 
@@ -37,7 +37,7 @@ class Turns {
     class Waiter;
 
     std::size_t most_;
-    bool taken_ = false;
+    std::size_t free_;
     std::deque<Waiter*> line_;
 
     void pass_on();

@@ -204,8 +204,29 @@ TEST_F(Relay, SaysThatNobodyListens) {
     EXPECT_EQ(answer.error().kind, ErrorKind::unreachable);
 }
 
+TEST_F(Relay, SlowRequestsDelayOnlyLaterChanges) {
+    auto relay = this->relay({.whole = 1s});
+    listener_.deeds.assign(2, Deed::keep_silent);
+    int ended = 0;
+    for (const auto key :
+         {ApiKey::describe_configs, ApiKey::create_topics, ApiKey::delete_topics}) {
+        net::co_spawn(io_, relay.forward(request(key), http::Role::coordinator),
+                      [&](const std::exception_ptr&, const Result<std::string>&) { ++ended; });
+    }
+    while (listener_.requests < 2 && ended == 0) {
+        io_.run_one();
+    }
+    EXPECT_TRUE(forward(relay, kQuestion));
+    EXPECT_EQ(ended, 0);
+    EXPECT_EQ(listener_.requests, 3) << "the second change must wait for the first";
+    io_.restart();
+    while (ended < 3) {
+        io_.run_one();
+    }
+}
+
 TEST_F(Relay, ServesManyOneAfterTheOther) {
-    auto relay = this->relay({.whole = 300ms, .waiting = 3});
+    auto relay = this->relay({.whole = 300ms, .waiting = 2, .concurrent_reads = 2});
     listener_.deeds.assign(4, Deed::keep_silent);
     std::vector<std::string> codes;
     for (int i = 0; i < 6; ++i) {
@@ -219,7 +240,7 @@ TEST_F(Relay, ServesManyOneAfterTheOther) {
     while (codes.size() < 6 && std::chrono::steady_clock::now() < end) {
         io_.run_one_for(100ms);
     }
-    // One is silent, three waited behind it for as long, two found the line full.
+    // Two are silent, two waited behind them for as long, two found the line full.
     EXPECT_THAT(codes,
                 ::testing::UnorderedElementsAre("BUSY", "BUSY", "BROKER_SILENT", "BROKER_SILENT",
                                                 "BROKER_SILENT", "BROKER_SILENT"));
