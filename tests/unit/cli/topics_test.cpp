@@ -142,6 +142,18 @@ TEST_F(TopicClientTest, AsksTheControllerForChanges) {
     EXPECT_EQ(agents_[1]->asked[std::to_underlying(kafka::ApiKey::delete_topics)], 1);
 }
 
+TEST_F(TopicClientTest, NeverSendsAnExcessivePartitionCount) {
+    kafka::CreatableTopic topic;
+    topic.name = "huge";
+    topic.partitions = 100'001;
+    for (const auto& result :
+         {client().create(topic), client().add_partitions("orders", 999'999, true)}) {
+        ASSERT_FALSE(result);
+        EXPECT_EQ(result.error().code, "TOO_MANY_PARTITIONS");
+    }
+    EXPECT_TRUE(agents_[1]->asked.empty());
+}
+
 TEST_F(TopicClientTest, NamesTheSettingThatForbidsIt) {
     const auto error = deletion_refused(73, "Topic deletion is disabled.");
     EXPECT_EQ(error.kind, ErrorKind::refused);
