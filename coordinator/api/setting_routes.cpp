@@ -99,7 +99,7 @@ std::vector<ApiOperation> make_setting_rows(ApiParts& parts) {
     auto setting = document_row(
         parts, "GET", "/v1/nodes/{name}/settings/{setting}", get_setting, "getSetting",
         "Returns the effective value of a setting on a running broker, and its source", "Setting");
-    drift.refusals = setting.refusals = {409, 503, 504};
+    drift.refusals = setting.refusals = {409, 502, 503, 504};
     return {std::move(drift), std::move(setting)};
 }
 

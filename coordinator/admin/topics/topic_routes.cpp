@@ -305,6 +305,8 @@ std::vector<AdminRoute> topic_routes() {
     auto alter = admin_route("POST", "/v1/topics/{topic}/alter", post_alteration, "alterTopic",
                              "Changes a topic's settings or adds partitions", "TopicAlteration",
                              "TopicAlterRequest");
+    plan.api.is_body_optional = true;
+    alter.api.is_body_optional = true;
     auto removal = admin_route("DELETE", "/v1/topics/{topic}", remove_topic, "deleteTopic",
                                "Deletes a topic and its records", "TopicDeleted");
     removal.api.query = {

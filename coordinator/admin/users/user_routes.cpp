@@ -137,6 +137,7 @@ std::vector<AdminRoute> user_routes() {
                                "Import the CA key and the credentials of users", "SecretImport",
                                "SecretImportRequest");
     secrets.api.route.body_limit = kLargestImport;
+    secrets.api.is_body_optional = true;
 
     auto backup = admin_route(
         "GET", "/v1/secrets", export_secrets, "exportSecrets",

@@ -12,7 +12,7 @@ namespace {
 
 TEST(Schema, IsWhatTheCoordinatorAnswers) {
     const TestCluster cluster("schema");
-    ASSERT_EQ(cluster.up().exit_code, 0);
+    ASSERT_EQ(cluster.up({"--zookeepers", "1"}).exit_code, 0);
     // Something to tell: topics, and one of their replicas out of sync.
     ASSERT_EQ(cluster.ballast("topic", {"create", "kept", "--partitions", "6"}).exit_code, 0);
     ASSERT_EQ(cluster.ballast("node", {"stop", "kafka-1"}).exit_code, 0);

@@ -1,0 +1,42 @@
+"""Adjusts the requests that schemathesis generates."""
+
+import os
+
+import schemathesis
+
+# These routes read a null member as an omitted one, as docs/reference/api-limits.md says.
+TOLERATES_NULL = (
+    "/alter",
+    "/backup-schedule",
+    "/import",
+    "/operation",
+    "/operations",
+    "/support-bundles",
+    "/tokens",
+    "/topics",
+)
+
+
+def has_null(value):
+    if isinstance(value, dict):
+        return any(member is None or has_null(member) for member in value.values())
+    return isinstance(value, list) and any(map(has_null, value))
+
+
+@schemathesis.hook
+def filter_case(_context, case):
+    return not (case.path.endswith(TOLERATES_NULL) and has_null(case.body))
+
+
+@schemathesis.hook
+def before_call(_context, case, _kwargs):
+    """Replaces valid values that a test cannot afford with other valid values."""
+    if str((case.query or {}).get("follow")).lower() == "true":
+        case.query["follow"] = "false"  # The response would take 15 minutes.
+    body = case.body if isinstance(case.body, dict) else {}
+    if case.path == "/v1/operations" and body.get("replicas") in range(4, 1001):
+        body["replicas"] = 3
+    if "/topics" in case.path and body.get("partitions") in range(4, 100_001):
+        body["partitions"] = 3
+    if case.path == "/v1/backup-schedule" and os.path.isdir(str(body.get("directory"))):
+        body["directory"] = os.getcwd() if os.path.isabs(body["directory"]) else body["directory"]
