@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
@@ -60,7 +59,7 @@ Variables inherited_variables(const ClusterFolder& folder, const document::Docum
 Result<void> check_room(const ClusterFolder& folder, const document::Document& present,
                         const document::Document& wanted,
                         const std::vector<NodeIdentity>& members) {
-    Demand demand{.ran_before = true};
+    Demand demand{.ran_before = true, .adds_nodes = true};
     std::vector<PlannedNode> planned;
     std::vector<NodeOptions> options;
     std::vector<NodeOptions> options_before;
@@ -85,17 +84,9 @@ Result<void> check_room(const ClusterFolder& folder, const document::Document& p
         return {};
     }
     std::vector<std::string> problems;
-    const auto machine = measure_machine(planned);
-    if (machine.memory_known && demand.memory > machine.available_memory) {
-        problems.push_back(
-            fmt::format("the new nodes need about {} MiB of memory, but only {} MiB is available, "
-                        "so the kernel could kill running nodes; add fewer nodes, stop other "
-                        "programs, or apply a smaller jvm.heap first",
-                        demand.memory >> 20, machine.available_memory >> 20));
-    }
     for (const auto& findings :
-         {judge_machine(machine, demand), judge_option_ports(options, options_before),
-          judge_storage(wanted)}) {
+         {judge_machine(measure_machine(planned), demand),
+          judge_option_ports(options, options_before), judge_storage(wanted)}) {
         for (const auto& finding : findings) {
             if (finding.fatal) {
                 problems.push_back(finding.message);

@@ -29,7 +29,19 @@ void judge_memory(const MachineFacts& facts, const Demand& demand, std::vector<F
     if (!facts.memory_known) {
         findings.push_back(
             {false, "memory: cannot read /proc/meminfo, so available memory was not checked"});
-    } else if (demand.memory > facts.available_memory) {
+        return;
+    }
+    if (demand.memory <= facts.available_memory) {
+        return;
+    }
+    if (demand.adds_nodes) {
+        findings.push_back(
+            {true,
+             fmt::format("the new nodes need about {} of memory, but only {} is available, "
+                         "so the kernel could kill running nodes; add fewer nodes, stop other "
+                         "programs, or apply a smaller jvm.heap first",
+                         mebibytes(demand.memory), mebibytes(facts.available_memory))});
+    } else {
         findings.push_back(
             {!demand.ran_before,
              fmt::format("memory: {} nodes need about {} (1.5 times their heap sizes), but only {} "

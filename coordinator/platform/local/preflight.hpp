@@ -56,6 +56,8 @@ struct Demand {
     int nodes = 0;
     // Its agents judge the room that each node really needs; what is estimated here only warns.
     bool ran_before = false;
+    // The nodes join a running cluster, so a lack of memory is fatal despite `ran_before`.
+    bool adds_nodes = false;
 };
 
 struct Finding {
