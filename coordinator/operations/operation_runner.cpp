@@ -70,6 +70,9 @@ struct OperationRunner::State {
     bool changing = false;         // the book, by what may have to be taken back
     bool stopped = false;
     net::cancellation_signal stop;
+    // For an operation whose latest step is not stored yet, this has its documents before that
+    // step. The cluster configuration still matches those, so they tell whether it is outdated.
+    std::map<std::string, NewDocument> stored_documents;
 
     // Else the cluster had one of before again.
     bool is_last_change(const Operation& operation) const {
@@ -82,17 +85,22 @@ struct OperationRunner::State {
     net::awaitable<Result<void>> keep(Operation operation) {
         const auto id = operation.id;
         const bool accepts = !document_of_all(operation).empty() && is_last_change(operation);
+        auto author = accepts ? operation : Operation{};
+        if (const auto stored = stored_documents.find(id); stored != stored_documents.end()) {
+            author.work.document = stored->second;
+        }
         auto done = co_await run_blocking(
             parts.disk,
             [&journal = parts.journal, accept = accepts ? parts.accept_document : nullptr,
-             operation = std::move(operation)]() -> Result<void> {
+             author = std::move(author), operation = std::move(operation)]() -> Result<void> {
                 if (accept) {
-                    TRY_VOID(accept(operation, document_of_all(operation)));
+                    TRY_VOID(accept(author, document_of_all(operation)));
                 }
                 return journal.save(operation);
             });
         if (done) {
             unkept.erase(id);
+            stored_documents.erase(id);
         } else {
             if (unkept.empty()) {
                 parts.log("no operation can start because the journal cannot be written: " +
@@ -192,6 +200,7 @@ struct OperationRunner::State {
         tell(*operation, before.history);
         // Nothing leaves before the journal says why.
         if (unkept.contains(id) || *operation != before) {
+            stored_documents.try_emplace(id, before.work.document);
             if (const auto kept = co_await keep(*operation); !kept) {
                 attention = attended;
                 attention.excuse(parts.clock.steady());

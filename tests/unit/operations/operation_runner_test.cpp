@@ -8,6 +8,8 @@
 #include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
 
+#include "coordinator/operations/next_document.hpp"
+#include "coordinator/operations/outdated.hpp"
 #include "tests/unit/operations/memory_journal.hpp"
 #include "tests/unit/operations/small_cluster.hpp"
 
@@ -62,6 +64,7 @@ class ObedientAgent final : public agent_api::Agent {
             order.kind = OrderKind::restart;
             ++restarts;
             order.incarnation = *command.expected_incarnation;
+            order.document = journal_.operations.rbegin()->second.work.document.text;
             const auto& nodes = journal_.operations.rbegin()->second.nodes;
             const auto kept = std::ranges::find(nodes, name_, &OperationNode::name);
             EXPECT_EQ(kept->command_id, order.command_id) << "an order that the journal lacks";
@@ -89,7 +92,8 @@ class Runner : public ::testing::Test {
                         .journal = journal,
                         .disk = disk,
                         .log = [this](const std::string& line) { lines.push_back(line); },
-                        .replace = replace},
+                        .replace = replace,
+                        .accept_document = accept_document},
             std::move(kept), RunnerTimes{.step = milliseconds{1}});
         runner->start();
         return runner;
@@ -124,9 +128,42 @@ class Runner : public ::testing::Test {
     std::map<std::string, std::unique_ptr<ObedientAgent>> agents;
     std::vector<std::string> lines;
     decltype(RunnerParts::replace) replace;
+    decltype(RunnerParts::accept_document) accept_document;
     net::io_context loop;
     net::thread_pool disk{1};  // joined before the loop goes, to which it answers
 };
+
+TEST_F(Runner, DoesNotTakeItsOwnStepsForAnotherChange) {
+    const auto read = [](const std::string& text) {
+        return document::read_accepted(text, "").value();
+    };
+    auto stored = read("apiVersion: ballast/v1\nname: steps\n");
+    std::vector<DocumentStep> steps;
+    for (const char* threads : {"1", "2", "3"}) {
+        auto next = stored;
+        next.kafka.config["num.io.threads"] = threads;
+        // The simulated nodes report the text as their revision.
+        const auto text = document::to_yaml(next);
+        steps.push_back({.revision = text, .text = text, .what = threads, .nodes = {"kafka-0"}});
+    }
+    std::set<std::string> tried;
+    accept_document = [&](const Operation& by, const std::string& text) -> Result<void> {
+        if (tried.insert(text).second) {
+            return fail(ErrorKind::io, "the first write of each step fails");
+        }
+        if (!is_based_on_older_state(by, stored)) {
+            stored = read(text);
+        }
+        return {};
+    };
+    OperationRequest request;
+    request.work.kind = OperationKind::apply;
+    set_steps(request.work, stored, steps);
+    const auto runner = make();
+    ASSERT_TRUE(wait(runner->begin(request)));
+    ASSERT_TRUE(run_until([&] { return journal.find(1).state == OperationState::done; }));
+    EXPECT_EQ(document::to_yaml(stored), steps.back().text);
+}
 
 TEST_F(Runner, KeepsEachStepBeforeItsOrdersLeave) {
     const auto runner = make();
