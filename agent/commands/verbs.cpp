@@ -211,7 +211,10 @@ int run(const RenderVerb& verb) {
     if (!document) {
         return report(document.error());
     }
-    const auto paths = paths_of(folders, *identity);
+    PreparationInputs inputs;
+    inputs.folders = folders;
+    inputs.identity = *identity;
+    const auto paths = paths_for_start(inputs);
     auto present = present_files(folders, *identity);
     // The next start records this; a node that has never started has no record.
     present.metadata_dir = metadata_log_dir(folders, log_dirs(*document, paths));

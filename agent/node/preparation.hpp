@@ -31,6 +31,8 @@ struct PreparationInputs {
 };
 
 NodePaths paths_of(const NodeFolder& folders, const NodeIdentity& identity);
+// Adds what depends on the node's stored state.
+NodePaths paths_for_start(const PreparationInputs& inputs);
 // Where its JVM keeps records: a broker's log dirs, a ZooKeeper server's data dir.
 std::vector<std::filesystem::path> data_dirs(const document::Document& document, Role role,
                                              const NodePaths& paths);

@@ -170,6 +170,18 @@ TEST_P(ClientAccess, UsersAclsAndToolsWorkTogether) {
 
 INSTANTIATE_TEST_SUITE_P(Quorums, ClientAccess, testing::Values("4.4.0", "3.9.2"));
 
+TEST(RenderedDefaults, IncludeThoseThatTheAgentAddsAtStartup) {
+    for (const auto& [version, expected] : {std::pair{"4.4.0", "broker.session.timeout.ms=6000"},
+                                            std::pair{"3.9.2", "ballast.GatedPrincipalBuilder"}}) {
+        const auto printed = run_command(
+            {binary_folder() / "ballast", "config", "render", "-", "--node", "kafka-0"},
+            Seconds{60},
+            fmt::format("apiVersion: ballast/v1\nname: never-started\nkafka: {{version: {}}}\n",
+                        version));
+        EXPECT_THAT(printed.out, HasSubstr(expected)) << printed.err;
+    }
+}
+
 TEST(RenderedKraft, HasTheRolesOfEachNode) {
     struct Row {
         const char* document;
