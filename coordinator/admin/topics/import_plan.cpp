@@ -9,8 +9,19 @@
 #include "common/document/secrets.hpp"
 #include "coordinator/admin/access/acl_words.hpp"
 #include "coordinator/admin/access/quota_words.hpp"
+#include "coordinator/admin/topics/refusals.hpp"
 
 namespace ballast {
+
+Result<void> check_import_limits(const coordinator::InventoryChanges& changes) {
+    for (const auto& [name, topic] : changes.new_topics) {
+        TRY_VOID(check_partition_count(name, topic.partitions));
+    }
+    for (const auto& [name, topic] : changes.topics) {
+        TRY_VOID(check_partition_count(name, topic.partitions.value_or(0)));
+    }
+    return {};
+}
 
 std::optional<std::string> keep_import_page(coordinator::InventoryChanges& changes,
                                             const std::string& after, std::size_t most) {

@@ -18,6 +18,9 @@ struct TopicPlan {
     TopicChange change;
 };
 
+// Checks the topics of all pages, so that a refused import has changed nothing.
+Result<void> check_import_limits(const coordinator::InventoryChanges& changes);
+
 // Keeps the changes to the first `most` topics whose names sort after `after`. If more topics
 // remain, it returns the last name that it kept and leaves all other changes to the last page.
 std::optional<std::string> keep_import_page(coordinator::InventoryChanges& changes,

@@ -178,6 +178,7 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     auto skipped = drop_internal_topics(wanted, present);
     auto changes = coordinator::compare(present, wanted, prune, elr);
     std::ranges::move(skipped, std::back_inserter(changes.left));
+    TRY_VOID(check_import_limits(changes));
     const auto next = keep_import_page(changes, coordinator::text_of(request.http, "after"),
                                        kImportedTopicsPerRequest);
     TopicClient client(broker_agents(cluster), {});

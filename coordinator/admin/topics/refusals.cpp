@@ -136,4 +136,16 @@ Error to_error(const KafkaVerdict& verdict, Deed deed, const std::string& what) 
         code};
 }
 
+Result<void> check_partition_count(const std::string& topic, std::int32_t count) {
+    if (count > kMaxTopicPartitions) {
+        return fail(
+            ErrorKind::refused,
+            fmt::format("topic '{}' can have at most {} partitions, not {}: librdkafka clients "
+                        "cannot read more, and the request can exhaust a broker's heap",
+                        topic, kMaxTopicPartitions, count),
+            "TOO_MANY_PARTITIONS");
+    }
+    return {};
+}
+
 }  // namespace ballast

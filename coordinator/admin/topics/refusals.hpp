@@ -20,4 +20,8 @@ struct KafkaVerdict {
 // Kafka's name of the error.
 Error to_error(const KafkaVerdict& verdict, Deed deed, const std::string& what);
 
+// In ZooKeeper mode, a broker builds the whole assignment before it checks anything.
+inline constexpr std::int32_t kMaxTopicPartitions = 100'000;
+Result<void> check_partition_count(const std::string& topic, std::int32_t count);
+
 }  // namespace ballast

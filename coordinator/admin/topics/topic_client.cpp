@@ -59,20 +59,6 @@ std::string about(std::string_view doing, const std::string& topic) {
     return fmt::format("{} topic '{}'", doing, topic);
 }
 
-// In ZooKeeper mode, a broker builds the whole assignment before it checks anything.
-Result<void> check_partition_count(std::int32_t count) {
-    constexpr std::int32_t kMaxPartitions = 100'000;
-    if (count > kMaxPartitions) {
-        return fail(
-            ErrorKind::refused,
-            fmt::format("a topic can have at most {} partitions, not {}: librdkafka clients "
-                        "cannot read more, and the request can exhaust a broker's heap",
-                        kMaxPartitions, count),
-            "TOO_MANY_PARTITIONS");
-    }
-    return {};
-}
-
 bool has_leaders(const kafka::Topic& topic) {
     return topic.error == 0 && !topic.partitions.empty() &&
            std::ranges::all_of(topic.partitions, [](const auto& one) { return one.leader >= 0; });
@@ -317,7 +303,7 @@ Result<void> TopicClient::change(Deed deed, const std::string& what, const Reque
 }
 
 Result<void> TopicClient::create(const kafka::CreatableTopic& topic) {
-    TRY_VOID(check_partition_count(topic.partitions));
+    TRY_VOID(check_partition_count(topic.name, topic.partitions));
     return change(Deed::create, about("cannot create", topic.name),
                   request(ApiKey::create_topics,
                           kafka::encode_create_topics({.topics = {topic}, .timeout = for_broker()}),
@@ -358,7 +344,7 @@ Result<void> TopicClient::configure(const std::string& name,
 
 Result<void> TopicClient::add_partitions(const std::string& name, std::int32_t count,
                                          bool only_check) {
-    TRY_VOID(check_partition_count(count));
+    TRY_VOID(check_partition_count(name, count));
     return change(Deed::alter, about("cannot alter", name),
                   request(ApiKey::create_partitions,
                           kafka::encode_create_partitions({.topic = name,

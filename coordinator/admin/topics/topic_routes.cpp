@@ -15,6 +15,7 @@
 #include "coordinator/admin/declared/declaration_pass.hpp"
 #include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/inventory_routes.hpp"
+#include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -22,7 +23,6 @@ namespace ballast {
 namespace {
 
 constexpr std::int64_t kTopicsPerPage = 10'000;
-constexpr std::int64_t kMostTopicPartitions = 1'000'000;
 
 Result<std::string> checked_topic_name(std::string name) {
     if (!is_topic_name(name)) {
@@ -148,7 +148,7 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
     TRY_VOID(body.only({"name", "partitions", "replication_factor", "config", "if_not_exists"}));
     TRY(const auto name, body.string("name"));
     TRY_VOID(checked_topic_name(name));
-    TRY(const auto partitions, optional_count(body, "partitions", kMostTopicPartitions));
+    TRY(const auto partitions, optional_count(body, "partitions", kMaxTopicPartitions));
     TRY(const auto factor,
         optional_count(body, "replication_factor", std::numeric_limits<std::int16_t>::max()));
     TRY(auto config, requested_config(request.body));
@@ -198,7 +198,7 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
     const JsonView body(request.body);
     TRY_VOID(body.only({"partitions", "config", "unset", "accept_loss", "allow_internal"}));
     TopicAlterOptions options;
-    TRY(options.partitions, optional_count(body, "partitions", kMostTopicPartitions));
+    TRY(options.partitions, optional_count(body, "partitions", kMaxTopicPartitions));
     TRY(options.config, requested_config(request.body));
     TRY(options.unset, body.strings("unset"));
     TRY(const bool accepts_loss, body.boolean_or("accept_loss", false));

@@ -6,6 +6,7 @@
 #include "common/base/json.hpp"
 #include "common/http/target.hpp"
 #include "coordinator/admin/topics/internal_topics.hpp"
+#include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -213,7 +214,6 @@ int run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& 
     return 0;
 }
 
-constexpr std::int64_t kMaxPartitions = 1'000'000;
 constexpr std::int64_t kMaxReplicas = 32767;  // INT16 in CreateTopics
 constexpr std::string_view kTopicTimedOut = "the request timed out; it may still complete";
 
@@ -225,7 +225,7 @@ CommandSpec topic_create_spec() {
         .text = "The broker defaults apply to everything that you do not specify.",
         .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
         .options = {{.name = "partitions",
-                     .value = integer("N", 1, kMaxPartitions),
+                     .value = integer("N", 1, kMaxTopicPartitions),
                      .help = "Number of partitions (default: the broker's num.partitions)"},
                     {.name = "replication-factor",
                      .value = integer("R", 1, kMaxReplicas),
@@ -342,7 +342,7 @@ CommandSpec topic_alter_spec() {
               .help = "Remove a topic setting so that the broker default applies; can be repeated",
               .repeatable = true},
              {.name = "partitions",
-              .value = integer("N", 1, kMaxPartitions),
+              .value = integer("N", 1, kMaxTopicPartitions),
               .help = "New total number of partitions"},
              dry_run(),
              {.letter = 'y',

@@ -33,6 +33,20 @@ TEST(ImportPlan, ListsEachQuotaAndAcl) {
     EXPECT_TRUE(describe_import({}, {}).empty());
 }
 
+TEST(ImportPlan, RefusesTooManyPartitionsInAnyTopic) {
+    coordinator::InventoryChanges created;
+    created.new_topics["a"].partitions = 100'000;
+    EXPECT_TRUE(check_import_limits(created));
+    auto altered = created;
+    created.new_topics["z"].partitions = 100'001;
+    altered.topics["z"].partitions = 100'001;
+    for (const auto& changes : {created, altered}) {
+        const auto checked = check_import_limits(changes);
+        ASSERT_FALSE(checked);
+        EXPECT_TRUE(checked.error().message.contains("'z' can have at most 100000"));
+    }
+}
+
 TEST(ImportPlan, PagesCoverEachChangeOnce) {
     auto first = acl_and_quota_changes();
     first.new_topics["a"].partitions = 1;

@@ -107,7 +107,7 @@ const WrongLine kWrongLines[] = {
     {{"topic", "create", "a b"}, "must be a topic name"},
     {{"topic", "create", ".."}, "must be a topic name"},
     {{"topic", "create", std::string(250, 'x')}, "1 to 249"},
-    {{"topic", "create", "t", "--partitions", "0"}, "must be a number from 1 to 1000000"},
+    {{"topic", "create", "t", "--partitions", "0"}, "must be a number from 1 to 100000"},
     {{"topic", "create", "t", "--replication-factor", "99999"}, "from 1 to 32767"},
     {{"topic", "create", "t", "--config", "retention.ms"}, "must be KEY=VALUE"},
     {{"topic", "create", "t", "--config", "=1"}, "must be KEY=VALUE"},
