@@ -21,7 +21,7 @@ namespace ballast::agent_api {
 
 // What a failure condition says to the administrator.
 struct Finding {
-    std::string code;       // "CLUSTER_ID_MISMATCH": stable, a row of docs/conditions.md
+    std::string code;       // "CLUSTER_ID_MISMATCH": stable, a row of docs/reference/conditions.md
     std::string reason;     // one sentence with the facts: what is wrong
     std::string next_step;  // what a person can do; empty where Ballast goes on by itself
 

@@ -1,6 +1,7 @@
 // `ballast coordinator backups`.
 #include <fmt/format.h>
 #include <json/value.h>
+#include "common/base/display_width.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/cli/backup/backup_options.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
