@@ -1,8 +1,10 @@
 // min.insync.replicas, the defaults that follow the number of brokers, and removed brokers.
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <signal.h>
+#include <unistd.h>
 
 #include <filesystem>
 #include <fstream>
@@ -110,8 +112,13 @@ void sizing_interrupt_scale(const SizingCluster& cluster) {
 // A frozen ballast-init delays the stop of kafka-2, so that a topic can be created after the
 // broker was emptied.
 void sizing_scale_in_beside_a_new_topic(const SizingCluster& cluster) {
-    const auto stat =
-        read_file(fmt::format("/proc/{}/stat", cluster.node("kafka-2")["pid"].asInt()));
+    const auto jvm = fmt::format("/proc/{}", cluster.node("kafka-2")["pid"].asInt());
+    // Nobody reads the broker's output meanwhile, and a cordon makes it log its whole
+    // configuration.
+    const int output = ::open((jvm + "/fd/1").c_str(), O_WRONLY | O_CLOEXEC);
+    EXPECT_GT(::fcntl(output, F_SETPIPE_SZ, 1024 * 1024), 0);
+    ::close(output);
+    const auto stat = read_file(jvm + "/stat");
     ASSERT_TRUE(stat);
     const auto init = static_cast<pid_t>(parse_integer(split(*stat, ' ').at(3)).value_or(0));
     ASSERT_TRUE(send_signal(init, SIGSTOP));
