@@ -109,19 +109,35 @@ def groups(cluster):
             for row in states
         },
     )
+    offsets = offsets_in_kafka(cluster, tools, states)
+    try:
+        group_offsets(cluster, offsets)
+    except AssertionError:
+        # A share group's state can change without a client, when an acquisition lock expires.
+        later = offsets_in_kafka(cluster, tools, states)
+        if later == offsets:
+            raise
+        group_offsets(cluster, later)
+
+
+def offsets_in_kafka(cluster, tools, states):
     rows = [
         row
         for tool in tools
         for row in table(cluster.tool(tool, "--describe", "--all-groups", "--offsets", "--verbose"))
     ]
-    theirs = {
+    offsets = {
         (row["GROUP"], row["TOPIC"], int(row["PARTITION"])): (
             number_or_none(row.get("CURRENT-OFFSET") or row["START-OFFSET"]),
             number_or_none(row.get("LAG") or row["OFFSET-LAG"]),
         )
         for row in rows
     }
-    theirs |= offsets_of_idle_streams_groups(cluster, states)
+    return offsets | offsets_of_idle_streams_groups(cluster, states)
+
+
+def group_offsets(cluster, theirs):
+    listed = cluster.json("group", "list")["groups"]
     described = [cluster.json("group", "describe", one["name"]) for one in listed]
     same(
         "group describe",
@@ -134,7 +150,7 @@ def groups(cluster):
     )
     lags = {}
     for (group, _, _), (_, lag) in theirs.items():
-        lags[group] = lags.get(group, 0) + lag
+        lags[group] = lags.get(group, 0) + (lag or 0)
     assert len(set(lags.values())) > 10
     same("group list, lag", {one["name"]: one["lag"] for one in listed}, lags)
 
