@@ -170,14 +170,17 @@ TEST_P(ClientAccess, UsersAclsAndToolsWorkTogether) {
 
 INSTANTIATE_TEST_SUITE_P(Quorums, ClientAccess, testing::Values("4.4.0", "3.9.2"));
 
+Outcome render_new_cluster(const std::string& settings, const char* node) {
+    return run_command({binary_folder() / "ballast", "config", "render", "-", "--node", node},
+                       Seconds{60},
+                       fmt::format("apiVersion: ballast/v1\nname: never-started\n{}\n", settings));
+}
+
 TEST(RenderedDefaults, IncludeThoseThatTheAgentAddsAtStartup) {
     for (const auto& [version, expected] : {std::pair{"4.4.0", "broker.session.timeout.ms=6000"},
                                             std::pair{"3.9.2", "ballast.GatedPrincipalBuilder"}}) {
-        const auto printed = run_command(
-            {binary_folder() / "ballast", "config", "render", "-", "--node", "kafka-0"},
-            Seconds{60},
-            fmt::format("apiVersion: ballast/v1\nname: never-started\nkafka: {{version: {}}}\n",
-                        version));
+        const auto printed =
+            render_new_cluster(fmt::format("kafka: {{version: {}}}", version), "kafka-0");
         EXPECT_THAT(printed.out, HasSubstr(expected)) << printed.err;
     }
 }
@@ -195,11 +198,8 @@ TEST(RenderedKraft, HasTheRolesOfEachNode) {
           Row{"kafka: {version: 4.4.0}\ncontrollers: {replicas: 3}", "kafka-0", "broker"},
           Row{"zookeeper: {replicas: 0}\ncontrollers: {replicas: 1}", "controller-100",
               "controller"}}) {
-        const auto printed = run_command(
-            {binary_folder() / "ballast", "config", "render", "-", "--node", row.node}, Seconds{60},
-            fmt::format("apiVersion: ballast/v1\nname: never-started\n{}\n"
-                        "authorization: {{superUsers: [admin]}}\n",
-                        row.document));
+        const auto printed = render_new_cluster(
+            fmt::format("{}\nauthorization: {{superUsers: [admin]}}", row.document), row.node);
         EXPECT_THAT(printed.out, HasSubstr(fmt::format("\nprocess.roles={}\n", row.roles)))
             << printed.err;
         EXPECT_THAT(printed.out, HasSubstr("StandardAuthorizer"));
