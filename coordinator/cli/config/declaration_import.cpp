@@ -7,6 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "common/yaml/yaml.hpp"
+#include "coordinator/admin/topics/refusals.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -81,9 +82,10 @@ class ResourceReader {
             return fallback;
         }
         const auto number = parse_integer(node.text).value_or(0);
-        if (number < 1 || number > 1'000'000) {
+        if (number < 1 || number > kMaxTopicPartitions) {
             return std::unexpected(error_at(
-                node.position, fmt::format("{} must be a whole number from 1 to 1000000", key)));
+                node.position,
+                fmt::format("{} must be a whole number from 1 to {}", key, kMaxTopicPartitions)));
         }
         return static_cast<int>(number);
     }

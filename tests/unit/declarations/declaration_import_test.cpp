@@ -68,5 +68,13 @@ TEST(DeclarationImport, CountsLinesAcrossDocuments) {
     EXPECT_THAT(done.error().message, HasSubstr("a.yaml:4: partitions must be"));
 }
 
+TEST(DeclarationImport, RefusesMorePartitionsThanATopicCanHave) {
+    ImportedDeclarations imported;
+    const auto done =
+        import_declarations("kind: KafkaTopic\nspec: {partitions: 100001}\n", "a.yaml", imported);
+    ASSERT_FALSE(done);
+    EXPECT_THAT(done.error().message, HasSubstr("a.yaml:2: partitions must be"));
+}
+
 }  // namespace
 }  // namespace ballast::cli
