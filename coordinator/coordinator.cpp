@@ -187,21 +187,16 @@ RunnerParts Coordinator::runner_parts() {
                 return fail(ErrorKind::invalid, document::to_lines(document.error()));
             }
             const auto present = in_.platform->document();
-            if (present && !in_.is_in_kubernetes && is_based_on_older_state(done, *present)) {
+            const auto next =
+                present ? document_to_store(done, *present, *document, in_.is_in_kubernetes)
+                        : *document;
+            if (!next) {
                 return {};
             }
-            if (present) {
-                document = document::with_members_of(*present, *std::move(document));
-            }
-            if (done.state != OperationState::done && present &&
-                document::revision(*present) == document::revision(*document)) {
-                return {};  // since the step before
-            }
             return in_.platform->accept_document(
-                *document,
-                {.at = to_rfc3339(done.ended.value_or(clock_.wall())),
-                 .by = done.by,
-                 .reason = done.reason.empty() ? done.id : done.id + ": " + done.reason});
+                *next, {.at = to_rfc3339(done.ended.value_or(clock_.wall())),
+                        .by = done.by,
+                        .reason = done.reason.empty() ? done.id : done.id + ": " + done.reason});
         },
         .keep_inventory = [this](std::string id) { return keep_inventory(std::move(id)); }};
 }

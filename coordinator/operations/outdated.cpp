@@ -49,6 +49,20 @@ bool is_based_on_older_state(const Operation& operation, const document::Documen
            !(change.reached == change.text && is_current(change.before));
 }
 
+std::optional<document::Document> document_to_store(const Operation& operation,
+                                                    const document::Document& current,
+                                                    document::Document reached,
+                                                    bool chart_decides) {
+    if (!chart_decides && is_based_on_older_state(operation, current)) {
+        return std::nullopt;
+    }
+    auto next = with_members_of(current, std::move(reached));
+    if (operation.state != OperationState::done && revision(current) == revision(next)) {
+        return std::nullopt;
+    }
+    return next;
+}
+
 void cancel_as_outdated(Operation& operation, WallTime now) {
     if (is_over(operation.state) ||
         (operation.staged && operation.state == OperationState::cancelling)) {

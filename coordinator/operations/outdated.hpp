@@ -1,6 +1,7 @@
 // Operations whose base is no longer the current cluster configuration, as after `up --file`. Pure.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include "common/document/document.hpp"
@@ -16,7 +17,12 @@ Result<void> check_may_act(OperationKind kind, const ClusterView& view);
 
 // Whether finishing the operation would undo a change that was made without it.
 bool is_based_on_older_state(const Operation& operation, const document::Document& current);
-// Cancels such an operation, so that it stores no configuration any more.
+// The cluster configuration to store once all nodes run `reached`, or nothing if the current one
+// stays. An outdated operation stores nothing, unless the chart decides the configuration.
+std::optional<document::Document> document_to_store(const Operation& operation,
+                                                    const document::Document& current,
+                                                    document::Document reached, bool chart_decides);
+// Cancels an outdated operation, so that it stores no configuration any more.
 void cancel_as_outdated(Operation& operation, WallTime now);
 
 // Nodes may run these revisions although they never became the cluster's.

@@ -122,8 +122,11 @@ void CoordinatorModel::keep(const Operation& operation) {
     if (!text.empty() && std::ranges::none_of(book().all(), [&](const Operation& other) {
             return other.number > operation.number && !other.work.document.revision.empty();
         })) {
-        cluster_.store_document(
-            with_members_of(cluster_.document(), document::read_accepted(text, "applied").value()));
+        if (const auto next = document_to_store(
+                operation, cluster_.document(), document::read_accepted(text, "applied").value(),
+                setting_.plant == Plant::outdated_operation_continues)) {
+            cluster_.store_document(*next);
+        }
         crash_point();
     }
     journal_[operation.number] = to_json(to_json_value(operation));

@@ -151,9 +151,7 @@ TEST_F(Runner, DoesNotTakeItsOwnStepsForAnotherChange) {
         if (tried.insert(text).second) {
             return fail(ErrorKind::io, "the first write of each step fails");
         }
-        if (!is_based_on_older_state(by, stored)) {
-            stored = read(text);
-        }
+        stored = document_to_store(by, stored, read(text), false).value_or(stored);
         return {};
     };
     OperationRequest request;
