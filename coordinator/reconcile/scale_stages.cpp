@@ -8,6 +8,7 @@
 #include "common/document/protocol_version.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/migration.hpp"
 #include "coordinator/plan/rack_coverage.hpp"
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
@@ -165,20 +166,40 @@ Decision roll_found_nodes(const StageInput& input, std::string_view action,
 }
 
 // A restart that would make a partition unavailable is left to the operator.
+Decision skip_if_refused(const StageInput& input, const Decision& roll, const std::string& notice) {
+    return roll.verb == Decision::Verb::fail && input.child == nullptr
+               ? Decision::skip(notice + ": " + roll.message)
+               : roll;
+}
+
 Decision update_replication_defaults(const StageInput& input) {
     if (!input.goal.leaving.empty() && !input.seen.instances.can_scale()) {
         return Decision::skip();
     }
-    auto decision = roll_found_nodes(input, kFindOutdatedDefaults, std::chrono::seconds{0});
-    return decision.verb == Decision::Verb::fail && input.child == nullptr
-               ? Decision::skip(
-                     "the nodes that have the old replication defaults were not restarted: " +
-                     decision.message)
-               : decision;
+    return skip_if_refused(input,
+                           roll_found_nodes(input, kFindOutdatedDefaults, std::chrono::seconds{0}),
+                           "the nodes that have the old replication defaults were not restarted");
 }
 
 Decision restart_dependent_brokers(const StageInput& input) {
     return roll_found_nodes(input, kFindDependentBrokers, std::chrono::seconds{15});
+}
+
+// A broker that has lost the quorum's leader asks only its bootstrap servers for the new one, and
+// it reads that list when it starts.
+Decision update_bootstrap_servers(const StageInput& input) {
+    const auto& view = input.seen.view;
+    const auto addresses = quorum_in(view).controller_addresses();
+    for (const auto* const broker : nodes_of(view, Role::kafka)) {
+        if (input.child == nullptr && is_fresh(view, broker->heard) &&
+            broker->controllers.value_or(addresses) != addresses) {
+            return Decision::wait("STAGE_RUNS",
+                                  "sending the list of controllers to " + broker->name);
+        }
+    }
+    return skip_if_refused(input, restart_dependent_brokers(input),
+                           "warning: some brokers depend on the first controller until you run "
+                           "`ballast roll --role kafka`, because their restart was refused");
 }
 
 Decision change_ensemble(const StageInput& input) {
@@ -218,6 +239,8 @@ constexpr Stage kDefaults{"defaults", "apply the replication defaults for this n
 constexpr Stage kEnsemble{"ensemble", "change the ensemble, one server at a time", change_ensemble};
 constexpr Stage kAnnounce{"announce", "tell the agents the new ensemble", announce_ensemble};
 constexpr Stage kVoters{"voters", "add the missing voters, one at a time", add_missing_voters};
+constexpr Stage kBootstrap{"restart", "restart the brokers that know only one controller",
+                           update_bootstrap_servers};
 constexpr Stage kFewerVoters{"remove-voters", "remove the voters, one at a time",
                              remove_leaving_voters};
 constexpr Stage kUnregister{"unregister", "unregister the controllers, where Kafka supports that",
@@ -257,7 +280,7 @@ std::vector<Stage> scale_stages(const Goal& goal) {
     if (goal.role == Role::controller) {
         return shrinks
                    ? std::vector{kVoters, kFewerVoters, kStopLeaving, kUnregister, kRemoveLeaving}
-                   : std::vector{kAddNodes, kVoters};
+                   : std::vector{kAddNodes, kVoters, kBootstrap};
     }
     if (shrinks) {
         return {kEnsemble, kStopLeaving, kRemoveLeaving, kAnnounce};

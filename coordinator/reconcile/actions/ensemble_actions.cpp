@@ -95,22 +95,27 @@ Result<ActionReport> tell_ensemble(const ActionContext& context, const Operation
     return ActionReport{};
 }
 
-// A broker that knows only one of several servers would fail with that server.
+// A broker that knows only one of several ZooKeeper servers or controllers would fail with it.
 Result<ActionReport> find_dependent_brokers(const ActionContext& context,
                                             const Operation& operation, const Action& /*action*/) {
+    const auto& goal = operation.staged->goal;
+    const char* const key =
+        goal.role == Role::zookeeper ? "zookeeper.connect" : "controller.quorum.bootstrap.servers";
+    // This decides for a broker that does not respond. A repeated request has no earlier count.
+    const bool may_know_one = goal.replicas_before == 1 || goal.replicas_before == goal.replicas;
     auto brokers = context.cluster.nodes;
     std::erase_if(brokers, [&](const NodeIdentity& node) {
-        return node.role != Role::kafka || operation.staged->goal.replicas == 1;
+        return node.role != Role::kafka || goal.replicas == 1;
     });
     const auto settings = agent_api::ask_each<SettingInForce>(
         context.cluster.agents, brokers, [&](agent_api::Agent& agent, std::size_t index) {
             return read_setting(
                 {.agent = agent, .broker = brokers[index].id, .limit = agent_api::kCommandLimit},
-                "zookeeper.connect", {});
+                key, {});
         });
     ActionReport report;
     for (std::size_t i = 0; i < brokers.size(); ++i) {
-        if (!settings[i] || !settings[i]->value.value_or("").contains(',')) {
+        if (settings[i] ? !settings[i]->value.value_or("").contains(',') : may_know_one) {
             report.items.push_back(brokers[i].name);
         }
     }

@@ -189,11 +189,12 @@ net::awaitable<std::vector<std::string>> review_as_scale(GateParts& parts, Revie
         co_return notes;
     }
     difference.restarts = "none";
-    notes.push_back(
-        fmt::format("this is the same as `ballast scale {} {}`{}", kSections[role], count,
-                    role == Role::zookeeper
-                        ? ", which restarts brokers whose zookeeper.connect lists only one server"
-                        : ""));
+    notes.push_back(fmt::format(
+        "this is the same as `ballast scale {} {}`{}", kSections[role], count,
+        role == Role::zookeeper
+            ? ", which restarts brokers whose zookeeper.connect lists only one server"
+        : role == Role::controller ? ", which restarts brokers that know only one controller"
+                                   : ""));
     if (role == Role::kafka && std::min(count, reviewed.present.kafka.replicas) < 3) {
         notes.emplace_back(
             "the default replication factor depends on the number of brokers; nodes that have the "

@@ -147,7 +147,7 @@ Result<ActionReport> CoordinatorModel::act(const Operation& operation, const Act
     }
     if (name == kFindDependentBrokers) {
         return find_brokers(cluster_, [&](const document::Document& runs) {
-            return runs.zookeeper.replicas == 1 && goal.replicas > 1;
+            return replicas_of(runs, goal.role) == 1 && goal.replicas > 1;
         });
     }
     if (name == kSetMembers) {

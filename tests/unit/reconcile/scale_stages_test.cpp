@@ -4,6 +4,7 @@
 #include "common/base/json.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/operations/operation_json.hpp"
+#include "coordinator/plan/migration.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
@@ -103,6 +104,20 @@ class ScaleStages : public ::testing::Test {
         action->child->work.kind = OperationKind::settings;  // any kind without stages will do
         action->child->work.options.nodes = {"kafka-0"};
         ASSERT_TRUE(book.begin(*action->child, view, {}));
+    }
+
+    // The two new controllers already vote.
+    void grow_from_one_controller() {
+        view = quorum_of(4, 3, kOrders, true);
+        document.zookeeper.replicas = 0;
+        document.controllers.replicas = 3;
+        OperationRequest request;
+        request.work.kind = OperationKind::scale;
+        Goal goal{.role = Role::controller, .replicas = 3};
+        goal.replicas_before = 1;
+        request.staged = plan_stages(OperationKind::scale, goal);
+        id = book.begin(request, view, {}).value().operation->id;
+        run_until("restart");
     }
 
     ClusterView view = cluster_of(4, 1, kOrders);
@@ -210,6 +225,32 @@ TEST_F(ScaleStages, AScaleInFirstGivesAVoteToTheControllersThatStay) {
     const auto child = step().value().child.value();
     EXPECT_EQ(child.work.kind, OperationKind::add_votes);
     EXPECT_THAT(child.work.options.nodes, ElementsAre("controller-101", "controller-102"));
+}
+
+TEST_F(ScaleStages, BrokersThatKnowOneControllerRestartOnceTheirAgentsKnowAll) {
+    grow_from_one_controller();
+    auto& broker = *std::ranges::find(view.nodes, "kafka-1", &NodeView::name);
+    broker.controllers = "127.0.0.100";
+    EXPECT_FALSE(step());
+    broker.controllers = quorum_in(view).controller_addresses();
+    const auto find = step().value();
+    ASSERT_EQ(find.name, kFindDependentBrokers);
+    note_outcome(memory, find, ActionReport{.items = {"kafka-1"}}, view.now);
+    EXPECT_THAT(step().value().child.value().work.options.nodes, ElementsAre("kafka-1"));
+}
+
+TEST_F(ScaleStages, AControllerScaleOutSucceedsWithAWarningIfTheRestartIsRefused) {
+    grow_from_one_controller();
+    note_outcome(memory, step().value(), ActionReport{.items = {"kafka-1"}}, view.now);
+    for (int steps = 0; steps < 100 && acts(operation().state); ++steps) {
+        if (const auto action = step()) {
+            note_outcome(memory, *action, fail(ErrorKind::refused, "orders-0 has one replica"),
+                         view.now);
+        }
+    }
+    EXPECT_EQ(operation().state, OperationState::done);
+    EXPECT_THAT(to_json(to_json_value(operation())),
+                ::testing::ContainsRegex("warning: .*ballast roll.*orders-0 has one replica"));
 }
 
 TEST_F(ScaleStages, ANewBrokerThatNeverServesHaltsTheOperation) {
