@@ -106,7 +106,8 @@ TEST_F(CoordinatorKillPoints, OfSettingsThatBrokersTakeWhileTheyRun) {
 }
 
 TEST_F(CoordinatorKillPoints, OfADocumentByWhichBrokersRestart) {
-    kill_at_each_step("queued.max.requests", {"600", "700"}, stride(5) * 5, 1);
+    // Two strides must fit into the change, wherever the sample starts.
+    kill_at_each_step("queued.max.requests", {"600", "700"}, stride(3) * 5, 1);
 }
 
 }  // namespace
