@@ -26,6 +26,7 @@ name: jvms
 kafka:
   replicas: 3
   jvm: {heap: 256Mi}
+  config: {log.cleaner.dedupe.buffer.size: 67108864}  # This cannot fit into a heap of 64 MiB.
 zookeeper:
   replicas: 1
 )";
