@@ -40,6 +40,23 @@ bool is_overridden(const std::string& key, const SettingsFacts& facts) {
            });
 }
 
+// `apply` sets no dynamic value for a setting that the brokers already have as their default.
+bool has_started_with(const std::string& key, const NodeView& node, const SettingsFacts& facts) {
+    const auto& config = facts.document.kafka.config;
+    const auto wanted = key.starts_with(kConfigPrefix)
+                            ? config.find(key.substr(kConfigPrefix.size()))
+                            : config.end();
+    if (wanted == config.end()) {
+        return false;
+    }
+    const auto setting = as_kafka_takes_it({.name = wanted->first, .value = wanted->second});
+    return std::ranges::any_of(facts.brokers, [&](const auto& broker) {
+        return broker.revision == node.config_revision &&
+               is_own({setting},
+                      {.name = setting.name, .value = file_value(broker.entries, setting.name)});
+    });
+}
+
 // Whether `apply` restarts this node for that difference.
 bool affects(const DocumentChange::Difference& difference, Role role) {
     const auto& key = difference.parts.key;
@@ -59,8 +76,10 @@ StrayNode compare_node(const NodeView& node, const Document& runs, const Setting
         .runs = std::make_shared<const Document>(as_member_of(facts.document, runs, node))};
     const auto change = compare_documents(*stray.runs, facts.document, {});
     for (const auto& difference : change.differences) {
-        if (affects(difference, node.role) && !is_overridden(difference.parts.key, facts)) {
-            stray.keys.push_back(difference.parts.key);
+        const auto& key = difference.parts.key;
+        if (affects(difference, node.role) && !is_overridden(key, facts) &&
+            !has_started_with(key, node, facts)) {
+            stray.keys.push_back(key);
         }
     }
     return stray;

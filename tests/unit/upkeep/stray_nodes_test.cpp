@@ -18,6 +18,7 @@ struct StrayCluster {
     document::Document cluster;
     document::Document runs;  // on every node
     std::map<std::string, std::string> dynamic;
+    std::map<std::string, std::string> defaults;
     ClusterView view = test::cluster_of(4, 1, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
     SettingsPlan plan;
     KnownConfigurations known;
@@ -31,7 +32,11 @@ struct StrayCluster {
     }
 
     Strays strays() const {
-        BrokerConfigs broker;
+        BrokerConfigs broker{.revision = document::revision(runs)};
+        for (const auto& [name, value] : defaults) {
+            broker.entries.push_back({.name = name, .value = value});
+            broker.entries.back().synonyms.push_back({name, value, kafka::ConfigSource::built_in});
+        }
         for (const auto& [name, value] : dynamic) {
             broker.entries.push_back({.name = name, .value = value});
             broker.entries.back().synonyms.push_back(
@@ -94,6 +99,12 @@ TEST(StrayNodes, DifferOnlyInKeysThatAffectThem) {
              s.dynamic["log.retention.ms"] = "3600000";
          },
          ""},
+        {"a setting that repeats its default",
+         [](auto& s) {
+             s.cluster.kafka.config = {{"num.io.threads", "8"}, {"num.partitions", "2"}};
+             s.defaults = {{"num.io.threads", "8"}, {"num.partitions", "1"}};
+         },
+         "kafka-0: kafka.config.num.partitions; controller-100: kafka.config.num.partitions"},
         {"min ISR", [](auto& s) { s.runs.kafka.config["min.insync.replicas"] = "1"; }, ""},
         {"a migration begins",
          [](auto& s) { s.cluster = with_replicas(s.runs, Role::controller, 3); }, ""},
