@@ -8,11 +8,13 @@
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
+#include "common/base/text.hpp"
 #include "common/net/blocking.hpp"
 #include "coordinator/admin/declared/declaration_pass.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/upkeep/new_brokers.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -82,8 +84,16 @@ net::awaitable<void> start_reassignment(const DeclarationParts& parts, Declarati
 }
 
 // True if something is left for the next pass.
-net::awaitable<bool> run_declaration_pass(const DeclarationParts& parts) {
+net::awaitable<bool> run_declaration_pass(const DeclarationParts& parts,
+                                          SteadyTime first_response) {
     if (!check_state_current(parts.upkeep.views.view())) {
+        co_return true;
+    }
+    const auto awaited = awaited_new_brokers(parts.upkeep.views.view(),
+                                             parts.upkeep.clock.steady() - first_response);
+    if (!awaited.empty()) {
+        parts.upkeep.set_notices({pending_notice(
+            "these brokers have not started: " + join(awaited, ", "), Notice::Outlook::retried)});
         co_return true;
     }
     DeclarationReport report;
@@ -119,11 +129,16 @@ net::awaitable<void> keep_declarations(DeclarationParts parts) {
     };
     net::steady_timer pause(co_await net::this_coro::executor);
     std::optional<std::string> seen;
+    std::optional<SteadyTime> first_response;  // of Kafka
     SteadyTime due{};
     report_unread();
     for (;;) {
         const auto text = co_await run_blocking(
             upkeep.disk, [&] { return read_file(parts.folder.root / kDeclarationsFile); });
+        const bool has_metadata = has_fresh_metadata(upkeep.views.view());
+        if (has_metadata && !first_response) {
+            first_response = upkeep.clock.steady();
+        }
         if (!text && text.error().kind == ErrorKind::not_found) {
             if (std::exchange(seen, "") != "") {
                 upkeep.set_notices({});
@@ -133,8 +148,8 @@ net::awaitable<void> keep_declarations(DeclarationParts parts) {
                 due = {};
                 report_unread();
             }
-            if (upkeep.clock.steady() >= due && has_fresh_metadata(upkeep.views.view())) {
-                const bool is_waiting = co_await run_declaration_pass(parts);
+            if (upkeep.clock.steady() >= due && has_metadata) {
+                const bool is_waiting = co_await run_declaration_pass(parts, *first_response);
                 due = upkeep.clock.steady() + (is_waiting ? kWhileWaiting : kDriftPeriod);
             }
         }
