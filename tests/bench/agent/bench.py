@@ -78,6 +78,8 @@ def is_ready(address):
 
 def detection(address, pid, fault):
     """{who: seconds until the fault was seen}; those that did not see it are missing."""
+    if not pid:
+        raise SystemExit(f"the status has no pid for the broker at {address}")
     fault_at = time.monotonic()
     os.kill(pid, fault)
     found = {}

@@ -55,6 +55,8 @@ def crash(cluster, is_baseline, of_controller):
     """The baseline's agent is frozen until Kafka has noticed the crash by itself."""
     controller = cluster.ask("plan", "roll")["last"]["node"]
     name, node = next(one for one in cluster.nodes().items() if (one[0] == controller) == of_controller)
+    if not node["pid"] or not node["agent_pid"]:
+        raise SystemExit(f"the status has no pid for {name}")
     if is_baseline:
         os.kill(node["agent_pid"], signal.SIGSTOP)
     try:
