@@ -13,7 +13,6 @@
 
 #include "common/base/json.hpp"
 #include "common/cluster/ports.hpp"
-#include "common/document/members.hpp"
 #include "common/net/address.hpp"
 #include "common/net/blocking.hpp"
 #include "common/tls/renewal.hpp"

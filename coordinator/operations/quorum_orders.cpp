@@ -78,13 +78,9 @@ net::awaitable<Result<OrderState>> hand_back(AgentByName agents, Order order) {
 net::awaitable<void> introduce_controllers(AgentByName agents, const ClusterView& view,
                                            std::chrono::milliseconds limit) {
     const auto quorum = quorum_in(view);
-    const auto addresses = quorum.controller_addresses();
     std::vector<std::string> names;  // the view changes meanwhile
-    for (const auto& node : view.nodes) {
-        if (quorum.is_used() && is_fresh(view, node.heard) &&
-            node.controllers.value_or(addresses) != addresses) {
-            names.push_back(node.name);
-        }
+    for (const auto* const node : nodes_with_outdated_controllers(view)) {
+        names.push_back(node->name);
     }
     for (const auto& name : names) {
         (void)co_await agent_api::tell_peers(*agents(name), {.quorum = quorum}, limit);

@@ -249,6 +249,19 @@ KafkaQuorum quorum_in(const ClusterView& view) {
     return quorum.controllers.empty() ? KafkaQuorum{} : quorum;
 }
 
+std::vector<const NodeView*> nodes_with_outdated_controllers(const ClusterView& view) {
+    const auto quorum = quorum_in(view);
+    const auto addresses = quorum.controller_addresses();
+    std::vector<const NodeView*> nodes;
+    for (const auto& node : view.nodes) {
+        if (quorum.is_used() && is_fresh(view, node.heard) &&
+            node.controllers.value_or(addresses) != addresses) {
+            nodes.push_back(&node);
+        }
+    }
+    return nodes;
+}
+
 Blockers controllers_not_known(const ClusterView& view) {
     const auto addresses = quorum_in(view).controller_addresses();
     Blockers waits;

@@ -34,6 +34,8 @@ bool runs_in_phase(const NodeView& node, const document::MigrationPhase& phase);
 
 // As nodes have to know them; not used where no controller has a node of its own.
 KafkaQuorum quorum_in(const ClusterView& view);
+// Returns the responding nodes whose list of controllers differs from that quorum's.
+std::vector<const NodeView*> nodes_with_outdated_controllers(const ClusterView& view);
 
 // Gates; each is open where it is empty. Before brokers register with the controllers:
 std::vector<Blocker> controllers_not_known(const ClusterView& view);

@@ -188,13 +188,9 @@ Decision restart_dependent_brokers(const StageInput& input) {
 // A broker that has lost the quorum's leader asks only its bootstrap servers for the new one, and
 // it reads that list when it starts.
 Decision update_bootstrap_servers(const StageInput& input) {
-    const auto& view = input.seen.view;
-    const auto addresses = quorum_in(view).controller_addresses();
-    for (const auto* const broker : nodes_of(view, Role::kafka)) {
-        if (input.child == nullptr && is_fresh(view, broker->heard) &&
-            broker->controllers.value_or(addresses) != addresses) {
-            return Decision::wait("STAGE_RUNS",
-                                  "sending the list of controllers to " + broker->name);
+    for (const auto* const node : nodes_with_outdated_controllers(input.seen.view)) {
+        if (input.child == nullptr && node->role == Role::kafka) {
+            return Decision::wait("STAGE_RUNS", "sending the list of controllers to " + node->name);
         }
     }
     return skip_if_refused(input, restart_dependent_brokers(input),

@@ -37,9 +37,13 @@ class ScaleStages : public ::testing::Test {
     }
 
     std::expected<OperationBook::Begun, Refusal> begin_scale(int replicas) {
+        return begin_scale(goal_for(replicas).value());
+    }
+
+    std::expected<OperationBook::Begun, Refusal> begin_scale(const Goal& goal) {
         OperationRequest request;
         request.work.kind = OperationKind::scale;
-        request.staged = plan_stages(OperationKind::scale, goal_for(replicas).value());
+        request.staged = plan_stages(OperationKind::scale, goal);
         auto begun = book.begin(request, view, {});
         if (begun) {
             id = begun->operation->id;
@@ -109,14 +113,12 @@ class ScaleStages : public ::testing::Test {
     // The two new controllers already vote.
     void grow_from_one_controller() {
         view = quorum_of(4, 3, kOrders, true);
+        view.kafka.cluster_id = "cluster";
         document.zookeeper.replicas = 0;
         document.controllers.replicas = 3;
-        OperationRequest request;
-        request.work.kind = OperationKind::scale;
         Goal goal{.role = Role::controller, .replicas = 3};
         goal.replicas_before = 1;
-        request.staged = plan_stages(OperationKind::scale, goal);
-        id = book.begin(request, view, {}).value().operation->id;
+        ASSERT_TRUE(begin_scale(goal));
         run_until("restart");
     }
 
@@ -216,12 +218,8 @@ TEST_F(ScaleStages, AScaleInFirstGivesAVoteToTheControllersThatStay) {
     view.kafka.quorum.voters.resize(1);
     document.zookeeper.replicas = 0;
     document.controllers.replicas = 5;
-    OperationRequest request;
-    request.work.kind = OperationKind::scale;
-    request.staged = plan_stages(
-        OperationKind::scale,
-        scale_goal({.role = Role::controller, .replicas = 3}, document, view, instances).value());
-    id = book.begin(request, view, {}).value().operation->id;
+    ASSERT_TRUE(begin_scale(
+        scale_goal({.role = Role::controller, .replicas = 3}, document, view, instances).value()));
     const auto child = step().value().child.value();
     EXPECT_EQ(child.work.kind, OperationKind::add_votes);
     EXPECT_THAT(child.work.options.nodes, ElementsAre("controller-101", "controller-102"));
