@@ -6,7 +6,6 @@
 
 #include "common/base/json.hpp"
 #include "common/kafka/partition_epochs.hpp"
-#include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/migration.hpp"
 
 namespace ballast::coordinator {

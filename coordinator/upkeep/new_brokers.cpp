@@ -1,7 +1,7 @@
 #include "coordinator/upkeep/new_brokers.hpp"
 
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/upkeep/former_brokers.hpp"
+#include "coordinator/plan/stray_rules.hpp"
 
 namespace ballast::coordinator {
 
@@ -11,8 +11,7 @@ std::vector<std::string> awaited_new_brokers(const ClusterView& view, SteadyTime
         return names;
     }
     for (const auto* const broker : nodes_of(view, Role::kafka)) {
-        if (!is_registered(view.kafka, broker->id) &&
-            replicas_on(view.kafka.partitions, broker->id).count == 0) {
+        if (!is_registered(view.kafka, broker->id) && !holds_replicas(view, *broker)) {
             names.push_back(broker->name);
         }
     }
