@@ -14,7 +14,6 @@ struct NodePaths {
     std::filesystem::path secrets;      // on tmpfs: agent.jaas, replication.jaas
     bool has_rotated_password = false;  // If so, replication.jaas may have two passwords.
     bool may_gate_clients = false;      // See client_gate.hpp.
-    bool has_short_sessions = false;  // The controller created its cluster with the short timeout.
 };
 
 }  // namespace ballast::agent

@@ -139,11 +139,7 @@ void add_metadata(const document::Document& document, const NodeIdentity& identi
     }
 }
 
-bool applies_to(const document::BrokerDefault& setting, const NodeIdentity& identity,
-                const NodePaths& paths) {
-    if (setting.key == document::kSessionTimeoutKey) {
-        return paths.has_short_sessions;
-    }
+bool applies_to(const document::BrokerDefault& setting, const NodeIdentity& identity) {
     // A controller takes half of its own interval as the deadline for a heartbeat.
     if (setting.key == document::kHeartbeatIntervalKey) {
         return identity.role == Role::kafka;
@@ -229,7 +225,7 @@ std::string render_server_properties(const document::Document& document,
         }
     }
     for (const auto& setting : document::broker_defaults(document.kafka)) {
-        if (applies_to(setting, identity, paths)) {
+        if (applies_to(setting, identity)) {
             merged.emplace(setting.key, setting.value);
         }
     }

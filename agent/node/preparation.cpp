@@ -25,7 +25,6 @@
 #include "common/cluster/plugins.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/cluster/roles.hpp"
-#include "common/document/broker_defaults.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/role_settings.hpp"
 
@@ -169,14 +168,8 @@ NodePaths paths_for_start(const PreparationInputs& inputs) {
     auto paths = paths_of(inputs.folders, inputs.identity);
     paths.has_rotated_password = runs_kafka(inputs.identity.role) &&
                                  password_serial(replication_password(inputs.folders)) > 0;
-    const auto& node = inputs.identity;
     // A JVM that creates a CDS archive must have no directory in its class path.
-    paths.may_gate_clients = has_client_gate(node) && inputs.more_options.empty();
-    std::error_code ignored;
-    paths.has_short_sessions =
-        node.has_left_zookeeper() && node.quorum.has_controller(node.id) &&
-        (node.birth ||
-         std::filesystem::exists(inputs.folders.state() / document::kShortSessionsFile, ignored));
+    paths.may_gate_clients = has_client_gate(inputs.identity) && inputs.more_options.empty();
     return paths;
 }
 
@@ -279,10 +272,6 @@ Result<Prepared> prepare_start(const PreparationInputs& inputs) {
     const auto identity = identity_by(document, inputs.identity);
     const auto files = render_node(document, identity, paths, present);
     TRY_VOID(write_rendered(files));
-    if (paths.has_short_sessions) {
-        TRY_VOID(update_file_durably(inputs.folders.state() / document::kShortSessionsFile, "",
-                                     kPrivateFile));
-    }
     if (paths.may_gate_clients && has_client_gate(identity)) {
         TRY_VOID(close_client_gate(identity));
     }

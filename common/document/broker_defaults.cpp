@@ -32,12 +32,10 @@ std::vector<BrokerDefault> broker_defaults(const Kafka& kafka) {
         {"controlled.shutdown.max.retries", "5", "3", true},
         {"controlled.shutdown.retry.backoff.ms", "1000", "5000", true},
     };
-    // Kafka 4 refuses a restarted broker until its previous session has expired. The two settings
-    // depend on each other, so a user who sets one gets Kafka's default for the other.
-    if (!is_kafka_3 && !kafka.config.contains(std::string(kHeartbeatIntervalKey)) &&
-        !kafka.config.contains(std::string(kSessionTimeoutKey))) {
+    // Kafka 4 refuses a restarted broker until its previous session has expired, and the broker
+    // tries again at this interval. A shorter session would fence live brokers on a starved host.
+    if (!is_kafka_3) {
         defaults.push_back({kHeartbeatIntervalKey, "500", "2000"});
-        defaults.push_back({kSessionTimeoutKey, "6000", "9000"});
     }
     // A dynamic change of a setting such as message.max.bytes restarts the log cleaner, which then
     // briefly has two buffers. With Kafka's 128 MiB each, a small heap runs out of memory.

@@ -17,10 +17,6 @@ struct BrokerDefault {
 };
 
 constexpr std::string_view kHeartbeatIntervalKey = "broker.heartbeat.interval.ms";
-constexpr std::string_view kSessionTimeoutKey = "broker.session.timeout.ms";
-// A controller that created its cluster has this file in its state directory. The others keep
-// Kafka's session timeout.
-constexpr std::string_view kShortSessionsFile = "short-sessions";
 
 std::vector<BrokerDefault> broker_defaults(const Kafka& kafka);
 

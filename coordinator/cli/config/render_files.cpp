@@ -6,7 +6,6 @@
 #include "common/base/files.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
-#include "common/document/broker_defaults.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/secrets.hpp"
@@ -109,9 +108,6 @@ Result<Target> target_of(const document::Document& document) {
     target.nodes = lay_out_nodes(document, input);
     for (auto& node : target.nodes) {
         keep_present_places(node, present);
-        const auto marker = target.folder.node(node.name).state() / document::kShortSessionsFile;
-        std::error_code ignored;
-        node.birth = present.empty() || std::filesystem::exists(marker, ignored);
     }
     return target;
 }

@@ -177,7 +177,7 @@ Outcome render_new_cluster(const std::string& settings, const char* node) {
 }
 
 TEST(RenderedDefaults, IncludeThoseThatTheAgentAddsAtStartup) {
-    for (const auto& [version, expected] : {std::pair{"4.4.0", "broker.session.timeout.ms=6000"},
+    for (const auto& [version, expected] : {std::pair{"4.4.0", "broker.heartbeat.interval.ms=500"},
                                             std::pair{"3.9.2", "ballast.GatedPrincipalBuilder"}}) {
         const auto printed =
             render_new_cluster(fmt::format("kafka: {{version: {}}}", version), "kafka-0");

@@ -112,6 +112,20 @@ TEST(ServerProperties, OfABrokerAndOfAControllerOfItsOwn) {
     EXPECT_FALSE(controller.contains("inter.broker.listener.name"));
 }
 
+TEST(ServerProperties, Kafka4BrokersSendFrequentHeartbeatsAndKeepKafkasSessionTimeout) {
+    const auto combined = rendered_for(without_zookeeper(Role::kafka, 1, false));
+    EXPECT_EQ(combined.at("broker.heartbeat.interval.ms"), "500");
+    EXPECT_FALSE(combined.contains("broker.session.timeout.ms"));
+    const auto controller = rendered_for(without_zookeeper(Role::controller, 100, true));
+    EXPECT_FALSE(controller.contains("broker.heartbeat.interval.ms"));
+    EXPECT_FALSE(controller.contains("broker.session.timeout.ms"));
+
+    const auto tuned =
+        rendered("kafka: {version: 4.4.0, config: {broker.session.timeout.ms: 6000}}");
+    EXPECT_EQ(tuned.at("broker.session.timeout.ms"), "6000");
+    EXPECT_EQ(tuned.at("broker.heartbeat.interval.ms"), "500");
+}
+
 // Controllers copy what ZooKeeper has; brokers have their metadata from there still.
 TEST(ServerProperties, OnTheWayFromZooKeeper) {
     auto broker = without_zookeeper(Role::kafka, 1, true);
