@@ -15,24 +15,28 @@ OF_BALLAST = {"Ballast": clusters.Ballast,
               "Kafka 4, 3+3": lambda: clusters.Ballast("--controllers", "3", kafka="4.4.0")}
 
 
-def judge(bootstrap, topic, min_isr):
+def judge(cluster, topic, min_isr):
     """Returns when a record was acknowledged by that many replicas."""
-    subprocess.run([clusters.BIN / "ready_judge", bootstrap, topic, str(min_isr)], check=True)
+    done = subprocess.run([clusters.BIN / "ready_judge", cluster.bootstrap, topic, str(min_isr)], check=False)
+    if done.returncode != 0:
+        subprocess.run(["tests/integration/print_logs", cluster.folder], check=False)
+        cluster.finish_start()  # This reports a failed `ballast up`.
+        raise SystemExit(f"the cluster started, but no record of the topic {topic} was acknowledged")
 
 
 def measure(cluster, with_readiness):
     """Seconds of the start and of one broker's restart, and how soon readiness was seen."""
     started = time.monotonic()
     cluster.start()
-    judge(cluster.bootstrap, "ready", 2)
+    judge(cluster, "ready", 2)
     up = time.monotonic() - started
     cluster.finish_start()
     readiness = list(cluster.readiness_delays()) if with_readiness else []
-    judge(cluster.bootstrap, "restart", 3)  # all three are in sync
+    judge(cluster, "restart", 3)  # all three are in sync
     cluster.prepare_restart()
     started = time.monotonic()
     cluster.restart_broker()
-    judge(cluster.bootstrap, "restart", 3)
+    judge(cluster, "restart", 3)
     return up, time.monotonic() - started, readiness
 
 
