@@ -37,6 +37,25 @@ std::vector<Described> described_in(std::string_view request) {
     });
 }
 
+// Returns the topics that a Metadata request asks for. A null array asks for all of them.
+std::map<std::string, FakeTopic> requested_topics(const FakeKafka& kafka,
+                                                  std::string_view request) {
+    if (request.starts_with('\0')) {
+        return kafka.topics;
+    }
+    std::map<std::string, FakeTopic> requested;
+    Reader reader(request);
+    for (auto left = reader.compact_array(2); left > 0; --left) {
+        reader.uuid();
+        if (const auto topic = kafka.topics.find(reader.compact_string());
+            topic != kafka.topics.end()) {
+            requested.insert(*topic);
+        }
+        reader.skip_tags();
+    }
+    return requested;
+}
+
 // Of a broker with ZooKeeper.
 std::string api_versions() {
     std::vector<kafka::Api> known(kafka::apis().begin(), kafka::apis().end());
@@ -135,7 +154,7 @@ std::string FakeAgent::body_of(std::int16_t key, std::string_view request) {
         case kApiVersions:
             return api_versions();
         case kMetadata:
-            return metadata(!request.starts_with('\1'));  // an empty array asks for no topic
+            return metadata(request);
         case kListReassignments:
             return reassignments();
         case kDescribeConfigs:
@@ -150,10 +169,10 @@ std::string FakeAgent::body_of(std::int16_t key, std::string_view request) {
     }
 }
 
-std::string FakeAgent::metadata(bool with_topics) const {
+std::string FakeAgent::metadata(std::string_view request) const {
     if (has_just_started) {
         FakeKafka nothing;
-        return FakeAgent(nothing, id_).metadata(with_topics);
+        return FakeAgent(nothing, id_).metadata(request);
     }
     Writer out;
     out.int32(0);
@@ -166,8 +185,7 @@ std::string FakeAgent::metadata(bool with_topics) const {
     });
     out.compact_nullable_string("cluster-id");
     out.int32(controller.value_or(kafka_.controller));
-    const decltype(kafka_.topics) none;
-    out.compact_elements(shuffled(with_topics ? kafka_.topics : none), [&](const auto& topic) {
+    out.compact_elements(shuffled(requested_topics(kafka_, request)), [&](const auto& topic) {
         out.int16(0);
         out.compact_nullable_string(topic.first);
         out.raw(std::string(16, static_cast<char>(topic.second.id)));

@@ -109,7 +109,7 @@ class FakeAgent final : public agent_api::Agent {
     boost::asio::awaitable<Result<std::string>> answer(std::string text,
                                                        std::chrono::milliseconds limit) const;
     std::string body_of(std::int16_t key, std::string_view request);
-    std::string metadata(bool with_topics) const;
+    std::string metadata(std::string_view request) const;
     std::string reassignments() const;
     std::string min_isr() const;  // of its broker
     std::string configs(std::string_view request);
