@@ -90,8 +90,16 @@ std::vector<TopicLimit> no_topic_limits(const Moves& moves) {
     return out;
 }
 
+// A throttle far above the actual rate would take many halvings to protect clients again. No broker
+// copies faster than all brokers together. If no bytes seem to be left, the rate is unknown.
+bool is_throttle_used(const MoveAttention& moving, const MoveProgress& progress) {
+    return progress.bytes.done >= progress.bytes.all ||
+           progress.rate + moving.inbound >= moving.rate / 2;
+}
+
 // As fast as clients do not feel it, and never slower than what they write comes in.
-void adjust(const Operation& operation, MoveAttention& moving, const Situation& now) {
+void adjust(const Operation& operation, MoveAttention& moving, const MoveProgress& progress,
+            const Situation& now) {
     if (operation.moves.limit > 0) {
         moving.rate = operation.moves.limit;
         return;
@@ -106,7 +114,8 @@ void adjust(const Operation& operation, MoveAttention& moving, const Situation& 
     moving.adjusted = now.now;
     const auto* const longest = find_longest_wait(now.view);
     const bool is_felt = longest != nullptr && *longest->clients_wait > kFelt;
-    const auto rate = is_felt ? moving.rate / 2 : moving.rate / 2 * 3;
+    const auto ceiling = is_throttle_used(moving, progress) ? kMost : std::max(moving.rate, kFirst);
+    const auto rate = is_felt ? moving.rate / 2 : std::min(moving.rate / 2 * 3, ceiling);
     moving.rate = std::min(std::max({rate, kLeast, 2 * moving.inbound}), kMost);
 }
 
@@ -196,7 +205,7 @@ bool keep_limits(Operation& operation, Attention& attention, const Situation& no
         return true;
     }
     auto& moving = attention.moving;
-    adjust(operation, moving, now);
+    adjust(operation, moving, step.moved, now);
     const auto brokers = brokers_of(operation);
     operation.moves.limited_brokers = brokers;
     operation.moves.limited_topics = !operation.moves.on_disks;

@@ -146,11 +146,11 @@ class MovingReplicas : public ::testing::Test {
     Attention attention;
     Step step;  // the last one
 
-    void begin(std::int64_t limit = 0) {
+    void begin(std::int64_t limit = 0, std::int64_t bytes = 1000) {
         std::vector<PartitionMove> moves;
         for (int i = 0; i < std::ssize(cluster.partitions); ++i) {
             moves.push_back(
-                {.topic = "t", .partition = i, .from = kBefore, .to = kAfter, .bytes = 1000});
+                {.topic = "t", .partition = i, .from = kBefore, .to = kAfter, .bytes = bytes});
         }
         OperationRequest request{
             .work = {.kind = OperationKind::rebalance,

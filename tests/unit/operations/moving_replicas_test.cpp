@@ -62,6 +62,24 @@ TEST_F(MovingReplicas, AreNeverSlowerThanClientsWrite) {
     EXPECT_GT(cluster.limits.at(0), attention.moving.inbound);
 }
 
+// Otherwise the throttle grows without bound, and halving it has no effect when clients slow down.
+TEST_F(MovingReplicas, RaiseTheAutomaticThrottleOnlyWhileTheCopiesUseIt) {
+    const auto throttle_after_20_seconds = [&](std::int64_t partition_bytes) {
+        cluster = {};
+        book = OperationBook();
+        attention = {};
+        cluster.copy_takes = 8;
+        begin(0, partition_bytes);
+        for (int second = 0; second < 20; ++second) {
+            tick();
+        }
+        return cluster.limits.at(3);
+    };
+    EXPECT_EQ(throttle_after_20_seconds(kMebi), 32 * kMebi);
+    EXPECT_GT(throttle_after_20_seconds(100 * kMebi), 32 * kMebi);
+    EXPECT_GT(throttle_after_20_seconds(0), 32 * kMebi) << "the sizes are unknown";
+}
+
 TEST_F(MovingReplicas, TellOfALimitAtWhichTheyNeverArrive) {
     begin(5 * kMebi);
     tick_while_clients_write(5);
