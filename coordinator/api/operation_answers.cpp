@@ -6,6 +6,7 @@
 #include <chrono>
 #include <map>
 
+#include "common/base/units.hpp"
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
 #include "coordinator/operations/next_document.hpp"
@@ -29,8 +30,10 @@ Json::Value seconds_left(const Operation& operation, const Step& step, WallTime 
     }
     if (operation.moves.all) {
         const auto& [all, done] = step.moved.bytes;
-        return step.moved.rate > 0 ? Json::Value(Json::Int64{(all - done) / step.moved.rate})
-                                   : Json::Value();
+        // Empty partitions often move first, and their rate would predict months.
+        const bool is_measured = step.moved.rate > 0 && done >= std::min(all / 100, 64 * kMebi);
+        return is_measured ? Json::Value(Json::Int64{(all - done) / step.moved.rate})
+                           : Json::Value();
     }
     std::map<WallTime, Seconds> batches;  // how long each took so far, by its beginning
     for (const auto& node : operation.nodes) {

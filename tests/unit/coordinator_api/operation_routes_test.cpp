@@ -96,5 +96,20 @@ TEST(OperationAnswer, GuessesTheTimeLeftByTheBatchesThatAreDone) {
     EXPECT_TRUE(operation_answer(operation, {}, moment)["eta_seconds"].isNull());
 }
 
+TEST(OperationAnswer, GivesNoTimeLeftFromTheFirstBytesOfAReassignment) {
+    Operation operation;
+    operation.state = OperationState::running;
+    operation.moves.all = std::make_shared<const std::vector<PartitionMove>>();
+    Step step;
+    step.moved.bytes = {.all = 900'000'000, .done = 400};
+    step.moved.rate = 50;
+    EXPECT_TRUE(operation_answer(operation, step, {})["eta_seconds"].isNull());
+    step.moved.bytes.done = 100'000'000;
+    step.moved.rate = 10'000'000;
+    EXPECT_EQ(operation_answer(operation, step, {})["eta_seconds"], 80);
+    step.moved.bytes.all = 800'100'000'000;
+    EXPECT_EQ(operation_answer(operation, step, {})["eta_seconds"], 80'000);
+}
+
 }  // namespace
 }  // namespace ballast::coordinator::test
