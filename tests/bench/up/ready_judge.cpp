@@ -5,6 +5,8 @@
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <string>
+#include <utility>
 
 #include "common/kafka/producer.hpp"
 #include "common/kafka/topic_admin.hpp"
@@ -14,13 +16,13 @@ namespace {
 using namespace ballast;
 using namespace std::chrono_literals;
 
-// True when the topic is there, made now or earlier.
-bool create_topic(kafka::TopicAdmin& admin, const char* name, const char* min_isr) {
-    const auto created = admin.create_topic({.name = name,
-                                             .partitions = 1,
-                                             .replication_factor = 3,
-                                             .config = {{"min.insync.replicas", min_isr}}});
-    return created || created.error().code == "TOPIC_ALREADY_EXISTS";
+// Succeeds if the topic exists afterwards.
+Result<void> create_topic(kafka::TopicAdmin& admin, const char* name, const char* min_isr) {
+    auto created = admin.create_topic({.name = name,
+                                       .partitions = 1,
+                                       .replication_factor = 3,
+                                       .config = {{"min.insync.replicas", min_isr}}});
+    return !created && created.error().code == "TOPIC_ALREADY_EXISTS" ? Result<void>{} : created;
 }
 
 }  // namespace
@@ -31,20 +33,30 @@ int main(int argc, char** argv) {
         return 2;
     }
     bool acknowledged = false;
+    std::string last_error = "no delivery was reported";
     auto admin = kafka::TopicAdmin::open(argv[1], 2s);
-    auto producer = kafka::Producer::open(
-        {.bootstrap = argv[1], .topic = argv[2]},
-        [&](const kafka::Delivery& delivery) { acknowledged |= delivery.error.empty(); });
+    auto producer = kafka::Producer::open({.bootstrap = argv[1], .topic = argv[2]},
+                                          [&](const kafka::Delivery& delivery) {
+                                              acknowledged |= delivery.error.empty();
+                                              last_error = delivery.error;
+                                          });
     if (!admin || !producer) {
         return 1;
     }
     const auto deadline = std::chrono::steady_clock::now() + 5min;
     bool there = false;
     while (!acknowledged && std::chrono::steady_clock::now() < deadline) {
-        there = there || create_topic(*admin, argv[2], argv[3]);
-        if (there && producer->send(kafka::kAnyPartition, "ready?", 0)) {
+        const auto step = there ? producer->send(kafka::kAnyPartition, "ready?", 0)
+                                : create_topic(*admin, argv[2], argv[3]);
+        if (!step) {
+            last_error = step.error().message;
+        } else if (std::exchange(there, true)) {
             producer->flush(1s);
         }
+    }
+    if (!acknowledged) {
+        std::fprintf(stderr, "no record was acknowledged; the last error was: %s\n",
+                     last_error.c_str());
     }
     // Not destroyed in order: what is still queued does not matter any more.
     std::quick_exit(acknowledged ? 0 : 1);
