@@ -1,12 +1,15 @@
-// Node replacement and upgrade finalization: the stages with their real actions and a fake Kafka.
+// Node replacement, upgrade finalization and the search for dependent brokers: the stages with
+// their real actions and a fake Kafka.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <json/json.h>
 
 #include "common/base/json.hpp"
+#include "common/kafka/describe_configs.hpp"
 #include "common/kafka/wire.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
+#include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
@@ -17,6 +20,8 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
+constexpr std::int16_t kApiVersionsKey = 18;
+constexpr std::int16_t kDescribeConfigsKey = 32;
 constexpr std::int16_t kElectLeadersKey = 43;
 constexpr std::int16_t kUpdateFeaturesKey = 57;
 
@@ -93,6 +98,29 @@ std::string feature_answer(std::int16_t error, const std::string& message) {
     out.int16(error);
     out.compact_nullable_string(message);
     out.compact_array(0);
+    out.no_tags();
+    return out.take();
+}
+
+std::string static_setting_answer(const std::string& name, const std::string& value) {
+    kafka::Writer out;
+    out.int32(0);
+    out.compact_array(1);
+    out.int16(0);
+    out.compact_nullable_string(std::nullopt);
+    out.int8(std::to_underlying(kafka::ResourceType::broker));
+    out.compact_string("0");
+    out.compact_array(1);
+    out.compact_string(name);
+    out.compact_nullable_string(value);
+    out.boolean(true);  // The setting is read-only.
+    out.int8(std::to_underlying(kafka::ConfigSource::static_broker));
+    out.boolean(false);
+    out.compact_array(0);
+    out.int8(2);
+    out.compact_nullable_string(std::nullopt);
+    out.no_tags();
+    out.no_tags();
     out.no_tags();
     return out.take();
 }
@@ -311,6 +339,27 @@ TEST_F(StagedRepair, FinalizeNamesTheWayThatWorksWithZooKeeper) {
     config.zookeeper.replicas = 3;
     EXPECT_THAT(prepare(OperationKind::finalize_upgrade, "{}").refusal.value_or(Error{}).message,
                 HasSubstr("inter.broker.protocol.version to 4.1"));
+}
+
+TEST_F(StagedRepair, AssumesThatAnUnreadableBrokerKnowsOnlyTheEarlierControllers) {
+    // Settings are read over a channel that may change them, so no request is sent twice.
+    world.broker.changing_keys = {kApiVersionsKey, kDescribeConfigsKey};
+    const auto dependent_brokers = [&](int before, int after, const std::string& known) {
+        world.broker.responders[test::kDescribeBroker] = [known](std::string_view) {
+            return static_setting_answer("controller.quorum.bootstrap.servers", known);
+        };
+        Operation operation;
+        auto& goal = operation.staged.emplace().goal;
+        goal.role = Role::controller;
+        goal.replicas_before = before;
+        goal.replicas = after;
+        return run_action(context(), operation, {.name = kFindDependentBrokers}).value().items;
+    };
+    EXPECT_THAT(dependent_brokers(1, 3, "a:1"), ElementsAre("kafka-0", "kafka-1", "kafka-2"));
+    EXPECT_THAT(dependent_brokers(1, 3, "a:1,b:1,c:1"), ElementsAre("kafka-2"));
+    EXPECT_THAT(dependent_brokers(3, 3, "a:1,b:1,c:1"), ElementsAre("kafka-2"));
+    EXPECT_THAT(dependent_brokers(3, 5, "a:1,b:1,c:1"), IsEmpty());
+    EXPECT_THAT(dependent_brokers(3, 1, "a:1"), IsEmpty());
 }
 
 }  // namespace
