@@ -37,11 +37,10 @@ std::vector<Described> described_in(std::string_view request) {
     });
 }
 
-// Returns the topics that a Metadata request asks for. A null array asks for all of them.
-std::map<std::string, FakeTopic> requested_topics(const FakeKafka& kafka,
-                                                  std::string_view request) {
+// Returns the topics that a Metadata request asks for, shuffled. A null array asks for all of them.
+auto requested_topics(const FakeKafka& kafka, std::string_view request) {
     if (request.starts_with('\0')) {
-        return kafka.topics;
+        return shuffled(kafka.topics);
     }
     std::map<std::string, FakeTopic> requested;
     Reader reader(request);
@@ -53,7 +52,7 @@ std::map<std::string, FakeTopic> requested_topics(const FakeKafka& kafka,
         }
         reader.skip_tags();
     }
-    return requested;
+    return shuffled(requested);
 }
 
 // Of a broker with ZooKeeper.
@@ -185,7 +184,7 @@ std::string FakeAgent::metadata(std::string_view request) const {
     });
     out.compact_nullable_string("cluster-id");
     out.int32(controller.value_or(kafka_.controller));
-    out.compact_elements(shuffled(requested_topics(kafka_, request)), [&](const auto& topic) {
+    out.compact_elements(requested_topics(kafka_, request), [&](const auto& topic) {
         out.int16(0);
         out.compact_nullable_string(topic.first);
         out.raw(std::string(16, static_cast<char>(topic.second.id)));
@@ -254,7 +253,11 @@ std::string FakeAgent::configs(std::string_view request) {
     out.compact_elements(shuffled(resources), [&](const Described& resource) {
         auto value = std::string();
         auto source = kafka::ConfigSource::topic;
-        if (resource.type == kafka::ResourceType::broker) {
+        const bool is_static = static_setting && resource.type == kafka::ResourceType::broker;
+        if (is_static) {
+            value = static_setting->second;
+            source = kafka::ConfigSource::static_broker;
+        } else if (resource.type == kafka::ResourceType::broker) {
             value = resource.name == std::to_string(id_) ? min_isr() : "";
             source = kafka::ConfigSource::dynamic_broker;
         } else if (const auto topic = kafka_.topics.find(resource.name);
@@ -270,9 +273,9 @@ std::string FakeAgent::configs(std::string_view request) {
         out.int8(std::to_underlying(resource.type));
         out.compact_string(resource.name);
         out.compact_elements(std::vector<int>(value.empty() ? 0 : 1), [&](int) {
-            out.compact_string("min.insync.replicas");
+            out.compact_string(is_static ? static_setting->first : "min.insync.replicas");
             out.compact_nullable_string(value);
-            out.boolean(false);
+            out.boolean(is_static);
             out.int8(std::to_underlying(source));
             out.boolean(false);
             out.compact_array(0);

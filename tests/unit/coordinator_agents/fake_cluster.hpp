@@ -99,6 +99,8 @@ class FakeAgent final : public agent_api::Agent {
     std::vector<std::size_t> topics_described;  // so many in each DescribeConfigs
     std::optional<std::int32_t> controller;     // that its broker names, where it is behind
     bool has_just_started = false;              // its broker was told nothing yet
+    // A read-only setting and its value, which any broker reports in place of min.insync.replicas.
+    std::optional<std::pair<std::string, std::string>> static_setting;
 
   private:
     FakeKafka& kafka_;

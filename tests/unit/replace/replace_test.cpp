@@ -5,7 +5,6 @@
 #include <json/json.h>
 
 #include "common/base/json.hpp"
-#include "common/kafka/describe_configs.hpp"
 #include "common/kafka/wire.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
@@ -98,29 +97,6 @@ std::string feature_answer(std::int16_t error, const std::string& message) {
     out.int16(error);
     out.compact_nullable_string(message);
     out.compact_array(0);
-    out.no_tags();
-    return out.take();
-}
-
-std::string static_setting_answer(const std::string& name, const std::string& value) {
-    kafka::Writer out;
-    out.int32(0);
-    out.compact_array(1);
-    out.int16(0);
-    out.compact_nullable_string(std::nullopt);
-    out.int8(std::to_underlying(kafka::ResourceType::broker));
-    out.compact_string("0");
-    out.compact_array(1);
-    out.compact_string(name);
-    out.compact_nullable_string(value);
-    out.boolean(true);  // The setting is read-only.
-    out.int8(std::to_underlying(kafka::ConfigSource::static_broker));
-    out.boolean(false);
-    out.compact_array(0);
-    out.int8(2);
-    out.compact_nullable_string(std::nullopt);
-    out.no_tags();
-    out.no_tags();
     out.no_tags();
     return out.take();
 }
@@ -345,9 +321,7 @@ TEST_F(StagedRepair, AssumesThatAnUnreadableBrokerKnowsOnlyTheEarlierControllers
     // Settings are read over a channel that may change them, so no request is sent twice.
     world.broker.changing_keys = {kApiVersionsKey, kDescribeConfigsKey};
     const auto dependent_brokers = [&](int before, int after, const std::string& known) {
-        world.broker.responders[test::kDescribeBroker] = [known](std::string_view) {
-            return static_setting_answer("controller.quorum.bootstrap.servers", known);
-        };
+        world.broker.static_setting = {"controller.quorum.bootstrap.servers", known};
         Operation operation;
         auto& goal = operation.staged.emplace().goal;
         goal.role = Role::controller;
