@@ -159,6 +159,8 @@ class Ballast:
         return ",".join(f"127.{block}.2.{i}:9092" for i in (1, 2, 3))
 
     def finish_start(self):
+        if self.process.stderr.closed:  # An earlier call has waited for it.
+            return
         _, said = self.process.communicate()
         if self.process.returncode != 0:
             raise SystemExit(f"ballast up failed: {said}")
