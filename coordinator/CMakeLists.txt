@@ -1,4 +1,4 @@
-ballast_add_folders(model plan agents inventory operations reconcile store web api admin state pki cli
+ballast_add_folders(model guard plan agents inventory operations reconcile store web api admin state pki cli
   platform upkeep direct doctor usage)
 
 # The parts of the program that tests look at, too.

@@ -65,6 +65,9 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
     cluster.keep_applied_declarations = [&](const std::string& text) {
         return in_.platform->keep_inventory(record, text);
     };
+    if (const auto* const active = std::as_const(operations_).book().active()) {
+        cluster.active_operation = active->id;
+    }
     for (const auto& node : in_.identity.nodes) {
         cluster.nodes.push_back({.cluster = cluster.name,
                                  .role = node.role,

@@ -10,6 +10,7 @@
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/describe_configs.hpp"
+#include "common/kafka/own_changes.hpp"
 #include "common/kafka/replication_factors.hpp"
 
 namespace ballast::agent {
@@ -71,9 +72,9 @@ net::awaitable<Result<std::int16_t>> create(kafka::Exchange& exchange,
             std::move(replicas);
     }
     const kafka::CreateTopics request{.topics = {std::move(topic)}, .timeout = limit.time};
-    CO_TRY(const auto created,
-           co_await exchange.ask(kafka::ApiKey::create_topics, kafka::encode_create_topics(request),
-                                 kafka::decode_create_topics, limit));
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::canary, request));
+    CO_TRY(const auto created, co_await exchange.ask(kafka::ApiKey::create_topics, body,
+                                                     kafka::decode_create_topics, limit));
     co_return created.empty() ? std::int16_t{-1} : created.front().error;
 }
 
@@ -85,8 +86,8 @@ net::awaitable<Result<std::int16_t>> extend(kafka::Exchange& exchange, std::size
         .count = static_cast<std::int32_t>(there + partitions.size()),
         .assignments = std::move(partitions),
         .timeout = limit.time};
-    CO_TRY(const auto created, co_await exchange.ask(kafka::ApiKey::create_partitions,
-                                                     kafka::encode_create_partitions(request),
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::canary, request));
+    CO_TRY(const auto created, co_await exchange.ask(kafka::ApiKey::create_partitions, body,
                                                      kafka::decode_create_partitions, limit));
     co_return created.empty() ? std::int16_t{-1} : created.front().error;
 }
@@ -102,9 +103,9 @@ net::awaitable<Result<std::vector<kafka::Broker>>> without_cordoned(
     for (const auto& broker : brokers) {
         request.topics.push_back({.name = trial_of(broker), .assignments = {{0, {broker.id}}}});
     }
-    CO_TRY(const auto results,
-           co_await exchange.ask(kafka::ApiKey::create_topics, kafka::encode_create_topics(request),
-                                 kafka::decode_create_topics, limit));
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::canary, request));
+    CO_TRY(const auto results, co_await exchange.ask(kafka::ApiKey::create_topics, body,
+                                                     kafka::decode_create_topics, limit));
     std::erase_if(brokers, [&](const kafka::Broker& broker) {
         const auto result =
             std::ranges::find(results, trial_of(broker), &kafka::CreatedTopic::name);

@@ -19,6 +19,7 @@
 #include "common/cluster/cluster_nodes.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
+#include "common/kafka/own_changes.hpp"
 #include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
 #include "common/tls/served_certificate.hpp"
@@ -120,9 +121,9 @@ net::awaitable<Result<void>> touch_settings(kafka::Connection connection,
              .changes = {{.name = fmt::format("listener.name.{}.ssl.keystore.location", listener),
                           .operation = kafka::ConfigOperation::remove,
                           .value = {}}}}}};
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::certificate_reload, request));
     CO_TRY(const auto results, co_await connection.exchange().ask(
-                                   kafka::ApiKey::incremental_alter_configs,
-                                   kafka::encode_incremental_alter_configs(request),
+                                   kafka::ApiKey::incremental_alter_configs, body,
                                    kafka::decode_incremental_alter_configs, {.time = kEach}));
     for (const auto& result : results) {
         CO_TRY_VOID(kafka::check_error(result.error, result.message));

@@ -135,6 +135,10 @@ void check_user(const std::string& key, const DeclaredUser& user, Findings& out)
                     "remove it, or move the entry to the top-level list `acls`");
         }
     }
+    for (const auto& [name, value] : user.confirm) {
+        check_word(key + ".confirm", name, {"delete"}, "a change that a user's entry confirms",
+                   out);
+    }
     check_limits(key + ".quotas", user.quotas, false, out);
 }
 

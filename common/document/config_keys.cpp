@@ -36,6 +36,22 @@ constexpr std::array kOfPlugIns{
     ConfigKey{"super.users", "string", "", ""},
 };
 
+// The settings of topics that have no synonym with another name, from LogConfig of 3.9 and 4.4.
+constexpr std::array kOtherTopicKeys{"compression.gzip.level",
+                                     "compression.lz4.level",
+                                     "compression.type",
+                                     "compression.zstd.level",
+                                     "errors.deadletterqueue.group.enable",
+                                     "follower.replication.throttled.replicas",
+                                     "internal.segment.bytes",
+                                     "leader.replication.throttled.replicas",
+                                     "max.decompressed.message.bytes",
+                                     "min.insync.replicas",
+                                     "remote.log.copy.disable",
+                                     "remote.log.delete.on.disable",
+                                     "remote.storage.enable",
+                                     "unclean.leader.election.enable"};
+
 // "name type [allowed] [@minors]"
 ConfigKey parse_row(std::string_view line) {
     ConfigKey key;
@@ -270,6 +286,31 @@ std::optional<ValueProblem> ConfigKeys::problem_with(const ConfigKey& key,
         return version_problem(minor_, value);
     }
     return key.allowed.empty() || key.type == "topic" ? std::nullopt : word_problem(key, value);
+}
+
+std::optional<ValueProblem> ConfigKeys::topic_problem(std::string_view key,
+                                                      std::string_view value) const {
+    const auto* known = look_up(key);
+    if (known != nullptr && known->type == "topic") {
+        known = look_up(known->allowed);
+    } else if (std::ranges::count(kOtherTopicKeys, key) == 0) {
+        constexpr std::size_t kLongest = 100;
+        std::vector<std::string> names(kOtherTopicKeys.begin(), kOtherTopicKeys.end());
+        for (const auto& other : keys_) {
+            if (other.type == "topic") {
+                names.emplace_back(other.name);
+            }
+        }
+        const auto near = nearest(key.substr(0, kLongest), names);
+        return ValueProblem{fmt::format("unknown topic setting in Kafka {}", minor_),
+                            near ? fmt::format("did you mean {}?", *near)
+                                 : "see \"Topic Configs\" in the Kafka documentation"};
+    }
+    if (known == nullptr || known->type == "double") {
+        return std::nullopt;
+    }
+    const bool has_words = known->type == "list" || known->type == "string";
+    return problem_with({key, known->type, has_words ? known->allowed : "", ""}, value);
 }
 
 }  // namespace ballast::document

@@ -35,6 +35,9 @@ class ConfigKeys {
     std::optional<std::string> nearest_to(std::string_view key) const;
     // As ConfigDef.parseType reads a value and its validators judge it. Empty where all is well.
     std::optional<ValueProblem> problem_with(const ConfigKey& key, std::string_view value) const;
+    // Returns why Kafka would refuse this setting of a topic. It does not check the range of
+    // numbers.
+    std::optional<ValueProblem> topic_problem(std::string_view key, std::string_view value) const;
 
     const std::string& minor() const { return minor_; }
 

@@ -106,13 +106,14 @@ void read_acl_list(std::vector<DeclaredAcl>& into, const std::string& path, cons
     read_entries(into, kAclKeys, "{operations: [produce], topics: [orders]}", path, node, out);
 }
 
-constexpr std::array<EntryKey<DeclaredUser>, 7> kUserKeys{
+constexpr std::array<EntryKey<DeclaredUser>, 8> kUserKeys{
     {{"name", into_member<read_string, &DeclaredUser::name>},
      {"authentication", into_member<read_user_authentication, &DeclaredUser::authentication>},
      {"listener", into_member<read_string, &DeclaredUser::listener>},
      {"passwordFile", into_member<read_string, &DeclaredUser::password_file>},
      {"acls", into_member<read_acl_list, &DeclaredUser::acls>},
      {"quotas", into_member<read_map, &DeclaredUser::quotas>},
+     {"confirm", into_member<read_map, &DeclaredUser::confirm>},
      {"delete", into_member<read_boolean, &DeclaredUser::is_deleted>}}};
 
 constexpr std::array<EntryKey<DeclaredQuota>, 5> kQuotaKeys{

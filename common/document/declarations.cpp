@@ -94,6 +94,7 @@ std::string entry_text(const DeclaredUser& user) {
         .text("passwordFile", user.password_file)
         .list("acls", acls)
         .map("quotas", user.quotas)
+        .map("confirm", user.confirm)
         .flag("delete", user.is_deleted)
         .str();
 }
@@ -131,6 +132,11 @@ std::map<std::pair<std::string, std::string>, std::string> entries_by_identity(
 std::string to_yaml(const Declarations& declared) {
     return section_text("topics", declared.topics) + section_text("users", declared.users) +
            section_text("acls", declared.acls) + section_text("quotas", declared.quotas);
+}
+
+std::string confirm_line(const TextMap& confirm) {
+    const auto entry = FlowMap().map("confirm", confirm).str();
+    return entry.substr(1, entry.size() - 2);
 }
 
 std::vector<DeclarationChange> declaration_changes(const Declarations& from,

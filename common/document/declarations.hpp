@@ -25,6 +25,8 @@ struct DeclaredTopic {
 
 // The value in `confirm` that allows a setting to return to the broker default.
 inline constexpr const char* kConfirmsDefault = "default";
+// A value in `confirm` can end with this character and a code that a refusal has printed.
+inline constexpr char kBeforeCode = '@';
 
 struct DeclaredAcl {
     std::string user;  // empty in the ACLs of a declared user
@@ -62,6 +64,7 @@ struct DeclaredUser {
     std::vector<DeclaredAcl> acls = {};
     TextMap quotas = {};
     bool is_deleted = false;
+    TextMap confirm = {};  // Its only key is `delete`.
 
     bool operator==(const DeclaredUser&) const = default;
 };
@@ -79,6 +82,9 @@ struct Declarations {
 
 // The four keys as they are appended to cluster.yaml. Empty lists are left out.
 std::string to_yaml(const Declarations& declared);
+
+// Returns `confirm: {...}` as it can be pasted into an entry.
+std::string confirm_line(const TextMap& confirm);
 
 // One entry that differs. `before` and `after` are empty where it is not declared.
 struct DeclarationChange {

@@ -17,6 +17,7 @@ struct Peer {
     std::string name;     // CN of the verified certificate; empty on a plain connection
     Role role = Role::none;
     bool reads_records = false;  // No role includes this right.
+    bool is_session = false;     // The request comes from a browser session.
 };
 
 using Headers = std::vector<std::pair<std::string, std::string>>;

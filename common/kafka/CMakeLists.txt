@@ -10,7 +10,7 @@ ballast_library(kafka
     broker_registrations.cpp find_coordinator.cpp replication_factors.cpp
     missing_replicas.cpp
     describe_new_groups.cpp share_group_offsets.cpp
-    allowed_apis.cpp broker_fence.cpp produce.cpp metadata_log.cpp stored_metadata.cpp
+    allowed_apis.cpp broker_fence.cpp produce.cpp metadata_log.cpp stored_metadata.cpp own_changes.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)
 ballast_library(kafka_records SOURCES decompress.cpp fetch.cpp
   DEPS ballast_kafka PkgConfig::libarchive ${BALLAST_SNAPPY})

@@ -19,11 +19,17 @@ DeletedTopic read_deleted_topic(Reader& reader) {
 
 std::string encode_delete_topics(const DeleteTopics& request) {
     Writer body;
-    body.compact_elements(request.names, [&](std::string_view name) {
+    body.compact_array(request.names.size() + request.ids.size());
+    for (const auto& name : request.names) {
         body.compact_string(name);
         body.uuid({});
         body.no_tags();
-    });
+    }
+    for (const auto& id : request.ids) {
+        body.compact_nullable_string(std::nullopt);
+        body.uuid(id);
+        body.no_tags();
+    }
     body.timeout(request.timeout);
     body.no_tags();
     return body.take();

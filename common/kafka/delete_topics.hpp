@@ -1,5 +1,5 @@
-// DeleteTopics (key 20), version 6, by name. With ZooKeeper only the controller takes it (others:
-// 41 NOT_CONTROLLER).
+// DeleteTopics (key 20), version 6, by name or ID. With ZooKeeper only the controller takes it
+// (others: 41 NOT_CONTROLLER).
 #pragma once
 
 #include <chrono>
@@ -15,6 +15,7 @@ namespace ballast::kafka {
 struct DeleteTopics {
     std::vector<std::string> names;
     std::chrono::milliseconds timeout{};  // of the broker
+    std::vector<Uuid> ids = {};           // of further topics
 };
 
 struct DeletedTopic {

@@ -2,7 +2,7 @@
 set(subjects topics groups access users certificates tokens support hosts declared)
 set(dependencies ballast_agent_client ballast_coordinator_agents ballast_coordinator_api_operation
   ballast_coordinator_event_log ballast_coordinator_inventory ballast_coordinator_plan
-  ballast_kafka_records ballast_platform_hosts)
+  ballast_guard ballast_kafka_records ballast_platform_hosts)
 foreach(subject ${subjects})
   file(GLOB sources CONFIGURE_DEPENDS ${subject}/*.cpp)
   ballast_library(admin_${subject} IO SOURCES ${sources} DEPS ${dependencies})

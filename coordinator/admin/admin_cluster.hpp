@@ -27,9 +27,11 @@ struct AdminCluster {
     // Stores the keys and credentials in `folder` where they outlive the coordinator. Call it after
     // changing them and before anything depends on the change.
     std::function<Result<void>()> save_secrets = [] { return Result<void>{}; };
-    // The record of the applied declarations, which only the coordinator has. Errors: not_found.
+    // The coordinator's record of the applied declarations. Errors: not_found.
     std::function<Result<std::string>()> applied_declarations = {};
     std::function<Result<void>(const std::string&)> keep_applied_declarations = {};
+    std::string active_operation =
+        {};  // Its ID when the call began. Only the coordinator knows it.
 };
 
 std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster);

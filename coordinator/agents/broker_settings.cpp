@@ -11,6 +11,7 @@
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/features.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
+#include "common/kafka/own_changes.hpp"
 #include "common/net/await.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/agents/setting_rules.hpp"
@@ -73,11 +74,10 @@ class Conversation {
                      setting.value ? kafka::ConfigOperation::set : kafka::ConfigOperation::remove,
                  .value = setting.value.value_or("")});
         }
-        CO_TRY(const auto answer,
-               co_await exchange_.ask(ApiKey::incremental_alter_configs,
-                                      kafka::encode_incremental_alter_configs(request),
-                                      kafka::decode_incremental_alter_configs,
-                                      {.time = asked_.limit}));
+        CO_TRY(const auto body, approve_own(kafka::OwnPurpose::journaled, request));
+        CO_TRY(const auto answer, co_await exchange_.ask(ApiKey::incremental_alter_configs, body,
+                                                         kafka::decode_incremental_alter_configs,
+                                                         {.time = asked_.limit}));
         if (answer.size() != 1) {
             co_return fail(ErrorKind::invalid, "the broker's response does not match the request",
                            "BAD_FRAME");

@@ -8,6 +8,7 @@
 #include "common/kafka/describe_log_dirs.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/metadata.hpp"
+#include "common/kafka/own_changes.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 
 namespace ballast::coordinator {
@@ -64,8 +65,8 @@ net::awaitable<Result<void>> alter(agent_api::Agent& agent, kafka::IncrementalAl
                                    milliseconds limit) {
     AskedBroker kafka(agent, RelayChannel::Use::changes, limit);
     CO_TRY_VOID(co_await kafka.begin());
-    CO_TRY(const auto results, co_await kafka.ask(ApiKey::incremental_alter_configs,
-                                                  kafka::encode_incremental_alter_configs(request),
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::throttle, request));
+    CO_TRY(const auto results, co_await kafka.ask(ApiKey::incremental_alter_configs, body,
                                                   kafka::decode_incremental_alter_configs));
     for (const auto& result : results) {
         if (result.error != kUnknownTopic) {
@@ -131,10 +132,9 @@ net::awaitable<Result<void>> move_replicas(agent_api::Agent& agent,
     AskedBroker kafka(agent, RelayChannel::Use::changes, limit);
     CO_TRY_VOID(co_await kafka.begin());
     request.timeout = limit;
-    CO_TRY(const auto answer,
-           co_await kafka.ask(ApiKey::alter_partition_reassignments,
-                              kafka::encode_alter_partition_reassignments(request),
-                              kafka::decode_alter_partition_reassignments));
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::journaled, request));
+    CO_TRY(const auto answer, co_await kafka.ask(ApiKey::alter_partition_reassignments, body,
+                                                 kafka::decode_alter_partition_reassignments));
     CO_TRY_VOID(kafka::check_error(answer.error, answer.message));
     co_return check_partitions(answer.partitions);
 }

@@ -89,7 +89,7 @@ std::expected<http::Peer, http::Response> Access::identify(std::string_view meth
     const bool is_page = page != headers.end() && Sessions::is_from_page(*cookie, page->second);
     return http::Peer{connection.address, session->name,
                       is_page ? session->role : std::min(session->role, http::Role::viewer),
-                      is_page && session->reads_records};
+                      is_page && session->reads_records, true};
 }
 
 bool Access::is_session(const HeaderMap& headers) const {

@@ -52,6 +52,7 @@ net::awaitable<Response> begin(ApiParts& parts, Request request) {
         co_return wanted.error();
     }
     wanted->by = request.peer.name;
+    wanted->is_session = request.peer.is_session;
     if (const auto key = request.headers.find("idempotency-key"); key != request.headers.end()) {
         if (!is_name(key->second)) {
             co_return http::error_response(
@@ -160,6 +161,7 @@ net::awaitable<Response> roll_back(ApiParts& parts, Request request) {
     wanted.work.document.accepts_less_security = confirmed->less_security;
     wanted.reason = "rollback of " + id;
     wanted.by = request.peer.name;
+    wanted.is_session = request.peer.is_session;
     co_return co_await begin_and_answer(parts, std::move(wanted), Asker::cluster);
 }
 
@@ -319,6 +321,9 @@ net::awaitable<Json::Value> export_journal(ApiParts& parts) {
     if (parts.inventory) {
         if (const auto record = co_await parts.inventory(std::string(kLiveSettings))) {
             out["live_settings"] = *record;
+        }
+        if (const auto record = co_await parts.inventory(std::string(kAppliedDeclarations))) {
+            out["applied_declarations"] = *record;
         }
     }
     co_return out;

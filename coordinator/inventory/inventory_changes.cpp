@@ -6,6 +6,7 @@
 #include <iterator>
 
 #include "common/base/plural.hpp"
+#include "coordinator/guard/risky_settings.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -26,7 +27,8 @@ Settings other_than(const Settings& present, const Settings& wanted) {
     Settings changed;
     for (const auto& [name, value] : wanted) {
         const auto before = present.find(name);
-        if (before == present.end() || before->second != value) {
+        if (before == present.end() ||
+            guard::canonical_setting(before->second) != guard::canonical_setting(value)) {
             changed[name] = value;
         }
     }

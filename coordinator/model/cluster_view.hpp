@@ -157,6 +157,7 @@ struct CoordinatorState {
     std::optional<Error> doubt = {};  // why its desired state may be outdated
     std::optional<WallTime> certificate_expires = {};
     std::optional<WallTime> last_backup = {};
+    bool awaits_acls = false;  // Kafka is not known to have all declared ACLs.
 };
 
 // What is known about a cluster whose brokers have no agents.

@@ -48,6 +48,21 @@ bool all_run_by_this_one(Operation& operation, const Situation& now, Step& step)
     return all;
 }
 
+bool waits_for_acls(const NewDocument& document, const Situation& now, Step& step) {
+    if (!now.view.own.awaits_acls) {
+        return false;
+    }
+    const auto present = document::read_accepted(document.text, "");
+    const auto next = document::read_accepted(document.later.front().text, "");
+    if (!present || !next || !begins_to_deny(*present, *next)) {
+        return false;
+    }
+    step.waits.push_back({.code = "ACLS_NOT_CREATED",
+                          .message = "the declared ACLs must exist before the brokers deny other "
+                                     "requests; `ballast health` shows why they do not"});
+    return true;
+}
+
 // They run by the document of an operation that ended too early.
 std::vector<std::string> find_strays(const ClusterView& view, const OperationBook& book,
                                      const std::string& present) {
@@ -146,7 +161,8 @@ std::string step_in_words(const NewDocument& document) {
 }
 
 void begin_next_document(Operation& operation, const Situation& now, Step& step) {
-    if (!all_run_by_this_one(operation, now, step)) {
+    if (!all_run_by_this_one(operation, now, step) ||
+        waits_for_acls(operation.work.document, now, step)) {
         return;
     }
     auto& document = operation.work.document;

@@ -33,6 +33,7 @@ struct OperationRequest {
     bool accepts_scale = false;
     bool accepts_metadata_changes = false;
     std::string warning = {};  // for the operation's history
+    bool is_session = false;   // A browser session asks for it.
 };
 
 // Why an operation does not begin.

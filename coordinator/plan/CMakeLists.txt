@@ -4,6 +4,6 @@ ballast_library(coordinator_plan
     server_rule.cpp migration.cpp upgrade_notes.cpp disk_level.cpp disk_plan.cpp
     broker_loads.cpp large_topics.cpp leader_balance.cpp leader_shares.cpp
     evictions.cpp generations.cpp rack_coverage.cpp move_checks.cpp stray_rules.cpp change_gate.cpp stale_revision.cpp revision_text.cpp
-  DEPS ballast_coordinator_model ballast_document)
+  DEPS ballast_coordinator_model ballast_document ballast_guard_rules)
 ballast_library(coordinator_version_check SOURCES version_check.cpp
   DEPS ballast_coordinator_plan ballast_kafka)

@@ -4,34 +4,45 @@
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "coordinator/guard/effect.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-std::string differences_that(const DocumentChange& change,
-                             bool DocumentChange::Difference::* risk) {
-    std::vector<std::string> found;
+guard::Effects effects_of(const DocumentChange& change) {
+    guard::Effects effects;
     for (const auto& difference : change.differences) {
-        if (difference.*risk) {
-            found.push_back(difference.what);
+        for (const auto& [applies, kind] :
+             {std::pair{difference.may_lose, guard::EffectKind::loses_records},
+              {difference.less_secure, guard::EffectKind::weakens_security}}) {
+            if (applies) {
+                effects.push_back(
+                    {.kind = kind, .key = difference.parts.key, .message = difference.what});
+            }
         }
     }
-    return join(found, "; ");
+    return effects;
 }
 
 }  // namespace
 
 Result<void> check_confirmed(const DocumentChange& change, Confirmations given) {
-    if (change.may_lose() && !given.loss) {
+    std::vector<std::string> losses;
+    std::vector<std::string> weaker;
+    for (const auto& effect : guard::unconfirmed(
+             effects_of(change), {.loss = given.loss, .less_security = given.less_security})) {
+        (effect.kind == guard::EffectKind::loses_records ? losses : weaker)
+            .push_back(effect.message);
+    }
+    if (!losses.empty()) {
         return fail(ErrorKind::refused,
-                    "this change can cause records to be lost (" +
-                        differences_that(change, &DocumentChange::Difference::may_lose) + ")",
+                    "this change can cause records to be lost (" + join(losses, "; ") + ")",
                     kMayLoseRecords);
     }
-    if (change.is_less_secure() && !given.less_security) {
+    if (!weaker.empty()) {
         return fail(ErrorKind::refused,
                     "this change weakens security by allowing access that is denied now (" +
-                        differences_that(change, &DocumentChange::Difference::less_secure) + ")",
+                        join(weaker, "; ") + ")",
                     kLessSecurity);
     }
     return {};

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <limits>
 #include <set>
 
 #include "common/base/text.hpp"
@@ -13,6 +12,7 @@
 #include "common/document/config_values.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/role_settings.hpp"
+#include "coordinator/guard/risky_settings.hpp"
 #include "coordinator/plan/security_change.hpp"
 
 namespace ballast::coordinator {
@@ -55,27 +55,8 @@ constexpr std::array<Rule, 22> kRules{{
     {"", "", "this version of Ballast cannot change this key"},
 }};
 
-// In `kafka.config`, whose topics without a setting of their own take it: records go, or a replica
-// that lacks some may lead.
-constexpr std::array<std::string_view, 8> kMayLose{
-    "log.retention.ms",    "log.retention.minutes",      "log.retention.hours",
-    "log.retention.bytes", "log.cleanup.policy",         "unclean.leader.election.enable",
-    "min.insync.replicas", "log.segment.delete.delay.ms"};
-
-// Settings that make brokers delete committed offsets or compacted records earlier if lowered.
-struct KeepTime {
-    const char* key;
-    std::int64_t kafka_default;
-};
-constexpr std::array<KeepTime, 4> kKeepTimes{{
-    {"offsets.retention.minutes", 10'080},
-    {"log.cleaner.delete.retention.ms", 86'400'000},
-    {"log.cleaner.min.compaction.lag.ms", 0},
-    {"log.cleaner.max.compaction.lag.ms", std::numeric_limits<std::int64_t>::max()},
-}};
-
-bool is_about(std::string_view what, std::string_view setting) {
-    return what.starts_with(fmt::format("kafka.config.{}:", setting));
+bool is_about(const DocumentChange::Difference& difference, std::string_view setting) {
+    return difference.parts.key == fmt::format("kafka.config.{}", setting);
 }
 
 // Brokers of two versions run side by side meanwhile.
@@ -144,28 +125,18 @@ bool is_named_twice(const std::vector<SettingVerdict>& verdicts) {
     });
 }
 
-// A value that is not a number, such as ${dir:...}, may be lower.
-bool may_shorten(const KeepTime& setting, const document::Document& from,
-                 const document::Document& to) {
-    const auto value_in = [&](const document::Document& each) -> std::optional<std::int64_t> {
-        const auto found = each.kafka.config.find(setting.key);
-        if (found == each.kafka.config.end()) {
-            return setting.kafka_default;
-        }
-        return parse_integer(found->second);
-    };
-    const auto before = value_in(from);
-    const auto after = value_in(to);
-    return !before || !after || *after < *before;
-}
-
-bool may_lose_records(std::string_view what, const document::Document& from,
+bool may_lose_records(const std::string& key, const document::Document& from,
                       const document::Document& to) {
-    return std::ranges::any_of(kMayLose,
-                               [&](std::string_view key) { return is_about(what, key); }) ||
-           std::ranges::any_of(kKeepTimes, [&](const KeepTime& setting) {
-               return is_about(what, setting.key) && may_shorten(setting, from, to);
-           });
+    constexpr std::string_view kPrefix = "kafka.config.";
+    if (!key.starts_with(kPrefix)) {
+        return false;
+    }
+    const auto setting = key.substr(kPrefix.size());
+    const auto value_in = [&](const document::Document& each) {
+        const auto found = each.kafka.config.find(setting);
+        return found == each.kafka.config.end() ? guard::SettingValue() : found->second;
+    };
+    return !guard::configuration_risk(setting, value_in(from), value_in(to)).empty();
 }
 
 constexpr const char* kMinInsync = "min.insync.replicas";
@@ -211,10 +182,10 @@ DocumentChange compare_documents(const document::Document& from, const document:
                                               .restarts = std::string(rule.restarts),
                                               .parts = std::move(parts)};
         // The default min ISR follows default.replication.factor.
-        const bool sets_min_isr = is_about(difference.what, kMinInsync) ||
-                                  is_about(difference.what, "default.replication.factor");
-        difference.may_lose =
-            sets_min_isr ? !keeps_min_isr(from, to) : may_lose_records(difference.what, from, to);
+        const bool sets_min_isr =
+            is_about(difference, kMinInsync) || is_about(difference, "default.replication.factor");
+        difference.may_lose = sets_min_isr ? !keeps_min_isr(from, to)
+                                           : may_lose_records(difference.parts.key, from, to);
         difference.less_secure = coordinator::is_less_secure(difference.what, from, to);
         if (difference.what.starts_with("kafka.listeners:")) {
             difference.cuts_off = cut_off_listeners(from, to);
@@ -294,7 +265,7 @@ void judge_change(DocumentChange& change, const std::vector<SettingVerdict>& ver
             change.refused.push_back(
                 {.code = "SETTING_REFUSED", .message = verdict.why, .node = {}});
             for (auto& difference : change.differences) {
-                if (is_about(difference.what, verdict.key)) {
+                if (is_about(difference, verdict.key)) {
                     difference.restarts.clear();
                 }
             }
@@ -303,8 +274,7 @@ void judge_change(DocumentChange& change, const std::vector<SettingVerdict>& ver
     const auto is_live = [&](const DocumentChange::Difference& difference) {
         return difference.restarts == "none" ||
                std::ranges::any_of(verdicts, [&](const SettingVerdict& verdict) {
-                   return verdict.result == SettingClass::live &&
-                          is_about(difference.what, verdict.key);
+                   return verdict.result == SettingClass::live && is_about(difference, verdict.key);
                });
     };
     if (!change.refused.empty() || change.differences.empty() || is_named_twice(verdicts) ||

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/principals.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -91,6 +92,34 @@ std::string step_zookeeper(const Document& from, Document& next) {
     return {};
 }
 
+// A listener that becomes reachable from outside waits until the authorizer denies by default.
+void postpone_exposure(const Document& from, Document& next) {
+    const auto is_newly_exposed = [&](const document::Listener& listener) {
+        const auto before =
+            std::ranges::find(from.kafka.listeners, listener.name, &document::Listener::name);
+        return listener.type != "internal" &&
+               (before == from.kafka.listeners.end() || before->type == "internal");
+    };
+    auto postponed = next;
+    postponed.kafka.listeners = from.kafka.listeners;
+    if (std::ranges::any_of(next.kafka.listeners, is_newly_exposed) &&
+        document::check(postponed).empty()) {
+        next = std::move(postponed);
+    }
+}
+
+// ACLs can only be created once there is an authorizer, so it denies nobody at first.
+std::string step_authorization(const Document& from, Document& next) {
+    auto& after = next.authorization;
+    if (after.is_on && !after.allow_everyone && !has_authorizer(from)) {
+        after.allow_everyone = true;
+        postpone_exposure(from, next);
+        return "the authorizer starts and allows whatever has no ACL, and the declared ACLs are "
+               "created";
+    }
+    return begins_to_deny(from, next) ? "the authorizer denies whatever no ACL allows" : "";
+}
+
 // A key that changes in steps.
 struct Row {
     std::string_view keys;  // of all that the row changes begin so
@@ -121,6 +150,7 @@ std::vector<DocumentOnTheWay> documents_between(const Document& from, const Docu
     do {
         const auto& before = way.empty() ? from : way.back().document;
         DocumentOnTheWay next{.document = to, .what = {}};
+        next.what = step_authorization(before, next.document);
         for (const auto& row : kRows) {
             const auto what = row.step(before, next.document);
             next.what += next.what.empty() || what.empty() ? what : "; " + what;
@@ -128,6 +158,11 @@ std::vector<DocumentOnTheWay> documents_between(const Document& from, const Docu
         way.push_back(std::move(next));
     } while (document::revision(way.back().document) != end && way.size() < kMostSteps);
     return way;
+}
+
+bool begins_to_deny(const Document& from, const Document& to) {
+    return from.authorization.allow_everyone && to.authorization.is_on &&
+           !to.authorization.allow_everyone;
 }
 
 bool change_in_steps(const Document& from, const Document& to) {

@@ -20,6 +20,9 @@ struct DocumentOnTheWay {
 std::vector<DocumentOnTheWay> documents_between(const document::Document& from,
                                                 const document::Document& to);
 
+// Whether the authorizer stops allowing the resources that have no ACL.
+bool begins_to_deny(const document::Document& from, const document::Document& to);
+
 // Whether nodes that run by `from` and by `to` get on only as neighbours on such a way.
 bool change_in_steps(const document::Document& from, const document::Document& to);
 

@@ -2,7 +2,15 @@
 
 #include <utility>
 
+#include "coordinator/state/owned_files.hpp"
+
 namespace ballast {
+
+Result<document::Declarations> parse_declarations(std::string_view text, const std::string& name) {
+    auto declared = document::read_declarations(text, name);
+    return declared ? Result<document::Declarations>(*std::move(declared))
+                    : fail(ErrorKind::invalid, document::to_lines(declared.error()));
+}
 
 Result<document::Declarations> read_declarations(const ClusterFolder& folder) {
     const auto file = folder.root / kDeclarationsFile;
@@ -11,19 +19,11 @@ Result<document::Declarations> read_declarations(const ClusterFolder& folder) {
         return text.error().kind == ErrorKind::not_found ? Result<document::Declarations>()
                                                          : std::unexpected(text.error());
     }
-    auto declared = document::read_declarations(*text, file.string());
-    return declared ? Result<document::Declarations>(*std::move(declared))
-                    : fail(ErrorKind::invalid, document::to_lines(declared.error()));
+    return parse_declarations(*text, file.string());
 }
 
-Result<void> write_declarations(const ClusterFolder& folder, const document::Declarations& declared,
-                                FileCalls& calls) {
-    const auto file = folder.root / kDeclarationsFile;
-    if (std::error_code absent; declared.empty() && !std::filesystem::exists(file, absent)) {
-        return {};
-    }
-    TRY_VOID(update_file_durably(file, document::to_yaml(declared), kPrivateFile, calls));
-    return {};
+Result<void> note_restored_declarations(const ClusterFolder& folder, FileCalls& calls) {
+    return store_private_file(folder.root / kRestoredDeclarations, "", calls);
 }
 
 }  // namespace ballast

@@ -8,12 +8,24 @@
 namespace ballast {
 
 inline constexpr const char* kDeclarationsFile = "declarations.yaml";
+// A file that begins with this comment had a record when it was written.
+inline constexpr std::string_view kRecordedDeclarations = "# Change this with `ballast apply`.";
+inline constexpr const char* kDeclarationsRecord =
+    "coordinator/inventories/applied-declarations.json";
+inline constexpr const char* kDeclarationsLock = "coordinator/declarations.lock";
+inline constexpr const char* kRestoredDeclarations = "coordinator/declarations.restored";
+// In Kubernetes, it has the declarations of the chart's values, even if those are refused.
+inline constexpr const char* kChartDeclarations = "chart-declarations.yaml";
+
+// `name` is for messages. Errors: invalid.
+Result<document::Declarations> parse_declarations(std::string_view text, const std::string& name);
 
 // Nothing is declared if there is no file. Errors: invalid, io.
 Result<document::Declarations> read_declarations(const ClusterFolder& folder);
 
-// Durable when it returns. Errors: io.
-Result<void> write_declarations(const ClusterFolder& folder, const document::Declarations& declared,
-                                FileCalls& calls = system_files());
+// Call it before the directory gets state that may be outdated. The coordinator then only compares
+// the declarations until somebody applies a file. Errors: io.
+Result<void> note_restored_declarations(const ClusterFolder& folder,
+                                        FileCalls& calls = system_files());
 
 }  // namespace ballast

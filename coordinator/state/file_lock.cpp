@@ -1,12 +1,14 @@
 #include "coordinator/state/file_lock.hpp"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/file.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <utility>
 
+#include "common/base/clock.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 
@@ -49,6 +51,23 @@ Result<FileLock> FileLock::wait(const std::filesystem::path& file) {
     FileLock lock(fd);
     if (flock_again(fd, LOCK_EX) != 0) {
         return std::unexpected(system_error("cannot lock " + file.string(), errno));
+    }
+    return lock;
+}
+
+Result<FileLock> FileLock::wait_for(const std::filesystem::path& file, std::chrono::seconds limit) {
+    constexpr int kPauseMilliseconds = 10;  // flock() has no timeout of its own.
+    TRY(const int fd, open_lock(file));
+    FileLock lock(fd);
+    const auto deadline = SystemClock().steady() + limit;
+    while (flock_again(fd, LOCK_EX | LOCK_NB) != 0) {
+        if (errno != EWOULDBLOCK) {
+            return std::unexpected(system_error("cannot lock " + file.string(), errno));
+        }
+        if (SystemClock().steady() > deadline) {
+            return fail(ErrorKind::timed_out, file.string() + " is still locked");
+        }
+        ::poll(nullptr, 0, kPauseMilliseconds);
     }
     return lock;
 }

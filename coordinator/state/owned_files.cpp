@@ -83,6 +83,7 @@ Result<std::string> with_owned_files(const std::string& journal, const StateFile
 
 Result<void> install_owned_files(const ClusterFolder& folder, const StateFiles& files,
                                  const std::string& label, FileCalls& calls) {
+    TRY_VOID(note_restored_declarations(folder, calls));
     TRY(const auto present, read_state_files(folder));
     for (const auto& [path, content] : present) {
         const auto wanted = files.find(path);

@@ -26,7 +26,7 @@ constexpr std::array kNotState{// Kafka data, and what earlier commands set asid
                                "archives/*.jsa", "up.lock", "state.lock", "users/.lock",
                                "coordinator/run", "coordinator/stopped.json", "nodes/*/run",
                                "nodes/*/config", "nodes/*/environment.json", "nodes/*/rack.json",
-                               "nodes/*/pki/replication.password",
+                               "nodes/*/pki/replication.password", "coordinator/declarations.*",
                                // Dashboard sessions, which must stay ended once they have ended.
                                "coordinator/sessions.json",
                                // The journal, which is exported instead.

@@ -8,9 +8,14 @@
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/net/blocking.hpp"
+#include "coordinator/admin/cluster_kafka.hpp"
 #include "coordinator/admin/declared/declaration_pass.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
+#include "coordinator/admin/declared/overrides.hpp"
+#include "coordinator/admin/declared/topic_plan.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/state/declarations_file.hpp"
@@ -34,6 +39,30 @@ Notice pending_notice(const std::string& what, Notice::Outlook outlook) {
 
 std::vector<Notice> notices_of(const DeclarationReport& report) {
     std::vector<Notice> notices;
+    if (!report.overrides.empty()) {
+        notices.push_back(
+            {.code = "DECLARATION_OVERRIDDEN",
+             .message = "some changes override the declarations: " + summary_of(report.overrides),
+             .next_step = "declare these changes, or end them with `ballast overrides list` and "
+                          "`ballast overrides drop NAME`"});
+    }
+    if (report.is_outdated) {
+        const auto others = report.refused.size() + report.drift.size();
+        auto differences = report.done;
+        if (others > 0) {
+            differences.push_back("leave " + counted(others, "difference"));
+        }
+        notices.push_back(
+            {.code = "DECLARATIONS_OUTDATED",
+             .message = "the declarations are not applied, because they or their record were "
+                        "restored, moved or lost; " +
+                        (differences.empty() ? "Kafka matches them"
+                                             : "applying them would: " + summary_of(differences)),
+             .next_step =
+                 "check your current file with `ballast diff`, and then run `ballast apply`; in "
+                 "Kubernetes, that file is /cluster/cluster.yaml in the coordinator's pod"});
+        return notices;
+    }
     if (!report.refused.empty()) {
         notices.push_back(
             {.code = "DECLARATION_REFUSED",
@@ -57,10 +86,14 @@ std::vector<Notice> notices_of(const DeclarationReport& report) {
 
 // Starts the first reassignment that can start, and adds the others to the report.
 net::awaitable<void> start_reassignment(const DeclarationParts& parts, DeclarationReport& report) {
-    for (const auto& [topic, replicas] : report.reassignments) {
+    for (const auto& approved : report.reassignments) {
+        const auto& topic = approved->topic;
+        const int replicas = approved->to;
         OperationRequest request;
         request.work.kind = OperationKind::rebalance;
-        request.rebalance = {.topic = topic, .replicas = replicas, .accepts_fewer_replicas = true};
+        request.rebalance = {.topic = topic,
+                             .replicas = replicas,
+                             .accepts_fewer_replicas = replicas < approved->from};
         request.by = kByDeclarations;
         request.reason = fmt::format("topic {} is declared with {} replicas", topic, replicas);
         const auto subject = request.reason + ", ";
@@ -69,10 +102,14 @@ net::awaitable<void> start_reassignment(const DeclarationParts& parts, Declarati
             return operation.reason == request.reason;
         });
         if (last != all.rend() && last->state == OperationState::cancelled) {
-            report.refused.push_back(fmt::format(
-                "{}but {} was cancelled; to continue, run `ballast rebalance --topic {} "
-                "--replication-factor {}`",
-                subject, last->id, topic, replicas));
+            // An earlier release started it, or the coordinator ended before it recorded the start.
+            const auto id = last->id;
+            report.refused.push_back(unfinished_reassignment(topic, replicas, id));
+            (void)co_await parts.administer([&](const AdminCluster& cluster) {
+                return record_reassignments(
+                    Overrides(open_declarations(cluster, StoreUse::changes)), {{topic, replicas}},
+                    id);
+            });
         } else if (const auto* const active = parts.book.active()) {
             report.waiting.push_back(subject + "and " + active->id + " has not finished");
         } else {
@@ -83,9 +120,35 @@ net::awaitable<void> start_reassignment(const DeclarationParts& parts, Declarati
     }
 }
 
+Result<DeclarationReport> apply_stored_declarations(const AdminCluster& cluster) {
+    TRY(const auto store, open_declarations(cluster, StoreUse::changes));
+    ClusterKafka kafka(cluster);
+    return run_declaration_pass(*store, kafka, SystemClock(),
+                                {.active_operation = cluster.active_operation});
+}
+
+// In Kubernetes, there is no file until the gate has accepted the chart's configuration.
+Result<std::string> read_stored_text(const ClusterFolder& folder) {
+    auto text = read_file(folder.root / kDeclarationsFile);
+    if (!text && !read_file(folder.root / kChartDeclarations).value_or("").empty()) {
+        return fail(ErrorKind::refused, "the configuration in the chart's values is not accepted");
+    }
+    return text;
+}
+
+// Nobody sees a preview of what Helm applies, so the event has the warnings too.
+std::string event_of_pass(const DeclarationReport& report) {
+    if (report.done.empty() || report.is_outdated) {
+        return {};
+    }
+    std::vector<std::string> warnings;
+    std::ranges::transform(report.effects, std::back_inserter(warnings), &guard::Effect::message);
+    return "applied declarations: " + summary_of(report.done) +
+           (warnings.empty() ? "" : ". Warning: " + summary_of(warnings));
+}
+
 // True if something is left for the next pass.
-net::awaitable<bool> run_declaration_pass(const DeclarationParts& parts,
-                                          SteadyTime first_response) {
+net::awaitable<bool> keep_once(const DeclarationParts& parts, SteadyTime first_response) {
     if (!check_state_current(parts.upkeep.views.view())) {
         co_return true;
     }
@@ -98,12 +161,15 @@ net::awaitable<bool> run_declaration_pass(const DeclarationParts& parts,
     }
     DeclarationReport report;
     const auto ran = co_await parts.administer([&](const AdminCluster& cluster) {
-        report = apply_declarations(cluster);
-        return report.done.empty() ? "" : "applied declarations: " + summary_of(report.done);
+        auto passed = apply_stored_declarations(cluster);
+        report =
+            passed ? *std::move(passed) : DeclarationReport{.waiting = {passed.error().message}};
+        return event_of_pass(report);
     });
     if (!ran) {
         report.waiting.push_back(ran.error().message);
     }
+    parts.upkeep.views.own().awaits_acls = !report.has_all_acls;
     const bool is_scheduled =
         !report.reassignments.empty() && !parts.upkeep.platform.is_in_maintenance_window();
     if (!is_scheduled) {
@@ -116,16 +182,17 @@ net::awaitable<bool> run_declaration_pass(const DeclarationParts& parts,
                            Notice::Outlook::scheduled));
     }
     parts.upkeep.set_notices(std::move(notices));
-    co_return !report.waiting.empty();
+    co_return !report.waiting.empty() && !report.is_outdated;
 }
 
 }  // namespace
 
 net::awaitable<void> keep_declarations(DeclarationParts parts) {
     const auto& upkeep = parts.upkeep;
-    const auto report_unread = [&] {
-        upkeep.set_notices(
-            {pending_notice("they have not been compared with Kafka", Notice::Outlook::retried)});
+    const auto report_unread = [&](const std::string& why =
+                                       "they have not been compared with Kafka") {
+        upkeep.views.own().awaits_acls = true;
+        upkeep.set_notices({pending_notice(why, Notice::Outlook::retried)});
     };
     net::steady_timer pause(co_await net::this_coro::executor);
     std::optional<std::string> seen;
@@ -133,8 +200,8 @@ net::awaitable<void> keep_declarations(DeclarationParts parts) {
     SteadyTime due{};
     report_unread();
     for (;;) {
-        const auto text = co_await run_blocking(
-            upkeep.disk, [&] { return read_file(parts.folder.root / kDeclarationsFile); });
+        const auto text =
+            co_await run_blocking(upkeep.disk, [&] { return read_stored_text(parts.folder); });
         const bool has_metadata = has_fresh_metadata(upkeep.views.view());
         if (has_metadata && !first_response) {
             first_response = upkeep.clock.steady();
@@ -143,13 +210,17 @@ net::awaitable<void> keep_declarations(DeclarationParts parts) {
             if (std::exchange(seen, "") != "") {
                 upkeep.set_notices({});
             }
+            upkeep.views.own().awaits_acls = false;
+        } else if (!text) {
+            seen.reset();
+            report_unread(text.error().message);
         } else {
-            if (std::exchange(seen, text.value_or("")) != text.value_or("")) {
+            if (std::exchange(seen, *text) != *text) {
                 due = {};
                 report_unread();
             }
             if (upkeep.clock.steady() >= due && has_metadata) {
-                const bool is_waiting = co_await run_declaration_pass(parts, *first_response);
+                const bool is_waiting = co_await keep_once(parts, *first_response);
                 due = upkeep.clock.steady() + (is_waiting ? kWhileWaiting : kDriftPeriod);
             }
         }

@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(install_declared pod_settings application rotate_ca rotate_password)
+steps=(install_declared pod_settings application roll_back rotate_ca rotate_password)
 values=(--values "$here/applications_test.yaml")
 pods=4
 
@@ -75,6 +75,22 @@ application() {
   kube delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" >/dev/null
   check "the coordinator's pod is replaced" ready
   check "and the application still produces" prints '"acked":1' produce_as billing
+}
+
+roll_back() {
+  local deleting
+  check "a second topic is declared" helm_waits upgrade --set 'topics[1].name=audit'
+  check "and deleted by its mark" helm_waits upgrade --set 'topics[1].name=audit,topics[1].delete=true'
+  check "so it is gone" lacks audit ballast topic list
+  deleting=$(in_node helm status demo | sed -n 's/^REVISION: //p')
+  check "it is declared again" helm_waits upgrade --set 'topics[1].name=audit'
+  check "a rollback to the mark is refused" fails_with . in_node helm rollback demo "$deleting" --wait --timeout 120s
+  check "with the line that would confirm it" says 'topic audit is not deleted.*confirm: \{delete: "audit@' ballast health
+  check "and the topic stays" has_topic audit
+  check "values with a refused configuration fail" fails_with . \
+    helm_waits upgrade --set 'topics[1].name=unwanted,kafka.config.log\.retention\.hours=1'
+  check "the first values apply again" helm_waits upgrade
+  check "and the refused ones have created nothing" lacks unwanted ballast topic list
 }
 
 secret_value() {

@@ -40,6 +40,22 @@ CALLS = [
     (r".*\.[ch]pp$", r"\bstd::regex\b", None, "recursive and slow: Boost.Regex"),
     (r".*\.[ch]pp$", r"\brandom_device\b|\bs?rand\(", None, "randomness comes in through common/bytes"),
     (r"(common|agent|coordinator)/.*\.[ch]pp$", r"(?<![\w.>:])(std)?(::)?(system|popen)\(", None, "no shell"),
+    (r"(common|agent|coordinator)/",
+     r"(?<!^std::string )\bencode_((create|delete|set)_(topics|partitions|acls|groups|scram_user|records)|offset_(commit|delete)"
+     r"|(incremental_)?alter_(?!replica_log_dirs)\w+)\b",
+     r"^(coordinator/guard/requests|common/kafka/own_changes)\.cpp$", "a change to Kafka needs an approval: see coordinator/guard"),
+    (r"(common|agent|coordinator)/", r"[.>]create_topic\(|\brd_kafka_(Create|Delete|Alter|IncrementalAlter)[A-Z]",
+     r"^common/kafka/topic_admin\.cpp$", "only tests may change Kafka through librdkafka"),
+    *((r"(common|agent|coordinator)/", rf"\bOwnPurpose(::{purpose}\b|;)", rf"^(common/kafka/own_changes|{files})\.cpp$",
+       "this narrow approval belongs to other files")
+      for purpose, files in [
+          ("throttle", "coordinator/agents/replica_moves"),
+          ("cordon", "coordinator/reconcile/actions/cordon_actions"),
+          ("canary", "agent/canary/canary_topic|coordinator/(platform/attached/direct_canary|admin/topics/topic_client)"),
+          ("log_level", "coordinator/admin/support/broker_loggers"),
+          ("certificate_reload", "agent/watch/listener_renewal"),
+          ("journaled", "coordinator/agents/(broker_settings|replica_moves)"),
+      ]),
 ]
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 
@@ -102,6 +118,10 @@ PLANTED = [
     ("agent/a.cpp", ' system("ls");'),
     ("agent/a.cpp", 'std::system("ls");'),
     ("agent/a.cpp", '::popen("ls", "r");'),
+    ("coordinator/admin/a.cpp", "ask(kafka::encode_delete_topics(request));"),
+    ("coordinator/upkeep/a.cpp", "    std::string body = encode_incremental_alter_configs(request);"),
+    ("coordinator/admin/a.cpp", "approve_own(kafka::OwnPurpose::journaled, request);"),
+    ("agent/a.cpp", "admin.create_topic(topic);"),
     ("agent/a.cpp", "// TODO later"),
     ("tests/a.sh", "# FIXME"),
     ("agent/a.cpp", "\n" * (MOST_LINES + 1)),

@@ -2,16 +2,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <filesystem>
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/admin/access/acl_checks.hpp"
-#include "coordinator/admin/access/acl_words.hpp"
-#include "coordinator/admin/access/quota_words.hpp"
 #include "coordinator/admin/admin_route.hpp"
-#include "coordinator/admin/users/user_accounts.hpp"
-#include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/admin/cluster_kafka.hpp"
+#include "coordinator/admin/guarded_request.hpp"
+#include "coordinator/guard/acl_checks.hpp"
+#include "coordinator/guard/acl_words.hpp"
+#include "coordinator/guard/quota_words.hpp"
 
 namespace ballast {
 namespace {
@@ -19,15 +18,6 @@ namespace {
 using kafka::Acl;
 using kafka::AclPart;
 using kafka::ApiKey;
-
-template <class T>
-Result<T> ask_kafka(const AdminCluster& cluster, ApiKey key, const std::string& request,
-                    Result<T> (*decode)(std::string_view)) {
-    return ask_any_broker<T>(broker_agents(cluster),
-                             [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
-                                 return exchange.ask(key, request, decode, limit);
-                             });
-}
 
 Result<std::vector<Acl>> present_acls(const AdminCluster& cluster) {
     TRY(auto acls, ask_kafka(cluster, ApiKey::describe_acls, kafka::encode_describe_acls(),
@@ -65,29 +55,16 @@ Result<void> check_new_acl(const Acl& acl, int metadata_version) {
     return {};
 }
 
-// Returns nothing if Kafka does not list its SCRAM users.
-std::optional<std::set<std::string>> known_user_names(const AdminCluster& cluster) {
-    const auto scram = describe_scram_users(cluster);
-    if (!scram) {
-        return std::nullopt;
-    }
-    std::set<std::string> names;
-    for (const auto& user : *scram) {
-        names.insert(user.name);
-    }
-    std::error_code error;
-    std::filesystem::directory_iterator entry(users_folder(cluster.folder), error);
-    for (; !error && entry != std::filesystem::directory_iterator(); entry.increment(error)) {
-        if (auto name = entry->path().filename().string(); is_plain_user_name(name)) {
-            names.insert(std::move(name));
-        }
-    }
-    return names;
-}
-
-// `verb` is the member of the response and the first word of the event.
-AdminAnswer changed_acls(const char* verb, const std::vector<Acl>& acls) {
+// The change either adds or removes.
+Result<AdminAnswer> change_acls(const AdminCluster& cluster, const AdminRequest& request,
+                                guard::AclChange change, bool applies) {
     constexpr std::size_t kMostInEvent = 50;
+    ClusterKafka kafka(cluster);
+    change.context = kafka.acl_context();
+    TRY(const auto effects,
+        make_requested_changes(cluster, kafka, request, {.acls = {change}}, !applies));
+    const auto* const verb = change.added.empty() ? "removed" : "created";
+    const auto& acls = change.added.empty() ? change.removed : change.added;
     std::vector<std::string> described;
     for (const auto& acl : std::span(acls).first(std::min(acls.size(), kMostInEvent))) {
         described.push_back(describe_acl(acl));
@@ -97,7 +74,8 @@ AdminAnswer changed_acls(const char* verb, const std::vector<Acl>& acls) {
     }
     AdminAnswer answer;
     answer.body[verb] = acls_json(acls);
-    answer.event = fmt::format("{} ACLs: {}", verb, join(described, "; "));
+    add_effects(answer.body, effects);
+    answer.event = applies ? fmt::format("{} ACLs: {}", verb, join(described, "; ")) : "";
     return answer;
 }
 
@@ -117,9 +95,9 @@ Result<AdminAnswer> get_acls(const AdminCluster& cluster, const AdminRequest& re
     return answer;
 }
 
+template <bool Applies>
 Result<AdminAnswer> create_acls(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(auto acls, requested_acls(request));
-    const auto document = cluster.document();
     const bool has_range =
         std::ranges::any_of(acls, [](const Acl& acl) { return acl.host.contains('/'); });
     TRY(const auto level, has_range ? read_metadata_version(cluster) : Result<std::int16_t>(0));
@@ -128,15 +106,10 @@ Result<AdminAnswer> create_acls(const AdminCluster& cluster, const AdminRequest&
         TRY_VOID(check_new_acl(acl, level));
     }
     TRY(const auto present, present_acls(cluster));
-    TRY_VOID(ask_kafka(cluster, ApiKey::create_acls, kafka::encode_create_acls(acls),
-                       kafka::decode_create_acls));
-    auto answer = changed_acls("created", acls);
-    answer.body["warnings"] =
-        text_array(document ? acl_warnings(acls, present, *document, known_user_names(cluster))
-                            : std::vector<std::string>());
-    return answer;
+    return change_acls(cluster, request, {.added = acls, .present = present}, Applies);
 }
 
+template <bool Applies>
 Result<AdminAnswer> remove_acls(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(auto acls, requested_acls(request));
     TRY(const auto listed, present_acls(cluster));
@@ -155,9 +128,7 @@ Result<AdminAnswer> remove_acls(const AdminCluster& cluster, const AdminRequest&
                             to_lower(acl_word(AclPart::operation, acl.operation))));
         }
     }
-    TRY_VOID(ask_kafka(cluster, ApiKey::delete_acls, kafka::encode_delete_acls(acls),
-                       kafka::decode_delete_acls));
-    return changed_acls("removed", acls);
+    return change_acls(cluster, request, {.removed = acls, .present = listed}, Applies);
 }
 
 auto present_quotas(const AdminCluster& cluster) {
@@ -226,19 +197,12 @@ Result<kafka::QuotaEntity> entity_meant(const AdminCluster& cluster,
 Result<AdminAnswer> set_quotas(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(auto change, requested_quotas(request.body));
     TRY(change.entity, entity_meant(cluster, change));
-    auto done =
-        ask_kafka(cluster, ApiKey::alter_client_quotas, kafka::encode_alter_client_quotas(change),
-                  kafka::decode_alter_client_quotas);
-    if (!done && done.error().message.contains("Invalid configuration key")) {
-        done.error().message +=
-            "; users and clients take producer_byte_rate, consumer_byte_rate, "
-            "request_percentage and controller_mutation_rate, and --ip takes "
-            "connection_creation_rate";
-    }
-    TRY_VOID(std::move(done));
+    ClusterKafka kafka(cluster);
+    TRY(const auto effects, make_requested_changes(cluster, kafka, request, {.quotas = {change}},
+                                                   change.validate_only));
     AdminAnswer answer{.body = quota_change_json(change)};
     answer.body["dry_run"] = change.validate_only;
-    answer.body["warnings"] = text_array(quota_warnings(change));
+    add_effects(answer.body, effects);
     if (!change.validate_only) {
         answer.event = "changed the quota for " + describe_quota_change(change);
     }
@@ -265,17 +229,29 @@ std::vector<AdminRoute> access_routes() {
                             "an ACL must apply to only one of several named resources",
                             "Acls");
     list.api.query = acl_filter_parameters();
-    auto create = admin_route("POST", "/v1/acls", create_acls, "createAcls",
+    auto create = admin_route("POST", "/v1/acls", create_acls<true>, "createAcls",
                               "Creates ACLs. If one of them could never match a request, none is "
                               "created",
                               "CreatedAcls", "Acls");
-    auto remove = admin_route("POST", "/v1/acls/remove", remove_acls, "removeAcls",
+    auto remove = admin_route("POST", "/v1/acls/remove", remove_acls<true>, "removeAcls",
                               "Removes exactly the given ACLs. If one of them does not exist, none "
                               "is removed",
                               "RemovedAcls", "Acls");
-    create.api.route.body_limit = kAclBodyLimit;
-    remove.api.route.body_limit = kAclBodyLimit;
-    return {std::move(list), std::move(create), std::move(remove),
+    auto plan =
+        admin_route("POST", "/v1/plan/acls", create_acls<false>, "planAclCreation",
+                    "Shows what creating these ACLs would do to clients", "CreatedAcls", "Acls");
+    auto plan_removal =
+        admin_route("POST", "/v1/plan/acls/remove", remove_acls<false>, "planAclRemoval",
+                    "Shows what removing these ACLs would do to clients", "RemovedAcls", "Acls");
+    plan.api.route.only_reads = plan_removal.api.route.only_reads = true;
+    for (auto* const row : {&create, &remove, &plan, &plan_removal}) {
+        row->api.route.body_limit = kAclBodyLimit;
+    }
+    return {std::move(list),
+            std::move(create),
+            std::move(remove),
+            std::move(plan),
+            std::move(plan_removal),
             admin_route("GET", "/v1/quotas", get_quotas, "listQuotas", "Lists the client quotas",
                         "Quotas"),
             admin_route("POST", "/v1/quotas", set_quotas, "setQuotas",

@@ -2,15 +2,108 @@
 
 #include <json/value.h>
 
+#include <algorithm>
+#include <array>
+#include <utility>
+
 #include "common/base/json.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 
 namespace ballast {
+namespace {
+
+constexpr std::array<std::string_view, 4> kStandings{"current", "outdated", "resuming", "unproven"};
+constexpr std::array kRecordTexts{std::pair{"digest", &AppliedRecord::digest},
+                                  std::pair{"previous_digest", &AppliedRecord::previous_digest},
+                                  std::pair{"gap", &AppliedRecord::gap}};
+constexpr std::array kRecordSets{std::pair{"marks", &AppliedRecord::marks},
+                                 std::pair{"new_marks", &AppliedRecord::new_marks},
+                                 std::pair{"revoked_passwords", &AppliedRecord::revoked_passwords},
+                                 std::pair{"doubted_users", &AppliedRecord::doubted_users},
+                                 std::pair{"uncompared_users", &AppliedRecord::uncompared_users}};
+constexpr std::array kOverrideTexts{
+    std::pair{"value", &Override::value}, std::pair{"description", &Override::description},
+    std::pair{"topic_id", &Override::topic_id}, std::pair{"operation", &Override::operation}};
+
+Result<Override> read_override(const JsonView& view) {
+    Override entry;
+    if (view.has("declared")) {
+        TRY(entry.declared, view.string("declared"));
+    }
+    for (const auto& [name, member] : kOverrideTexts) {
+        TRY(entry.*member, view.string(name));
+    }
+    return entry;
+}
+
+Result<void> read_history(const Json::Value& root, AppliedRecord& record) {
+    const JsonView view(root);
+    for (const auto& [name, member] : kRecordTexts) {
+        TRY(record.*member, view.string(name));
+    }
+    TRY(const auto standing, view.string("standing"));
+    const auto* const known = std::ranges::find(kStandings, standing);
+    record.standing = known == kStandings.end() ? Standing::outdated
+                                                : static_cast<Standing>(known - kStandings.begin());
+    TRY(record.accepts_marks_until, view.integer("accepts_marks_until"));
+    TRY(record.removed, view.strings("removed"));
+    for (const auto& [name, member] : kRecordSets) {
+        if (!view.has(name)) {
+            return fail(ErrorKind::invalid, std::string(name) + " is missing");
+        }
+        TRY(const auto names, view.strings(name));
+        record.*member = {names.begin(), names.end()};
+    }
+    TRY(const auto consents, view.object("consents"));
+    for (const auto& name : root["consents"].getMemberNames()) {
+        TRY(record.consents[name], consents.string(name.c_str()));
+    }
+    TRY(const auto overrides, view.object("overrides"));
+    for (const auto& name : root["overrides"].getMemberNames()) {
+        TRY(const auto entry, overrides.object(name.c_str()));
+        TRY(record.overrides[name], read_override(entry));
+    }
+    return {};
+}
+
+}  // namespace
+
+// The list only decides whether a preview calls a grant a repeated one, so it can forget.
+void AppliedRecord::add_removed(const std::string& name) {
+    constexpr std::size_t kMostRemoved = 2'000;
+    std::erase(removed, name);
+    removed.push_back(name);
+    if (removed.size() > kMostRemoved) {
+        removed.erase(removed.begin());
+    }
+}
 
 std::string record_text(const AppliedRecord& record) {
     Json::Value root;
     root["objects"] = coordinator::to_json_value(record.objects);
     root["deleted"] = text_array({record.deleted.begin(), record.deleted.end()});
+    for (const auto& [name, member] : kRecordTexts) {
+        root[name] = record.*member;
+    }
+    root["standing"] = std::string(kStandings.at(std::to_underlying(record.standing)));
+    root["accepts_marks_until"] = Json::Int64{record.accepts_marks_until};
+    root["removed"] = text_array(record.removed);
+    for (const auto& [name, member] : kRecordSets) {
+        root[name] = text_array({(record.*member).begin(), (record.*member).end()});
+    }
+    root["consents"] = root["overrides"] = Json::objectValue;
+    for (const auto& [name, effect] : record.consents) {
+        root["consents"][name] = effect;
+    }
+    for (const auto& [name, entry] : record.overrides) {
+        auto& out = root["overrides"][name];
+        if (entry.declared) {
+            out["declared"] = *entry.declared;
+        }
+        for (const auto& [key, member] : kOverrideTexts) {
+            out[key] = entry.*member;
+        }
+    }
     return to_json(root);
 }
 
@@ -20,16 +113,12 @@ Result<AppliedRecord> parse_applied_record(std::string_view text) {
     TRY_VOID(view.object("objects"));
     TRY(const auto deleted, view.strings("deleted"));
     TRY(auto objects, coordinator::parse_inventory(to_json(root["objects"])));
-    return AppliedRecord{.objects = std::move(objects),
+    AppliedRecord record{.objects = std::move(objects),
                          .deleted = {deleted.begin(), deleted.end()}};
-}
-
-void DeclarationReport::add_failure(const std::string& subject, const Error& error) {
-    // Too few brokers are running for the replication factor, which the declarations have checked.
-    const bool is_final = (error.kind == ErrorKind::invalid || error.kind == ErrorKind::refused) &&
-                          error.code != "INVALID_REPLICATION_FACTOR" &&
-                          error.code != "NOT_CONTROLLER" && error.code != "TOPIC_ALREADY_EXISTS";
-    (is_final ? refused : waiting).push_back(subject + ": " + error.message);
+    if (view.has("digest")) {
+        TRY_VOID(read_history(root, record));
+    }
+    return record;
 }
 
 }  // namespace ballast

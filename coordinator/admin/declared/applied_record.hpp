@@ -1,7 +1,10 @@
-// What the coordinator last applied of the declarations. It tells a setting or an ACL that was
-// removed from them from one that somebody added by hand, and makes each confirmation count once.
+// What the coordinator remembers about the declarations. Values and marks are stored under the
+// names from declared_values.hpp.
 #pragma once
 
+#include <cstdint>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -12,31 +15,60 @@
 
 namespace ballast {
 
-struct AppliedRecord {
-    coordinator::Inventory objects;
-    std::set<std::string> deleted;  // "topic orders", "user billing"
+// A change through Ballast that takes the place of a declared value.
+struct Override {
+    // The override ends when the declaration has another value. It is missing until the
+    // declarations are known to be current.
+    std::optional<std::string> declared = {};
+    std::string value = {};
+    std::string description = {};
+    std::string topic_id = {};
+    std::string operation = {};  // The reassignment that changes a replication factor.
 
+    bool operator==(const Override&) const = default;
+};
+
+enum class Standing : std::uint8_t {
+    current,
+    outdated,  // The declarations are only compared until somebody applies a file.
+    resuming,  // A file was applied after that, and waits for its first pass.
+    unproven,  // A host bundle or an earlier release stored the declarations without a record.
+};
+
+struct AppliedRecord {
+    // What was applied. It tells a line that was removed from a value that was added by hand.
+    coordinator::Inventory objects;
+    // The finished deletions whose marks are still declared: "topic orders", "user billing".
+    std::set<std::string> deleted;
+
+    // The digests of the declarations that the record belongs to, and of the ones before. Format 4
+    // has only the members above.
+    std::string digest = {};
+    std::string previous_digest = {};
+    Standing standing = Standing::current;
+    // A random value, which is replaced whenever a part of the history may have been lost. It is
+    // empty while the record is intact.
+    std::string gap = {};
+    // The Unix time until which the next pass accepts the marks of a newly applied file.
+    std::int64_t accepts_marks_until = 0;
+    std::set<std::string> marks = {};  // Those that no longer count.
+    std::set<std::string> new_marks =
+        {};  // Those of the current file. They are spent when they leave it.
+    std::map<std::string, std::string> consents = {};  // The effect that a mark still allows.
+    std::map<std::string, Override> overrides = {};
+    std::set<std::string> revoked_passwords = {};  // "USER/FINGERPRINT"
+    // The users whose stored passwords may be older than Kafka's, and those of them that have not
+    // been compared with their password files since.
+    std::set<std::string> doubted_users = {};
+    std::set<std::string> uncompared_users = {};
+    std::vector<std::string> removed = {};  // The users and ACLs that were removed most recently.
+
+    void add_removed(const std::string& name);
     bool operator==(const AppliedRecord&) const = default;
 };
 
 std::string record_text(const AppliedRecord& record);
 // Errors: invalid.
 Result<AppliedRecord> parse_applied_record(std::string_view text);
-
-// What one pass over the declarations did and found, as sentences.
-struct DeclarationReport {
-    struct Reassignment {
-        std::string topic;
-        int replicas = 0;
-    };
-    std::vector<std::string> done;
-    std::vector<std::string> refused;  // until the declarations or the cluster change
-    std::vector<std::string> waiting;  // for the next pass
-    std::vector<std::string> drift;    // made by hand, and left as it is
-    std::vector<Reassignment> reassignments;
-
-    // Files an error under `refused` or `waiting`.
-    void add_failure(const std::string& subject, const Error& error);
-};
 
 }  // namespace ballast

@@ -1,21 +1,23 @@
 // One pass that makes Kafka's topics, users, ACLs and quotas as they are declared.
 #pragma once
 
-#include "coordinator/admin/admin_cluster.hpp"
-#include "coordinator/admin/declared/applied_record.hpp"
+#include "coordinator/admin/declared/declaration_report.hpp"
+#include "coordinator/admin/declared/declared_state.hpp"
+#include "coordinator/admin/kafka_admin.hpp"
 
 namespace ballast {
 
-// Applies the declarations in the cluster's directory. It stops making changes after 20 s and
-// reports the rest as waiting. It only lists the reassignments that are needed. Passes run one at a
-// time. Blocks.
-DeclarationReport apply_declarations(const AdminCluster& cluster);
+struct PassOptions {
+    // A file that somebody applies now. Without it, the pass uses the stored declarations.
+    std::optional<document::Declarations> file = {};
+    bool is_preview = false;  // Kafka only validates the changes, and the file is not stored.
+    std::string active_operation = {};
+};
 
-// "created topic a; created topic b; and 7 more"
-std::string summary_of(const std::vector<std::string>& lines);
-
-// Errors: refused (DECLARED) if the coordinator would create the topic or user again.
-Result<void> check_topic_not_declared(const ClusterFolder& folder, const std::string& name);
-Result<void> check_user_not_declared(const ClusterFolder& folder, const std::string& name);
+// Plans all changes, records their consents, and then makes them. Each of the two phases stops
+// after 15 s and reports the rest as waiting. It only lists the reassignments that are needed.
+// Blocks. Errors: those of the store, if the declarations could not be read or stored.
+Result<DeclarationReport> run_declaration_pass(DeclarationStore& store, KafkaAdmin& kafka,
+                                               const Clock& clock, const PassOptions& options);
 
 }  // namespace ballast

@@ -1,9 +1,13 @@
-// The routes that read and replace the declared topics, users, ACLs and quotas.
+// The routes that read, preview and replace the declarations, and that end their overrides.
 #include <fmt/format.h>
 
 #include "common/base/json.hpp"
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/cluster_kafka.hpp"
 #include "coordinator/admin/declared/declaration_pass.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
+#include "coordinator/admin/declared/overrides.hpp"
+#include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -17,61 +21,133 @@ Result<AdminAnswer> get_declarations(const AdminCluster& cluster, const AdminReq
     return answer;
 }
 
-Result<std::size_t> store_declarations(const ClusterFolder& folder,
-                                       const document::Declarations& wanted) {
-    TRY(const auto lock, lock_state(folder));
-    const auto present = read_declarations(folder).value_or(document::Declarations{});
-    const auto changes = declaration_changes(present, wanted).size();
+Result<document::Declarations> requested_declarations(const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"text"}));
+    TRY(const auto text, body.string("text"));
+    return parse_declarations(text, "/text");
+}
+
+Result<void> check_not_kept_by_chart(const ClusterFolder& folder,
+                                     const document::Declarations& wanted) {
     TRY(const auto release, read_release(folder));
-    if (release && changes > 0) {
+    if (release && read_file(folder.root / kChartDeclarations) != document::to_yaml(wanted)) {
         return fail(ErrorKind::refused,
                     "in Kubernetes, topics, users, ACLs and quotas are declared in the chart's "
                     "values: change them there and run `helm upgrade` with -f",
                     "KEPT_BY_CHART");
     }
-    TRY_VOID(write_declarations(folder, wanted));
-    return changes;
+    return {};
 }
 
-Result<AdminAnswer> put_declarations(const AdminCluster& cluster, const AdminRequest& request) {
-    const JsonView body(request.body);
-    TRY_VOID(body.only({"text"}));
-    TRY(const auto text, body.string("text"));
-    const auto wanted = document::read_declarations(text, "/text");
-    if (!wanted) {
-        return fail(ErrorKind::invalid, document::to_lines(wanted.error()));
+// The event lists what was done.
+Result<AdminAnswer> answer_with_pass(const AdminCluster& cluster, DeclarationStore& store,
+                                     PassOptions options) {
+    ClusterKafka kafka(cluster);
+    options.active_operation = cluster.active_operation;
+    TRY(auto report, run_declaration_pass(store, kafka, SystemClock(), options));
+    for (const auto& change : report.reassignments) {
+        report.waiting.push_back(
+            fmt::format("topic {}: a rebalance will change its replication factor to {}",
+                        change->topic, change->to));
     }
-    TRY(const auto changes, store_declarations(cluster.folder, *wanted));
-    auto report = apply_declarations(cluster);
-    for (const auto& [topic, replicas] : report.reassignments) {
-        report.waiting.push_back(fmt::format(
-            "topic {}: a rebalance will change its replication factor to {}", topic, replicas));
+    if (report.is_outdated) {
+        report = {.waiting = {"the declarations may be outdated, so nothing changes until you "
+                              "apply your current file"}};
     }
-    AdminAnswer answer;
+    AdminAnswer answer{.event = options.is_preview ? "" : summary_of(report.done)};
     answer.body["done"] = text_array(report.done);
     answer.body["refused"] = text_array(report.refused);
     answer.body["waiting"] = text_array(report.waiting);
     answer.body["drift"] = text_array(report.drift);
-    if (changes > 0 || !report.done.empty()) {
+    answer.body["overrides"] = text_array(report.overrides);
+    answer.body["compared"] = report.is_compared;
+    add_effects(answer.body, report.effects);
+    return answer;
+}
+
+Result<AdminAnswer> plan_declarations(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(auto wanted, requested_declarations(request));
+    TRY(const auto store, open_declarations(cluster, StoreUse::changes));
+    return answer_with_pass(cluster, *store, {.file = std::move(wanted), .is_preview = true});
+}
+
+Result<AdminAnswer> put_declarations(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(auto wanted, requested_declarations(request));
+    TRY_VOID(check_not_kept_by_chart(cluster.folder, wanted));
+    TRY(const auto store, open_declarations(cluster, StoreUse::changes));
+    const auto present = read_declarations(cluster.folder).value_or(document::Declarations{});
+    const auto changes = declaration_changes(present, wanted).size();
+    TRY(auto answer, answer_with_pass(cluster, *store, {.file = std::move(wanted)}));
+    if (changes > 0 || !answer.event.empty()) {
         answer.event = fmt::format("changed {} of the declarations{}{}", changes,
-                                   report.done.empty() ? "" : ": ", summary_of(report.done));
+                                   answer.event.empty() ? "" : ": ", answer.event);
     }
+    return answer;
+}
+
+Result<AdminAnswer> get_overrides(const AdminCluster& cluster, const AdminRequest& /*request*/) {
+    TRY(const auto store, open_declarations(cluster, StoreUse::reads));
+    TRY(const auto state, DeclaredState::load(*store));
+    AdminAnswer answer;
+    answer.body["declarations_outdated"] = state.record.standing == Standing::outdated;
+    answer.body["overrides"] = Json::arrayValue;
+    for (const auto& [name, description] : listed_overrides(state.record)) {
+        auto& entry = answer.body["overrides"].append(Json::objectValue);
+        entry["name"] = name;
+        entry["description"] = description;
+    }
+    return answer;
+}
+
+Result<AdminAnswer> post_override_drop(const AdminCluster& cluster, const AdminRequest& request) {
+    const JsonView body(request.body);
+    TRY_VOID(body.only({"names"}));
+    TRY(const auto names, body.strings("names"));
+    if (names.empty()) {
+        return fail(ErrorKind::invalid, "/names: expected the name of at least one override");
+    }
+    TRY(const auto store, open_declarations(cluster, StoreUse::changes));
+    TRY(auto state, DeclaredState::load(*store));
+    TRY_VOID(drop_overrides(state.record, names));
+    TRY_VOID(state.declared);
+    TRY_VOID(state.save());
+    TRY(auto answer, answer_with_pass(cluster, *store, {}));
+    answer.event = fmt::format("dropped overrides ({}){}{}", summary_of(names),
+                               answer.event.empty() ? "" : ": ", answer.event);
     return answer;
 }
 
 }  // namespace
 
 std::vector<AdminRoute> declaration_routes() {
-    auto get = admin_route("GET", "/v1/declarations", get_declarations, "getDeclarations",
-                           "Returns the declared topics, users, ACLs and quotas", "Declarations");
     auto put = admin_route("PUT", "/v1/declarations", put_declarations, "putDeclarations",
                            "Replaces the declared topics, users, ACLs and quotas, and applies them",
                            "DeclarationReport", "Declarations");
-    put.api.session_refusal = coordinator::kSessionGetsNoCredential;  // It can create users.
-    put.api.route.body_limit = std::size_t{2} << 20U;
-    put.api.route.deadline = std::chrono::minutes{5};
-    get.needs_coordinator_state = put.needs_coordinator_state = true;
-    return {std::move(get), std::move(put)};
+    auto plan = admin_route("POST", "/v1/plan/declarations", plan_declarations, "planDeclarations",
+                            "Shows what these declarations would change, and what would be refused",
+                            "DeclarationReport", "Declarations");
+    plan.api.route.only_reads = true;
+    auto drop = admin_route("POST", "/v1/overrides/drop", post_override_drop, "dropOverrides",
+                            "Ends overrides, so that the declared values apply again",
+                            "DeclarationReport", "OverrideNames");
+    drop.api.refusals.push_back(404);
+    for (auto* const row : {&put, &plan, &drop}) {
+        row->api.session_refusal = coordinator::kSessionGetsNoCredential;  // They use passwords.
+        row->api.route.body_limit = std::size_t{2} << 20U;
+        row->api.route.deadline = std::chrono::minutes{5};
+    }
+    std::vector<AdminRoute> rows{
+        admin_route("GET", "/v1/declarations", get_declarations, "getDeclarations",
+                    "Returns the declared topics, users, ACLs and quotas", "Declarations"),
+        put, plan,
+        admin_route("GET", "/v1/overrides", get_overrides, "listOverrides",
+                    "Lists the changes that take the place of declared values", "Overrides"),
+        drop};
+    for (auto& row : rows) {
+        row.needs_coordinator_state = true;
+    }
+    return rows;
 }
 
 }  // namespace ballast

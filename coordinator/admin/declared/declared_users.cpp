@@ -4,13 +4,16 @@
 
 #include <algorithm>
 
+#include "common/base/bytes.hpp"
 #include "common/base/marked_text.hpp"
+#include "common/base/text.hpp"
 #include "common/base/utf8.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/listeners.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificate_look.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast {
 namespace {
@@ -45,62 +48,104 @@ bool needs_new_certificate(const ClusterFolder& folder, const CredentialFiles& f
                     is_renewal_due(*look, SystemClock().wall()));
 }
 
-// Returns what was done; empty if the user has everything.
-Result<std::string> complete_credentials(const AdminCluster& cluster,
-                                         const document::Document& document,
-                                         const document::DeclaredUser& user,
-                                         const std::set<std::string>& logins) {
-    if (!listener_of_user(document, user)) {
-        return fail(ErrorKind::not_found, "the brokers do not have its listener yet");
-    }
-    auto required = required_credentials(document, user.authentication);
-    TRY(const auto given, read_given_password(user));
-    const auto users = users_folder(cluster.folder);
-    TRY(const auto files, read_credential_files(users / user.name));
-    const auto is_in_kafka = [&](kafka::ScramMechanism mechanism) {
-        return logins.contains(fmt::format(
-            "{} SCRAM-SHA-{}", user.name, mechanism == kafka::ScramMechanism::sha_256 ? 256 : 512));
-    };
-    const bool has_password = files.contains(kUserPassword) &&
-                              !files.contains(kUserPendingPassword) &&
-                              (given.empty() || files.at(kUserPassword) == given + "\n");
-    if (has_password && std::ranges::all_of(required.mechanisms, is_in_kafka)) {
-        required.mechanisms.clear();
-    }
-    required.certificate = required.certificate && needs_new_certificate(cluster.folder, files);
-    if (required.mechanisms.empty() && !required.certificate) {
-        return std::string();
-    }
-    const auto* const what = required.mechanisms.empty() ? "issued a certificate to"
-                             : files.empty()             ? "created"
-                                                         : "set the password of";
-    TRY(const auto lock, lock_state(cluster.folder));
-    ClusterIssuer issuer(cluster);
-    TRY_VOID(UserAccounts(users, std::move(required), issuer).complete(user.name, given));
-    return fmt::format("{} user {}", what, user.name);
+// The record is no secret. It gets only the fingerprints of passwords that Kafka does not accept,
+// and they are too short to identify one.
+std::string password_fingerprint(const std::string& user, std::string_view password) {
+    constexpr std::size_t kDigits = 6;
+    return sha256_hex(fmt::format("{}\n{}", user, password)).substr(0, kDigits);
 }
 
 }  // namespace
 
-void apply_declared_user(const AdminCluster& cluster, const document::Document& document,
-                         const document::DeclaredUser& user, const std::set<std::string>& logins,
-                         DeclarationReport& report) {
-    const auto done = complete_credentials(cluster, document, user, logins);
-    if (!done) {
-        report.add_failure("user " + user.name, done.error());
-    } else if (!done->empty()) {
-        report.done.push_back(*done);
+Result<UserState> read_declared_user(const AdminCluster& cluster,
+                                     const document::Document& document,
+                                     const document::DeclaredUser& user,
+                                     const std::set<std::string>& logins) {
+    using enum kafka::ScramMechanism;
+    if (user.authentication == document::kExternalUser) {
+        return UserState{};
     }
+    TRY(const auto files, read_credential_files(users_folder(cluster.folder) / user.name));
+    const auto is_in_kafka = [&](kafka::ScramMechanism mechanism) {
+        return logins.contains(
+            fmt::format("{} SCRAM-SHA-{}", user.name, mechanism == sha_256 ? 256 : 512));
+    };
+    UserState found{.is_in_kafka = is_in_kafka(sha_256) || is_in_kafka(sha_512)};
+    found.exists = found.is_in_kafka || !files.empty();
+    if (user.is_deleted) {
+        return found;
+    }
+    if (!listener_of_user(document, user)) {
+        return fail(ErrorKind::not_found, "the brokers do not have its listener yet");
+    }
+    const auto required = required_credentials(document, user.authentication);
+    TRY(const auto given, read_given_password(user));
+    found.needs_certificate = required.certificate && needs_new_certificate(cluster.folder, files);
+    if (!required.mechanisms.empty()) {
+        const bool is_stored = files.contains(kUserPassword);
+        found.needs_password = !is_stored || files.contains(kUserPendingPassword) ||
+                               !std::ranges::all_of(required.mechanisms, is_in_kafka);
+        if (!given.empty()) {
+            found.differs_from_file = !is_stored || files.at(kUserPassword) != given + "\n";
+            found.file_fingerprint = password_fingerprint(user.name, given);
+        }
+    }
+    return found;
 }
 
-Result<bool> delete_declared_user(const AdminCluster& cluster, const std::string& name) {
-    TRY(const auto lock, lock_state(cluster.folder));
+Result<void> validate_declared_user(const AdminCluster& cluster, const document::Document& document,
+                                    const document::DeclaredUser& user) {
     ClusterIssuer issuer(cluster);
-    const auto removed = UserAccounts(users_folder(cluster.folder), {}, issuer).remove(name);
-    if (!removed && removed.error().kind != ErrorKind::not_found) {
-        return std::unexpected(removed.error());
+    TRY_VOID(UserAccounts(users_folder(cluster.folder),
+                          required_credentials(document, user.authentication), issuer)
+                 .check_completion(user.name, !user.password_file.empty()));
+    return {};
+}
+
+Result<void> change_declared_user(const AdminCluster& cluster, const document::Document& document,
+                                  const guard::Approved<guard::UserChange>& change,
+                                  const document::DeclaredUser& user, const UserState& found) {
+    if (user.authentication == document::kExternalUser) {
+        return {};
     }
-    return removed.has_value();
+    auto required = required_credentials(document, user.authentication);
+    required.certificate = found.needs_certificate;
+    if (!found.needs_password && !found.differs_from_file) {
+        required.mechanisms.clear();
+    }
+    TRY(const auto lock, lock_state(cluster.folder));
+    ClusterIssuer issuer(cluster, change);
+    UserAccounts accounts(users_folder(cluster.folder), std::move(required), issuer);
+    if (change->kind != guard::UserChange::Kind::remove) {
+        TRY(const auto given, read_given_password(user));
+        return accounts.complete(user.name, given);
+    }
+    const auto removed = accounts.remove(user.name);
+    return removed || removed.error().kind == ErrorKind::not_found
+               ? Result<void>()
+               : std::unexpected(removed.error());
+}
+
+std::vector<std::string> replaced_fingerprints(const ClusterFolder& folder,
+                                               const std::string& user) {
+    if (!is_plain_user_name(user)) {
+        return {};
+    }
+    const auto users = read_declarations(folder).value_or(document::Declarations{}).users;
+    const auto declared = std::ranges::find(users, user, &document::DeclaredUser::name);
+    const auto given = declared == users.end() ? "" : read_given_password(*declared).value_or("");
+    const std::string stored(
+        trim(read_file(users_folder(folder) / user / kUserPassword).value_or("")));
+    std::vector<std::string> fingerprints;
+    if (!given.empty()) {
+        fingerprints.push_back(password_fingerprint(user, given));
+    }
+    // Generated passwords are left out, so that regular rotations do not fill the record. Without
+    // declarations, any password may be from a file.
+    if (!stored.empty() && (stored.size() != 2 * kGeneratedPasswordBytes || users.empty())) {
+        fingerprints.push_back(password_fingerprint(user, stored));
+    }
+    return fingerprints;
 }
 
 }  // namespace ballast

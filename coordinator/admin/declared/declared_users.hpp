@@ -1,22 +1,24 @@
-// Gives declared users their credentials.
+// The credentials of declared users. All calls block.
 #pragma once
 
-#include <set>
-#include <string>
-
 #include "coordinator/admin/admin_cluster.hpp"
-#include "coordinator/admin/declared/applied_record.hpp"
+#include "coordinator/admin/kafka_admin.hpp"
 
 namespace ballast {
 
-// Issues what the user lacks, and a new certificate if its own expires soon or is of an earlier CA.
-// A password changes only if the user's password file does. `logins` are those of the inventory.
-// Blocks.
-void apply_declared_user(const AdminCluster& cluster, const document::Document& document,
-                         const document::DeclaredUser& user, const std::set<std::string>& logins,
-                         DeclarationReport& report);
+// These implement the calls of KafkaAdmin for users.
+Result<UserState> read_declared_user(const AdminCluster& cluster,
+                                     const document::Document& document,
+                                     const document::DeclaredUser& user,
+                                     const std::set<std::string>& logins);
+Result<void> validate_declared_user(const AdminCluster& cluster, const document::Document& document,
+                                    const document::DeclaredUser& user);
+Result<void> change_declared_user(const AdminCluster& cluster, const document::Document& document,
+                                  const guard::Approved<guard::UserChange>& change,
+                                  const document::DeclaredUser& user, const UserState& found);
 
-// False if there is no such user. Blocks. Errors: as UserAccounts::remove().
-Result<bool> delete_declared_user(const AdminCluster& cluster, const std::string& name);
+// The fingerprints of the passwords that a password file could bring back after a rotation.
+std::vector<std::string> replaced_fingerprints(const ClusterFolder& folder,
+                                               const std::string& user);
 
 }  // namespace ballast

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
-#include "common/base/text.hpp"
+#include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/guard/risky_settings.hpp"
 
 namespace ballast {
 namespace {
@@ -14,32 +14,32 @@ using coordinator::InventoryTopic;
 using document::DeclaredTopic;
 using document::TextMap;
 
-// Kafka returns a value in its own spelling: "compact,delete", "true", "0.5".
-std::string canonical_setting(std::string_view value) {
-    auto text = to_lower(value);
-    std::erase(text, ' ');
-    if (const auto whole = parse_integer(text)) {
-        return std::to_string(*whole);
-    }
-    double number = 0;
-    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-    return read.ec == std::errc{} && read.ptr == text.data() + text.size()
-               ? fmt::format("{}", number)
-               : text;
-}
-
 bool has_setting(const TextMap& settings, const std::string& key, std::string_view value) {
     const auto found = settings.find(key);
-    return found != settings.end() && canonical_setting(found->second) == canonical_setting(value);
+    return found != settings.end() &&
+           guard::canonical_setting(found->second) == guard::canonical_setting(value);
+}
+
+InventoryTopic applied_topic(const AppliedRecord& record, const std::string& name) {
+    const auto found = record.objects.topics.find(name);
+    return found == record.objects.topics.end() ? InventoryTopic{} : found->second;
 }
 
 class TopicPlanner {
   public:
-    TopicPlanner(const DeclaredTopic& declared, const TopicDescription& present,
-                 const InventoryTopic& applied, DeclarationReport& report)
-        : declared_(declared), present_(present), applied_(applied), report_(report) {}
+    TopicPlanner(const DeclaredTopic& declared, const PresentTopic& present, AppliedRecord& record,
+                 EntryMarks& marks, DeclarationReport& report)
+        : declared_(declared),
+          present_(present),
+          topic_(present.description.topic),
+          applied_(applied_topic(record, declared.name)),
+          path_(topic_path(declared.name) + "/"),
+          record_(record),
+          marks_(marks),
+          report_(report) {}
 
     DeclaredTopicPlan plan() {
+        plan_.change = change_for({});
         plan_partitions();
         plan_replicas();
         plan_settings();
@@ -48,33 +48,30 @@ class TopicPlanner {
 
   private:
     const DeclaredTopic& declared_;
-    const TopicDescription& present_;
-    const InventoryTopic& applied_;
+    const PresentTopic& present_;
+    const kafka::Topic& topic_;
+    InventoryTopic applied_;
+    std::string path_;
+    AppliedRecord& record_;
+    EntryMarks& marks_;
     DeclarationReport& report_;
     DeclaredTopicPlan plan_;
 
-    // A confirmation does not cover undoing what somebody changed by hand afterward.
-    bool is_confirmed(const std::string& key, const std::string& from, const std::string& to,
-                      bool was_applied, std::string_view risk) {
-        if (was_applied) {
-            report_.drift.push_back(fmt::format(
-                "topic {}: {} is {} but is declared as {}; it is not set back, because {}",
-                declared_.name, key, from, to, risk));
-        } else if (!has_setting(declared_.confirm, key, to)) {
-            report_.refused.push_back(
-                fmt::format("topic {0}: {1} stays {2}, because {3}; to accept that, add "
-                            "`confirm: {{{1}: {4}}}` to the topic",
-                            declared_.name, key, from, risk, to));
-        } else {
-            return true;
-        }
-        return false;
+    guard::TopicChange change_for(const TopicAlterOptions& options) const {
+        return plan_change(present_.description, options).value_or(guard::TopicChange{});
     }
 
+    // Asks about every effect, so that each one is reported.
+    bool is_confirmed(const guard::Effects& effects, bool was_applied) {
+        return std::ranges::count_if(effects, [&](const guard::Effect& effect) {
+                   return !marks_.confirms(effect, was_applied);
+               }) == 0;
+    }
+
+    // Nobody reads a warning before a declaration is applied, so new partitions need a mark too.
     void plan_partitions() {
-        const auto now = static_cast<int>(present_.topic.partitions.size());
+        const int now = plan_.change.partitions_from;
         const int wanted = declared_.partitions;
-        plan_.change.partitions_from = plan_.change.partitions_to = now;
         if (wanted != 0 && wanted < now) {
             (applied_.partitions == wanted ? report_.drift : report_.refused)
                 .push_back(
@@ -82,64 +79,82 @@ class TopicPlanner {
                                 "Kafka cannot remove partitions",
                                 declared_.name, now, wanted));
         } else if (wanted > now &&
-                   is_confirmed("partitions", std::to_string(now), std::to_string(wanted), false,
-                                "adding partitions cannot be undone and moves keys to other "
-                                "partitions")) {
+                   is_confirmed(effects_of(change_for({.partitions = wanted})), false)) {
             plan_.change.partitions_to = wanted;
         }
         plan_.applied.partitions =
             applied_.partitions == wanted && wanted != 0 ? wanted : plan_.change.partitions_to;
     }
 
-    // A partition that is being reassigned lists its old and its new replicas.
+    // A partition that is being reassigned lists its old and its new replicas, so a longer list
+    // counts only while no operation runs.
+    int present_replicas(int wanted) const {
+        const auto [fewest, most] = std::ranges::minmax_element(
+            topic_.partitions, {}, [](const auto& one) { return one.replicas.size(); });
+        const bool is_settled = present_.active_operation.empty() && applied_.replicas != wanted;
+        const int highest =
+            is_settled ? static_cast<int>(most->replicas.size()) : present_.replicas;
+        return highest > wanted ? highest
+                                : std::min(highest, static_cast<int>(fewest->replicas.size()));
+    }
+
     void plan_replicas() {
-        const auto size = [](const kafka::Partition& partition) {
-            return static_cast<int>(partition.replicas.size());
-        };
-        const auto& partitions = present_.topic.partitions;
-        const int fewest = size(*std::ranges::min_element(partitions, {}, size));
-        const int most = size(*std::ranges::max_element(partitions, {}, size));
         const int wanted = declared_.replicas;
-        const bool was_applied = applied_.replicas == wanted;
-        plan_.applied.replicas = was_applied && wanted != 0 ? wanted
-                                 : fewest < wanted          ? fewest
-                                                            : most;
-        const bool lowers = wanted != 0 && (was_applied ? fewest : most) > wanted;
-        if (lowers ? is_confirmed("replicas", std::to_string(most), std::to_string(wanted),
-                                  was_applied, "fewer replicas survive fewer failures")
-                   : fewest < wanted) {
-            report_.reassignments.push_back({declared_.name, wanted});
+        const int now = present_replicas(wanted);
+        const bool was_applied = wanted != 0 && applied_.replicas == wanted;
+        plan_.applied.replicas = was_applied ? wanted : now;
+        const auto started = record_.overrides.find(path_ + guard::kReplicas);
+        if (started == record_.overrides.end()) {
+            const guard::ReplicationChange change{declared_.name, topic_.id, now, wanted};
+            if (wanted != 0 && wanted != now && is_confirmed(effects_of(change), was_applied)) {
+                plan_.replication = change;
+            }
+            return;
+        }
+        // A reassignment is started once, so one that was cancelled stays cancelled.
+        const auto& operation = started->second.operation;
+        const bool is_as_declared = started->second.value == std::to_string(wanted);
+        if (is_as_declared && now == wanted && present_.active_operation.empty()) {
+            record_.overrides.erase(started);
+            return;
+        }
+        plan_.applied.replicas = applied_.replicas == 0 ? now : applied_.replicas;
+        if (is_as_declared && operation == present_.active_operation) {
+            report_.waiting.push_back(
+                fmt::format("topic {} is declared with {} replicas, and {} has not finished",
+                            declared_.name, wanted, operation));
+        } else if (is_as_declared && now != wanted) {
+            report_.refused.push_back(unfinished_reassignment(declared_.name, wanted, operation));
         }
     }
 
-    void plan_setting(const TopicAlterOptions& one) {
-        const auto change = plan_change(present_, one);
-        for (const auto& setting : change.value_or(TopicChange{}).settings) {
-            const auto& key = setting.name;
-            const auto to = setting.to.value_or(document::kConfirmsDefault);
-            const auto risk =
-                change->losses.empty() ? "" : change->losses[0].substr(key.size() + 2);
-            if (risk.empty() ||
-                is_confirmed(key, setting.from, to, has_setting(applied_.config, key, to), risk)) {
-                plan_.change.settings.push_back(setting);
-            } else if (applied_.config.contains(key)) {
-                plan_.applied.config[key] = applied_.config.at(key);
-            } else {
-                plan_.applied.config.erase(key);
-            }
+    void plan_setting(const guard::SettingChange& setting) {
+        const auto& key = setting.name;
+        auto alone = change_for({});
+        alone.settings = {setting};
+        const auto harms = guard::unconfirmed(effects_of(alone), {});
+        if (!harms.empty() && record_.overrides.contains(path_ + key)) {
+            report_.drift.push_back(fmt::format(
+                "topic {}: {} is {} but its override is {}; it is not set back, because {}",
+                declared_.name, key, setting.from, harms.front().to, harms.front().message));
+        } else if (is_confirmed(harms,
+                                setting.to && has_setting(applied_.config, key, *setting.to))) {
+            plan_.change.settings.push_back(setting);
+        } else if (applied_.config.contains(key)) {
+            plan_.applied.config[key] = applied_.config.at(key);
+        } else {
+            plan_.applied.config.erase(key);
         }
     }
 
     void plan_settings() {
+        const auto& own = present_.description.config;
         plan_.applied.config = declared_.config;
-        const auto wanted = declared_settings(declared_, present_.config, applied_);
-        for (const auto& [key, value] : wanted.config) {
-            plan_setting({.partitions = {}, .config = {{key, value}}, .unset = {}});
+        const auto wanted = change_for(declared_settings(declared_, own, record_));
+        for (const auto& setting : wanted.settings) {
+            plan_setting(setting);
         }
-        for (const auto& key : wanted.unset) {
-            plan_setting({.partitions = {}, .config = {}, .unset = {key}});
-        }
-        for (const auto& [key, value] : present_.config) {
+        for (const auto& [key, value] : own) {
             if (!declared_.config.contains(key) && !has_setting(applied_.config, key, value)) {
                 report_.drift.push_back(fmt::format("topic {}: {} is set to {} but is not declared",
                                                     declared_.name, key, value));
@@ -150,14 +165,30 @@ class TopicPlanner {
 
 }  // namespace
 
+void end_overrides_of_other_topic(AppliedRecord& record, const std::string& topic,
+                                  const std::string& id) {
+    const auto prefix = topic_path(topic) + "/";
+    auto next = record.overrides.lower_bound(prefix);
+    while (next != record.overrides.end() && next->first.starts_with(prefix)) {
+        auto& known = next->second.topic_id;
+        known = known.empty() ? id : known;  // A reassignment does not know it.
+        next = known == id ? std::next(next) : record.overrides.erase(next);
+    }
+}
+
 TopicAlterOptions declared_settings(const DeclaredTopic& declared, const TextMap& present,
-                                    const InventoryTopic& applied) {
+                                    const AppliedRecord& record) {
     TopicAlterOptions options;
     for (const auto& [key, value] : declared.config) {
-        if (!has_setting(present, key, value)) {
-            options.config[key] = value;
+        const auto other = record.overrides.find(topic_path(declared.name) + "/" + key);
+        const auto& wanted = other == record.overrides.end() ? value : other->second.value;
+        if (wanted != kAbsent && !has_setting(present, key, wanted)) {
+            options.config[key] = wanted;
+        } else if (wanted == kAbsent && present.contains(key)) {
+            options.unset.push_back(key);
         }
     }
+    const auto applied = applied_topic(record, declared.name);
     for (const auto& [key, value] : applied.config) {
         if (!declared.config.contains(key) && has_setting(present, key, value)) {
             options.unset.push_back(key);
@@ -166,10 +197,18 @@ TopicAlterOptions declared_settings(const DeclaredTopic& declared, const TextMap
     return options;
 }
 
-DeclaredTopicPlan plan_declared_topic(const DeclaredTopic& declared,
-                                      const TopicDescription& present,
-                                      const InventoryTopic& applied, DeclarationReport& report) {
-    return TopicPlanner(declared, present, applied, report).plan();
+DeclaredTopicPlan plan_declared_topic(const DeclaredTopic& declared, const PresentTopic& present,
+                                      AppliedRecord& record, EntryMarks& marks,
+                                      DeclarationReport& report) {
+    return TopicPlanner(declared, present, record, marks, report).plan();
+}
+
+std::string unfinished_reassignment(const std::string& topic, int replicas,
+                                    const std::string& operation) {
+    return fmt::format(
+        "topic {0} is declared with {1} replicas, but {2} was cancelled or undone; to continue, "
+        "run `ballast rebalance --topic {0} --replication-factor {1}`",
+        topic, replicas, operation);
 }
 
 }  // namespace ballast

@@ -12,6 +12,7 @@
 #include "common/kafka/offset_commit.hpp"
 #include "common/kafka/share_group_offsets.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
+#include "coordinator/guard/requests.hpp"
 
 namespace ballast {
 
@@ -145,16 +146,15 @@ Result<std::vector<LogRange>> read_log_ranges(AskedBrokers& brokers,
 // The result for each partition.
 Result<std::vector<kafka::OffsetCommitted>> write_offsets(
     AskedBrokers& brokers, const Group& group, const std::string& what,
-    const std::vector<kafka::NewOffset>& offsets) {
-    if (group.type != kafka::GroupType::share) {
-        const auto body = kafka::encode_offset_commit(group.name, offsets);
+    const guard::Approved<guard::OffsetChange>& offsets) {
+    const auto body = request_for(offsets);
+    if (!offsets->is_share_group) {
         return change<std::vector<kafka::OffsetCommitted>>(
             brokers, group, what, [&](auto& broker, auto limit) {
                 return broker.exchange.ask(ApiKey::offset_commit, body, kafka::decode_offset_commit,
                                            limit);
             });
     }
-    const auto body = kafka::encode_alter_share_offsets(group.name, offsets);
     TRY(auto altered,
         change<kafka::AlteredShareOffsets>(brokers, group, what, [&](auto& broker, auto limit) {
             return broker.exchange.ask(ApiKey::alter_share_group_offsets, body,
@@ -240,9 +240,9 @@ Result<std::vector<OffsetMove>> recheck_reset(AskedBrokers& brokers, const Group
 }
 
 Result<void> commit_offsets(AskedBrokers& brokers, const Group& group,
-                            const std::vector<OffsetMove>& moves) {
+                            const guard::Approved<guard::OffsetChange>& offsets) {
     const auto what = fmt::format("cannot reset the group '{}'", group.name);
-    TRY(const auto results, write_offsets(brokers, group, what, to_request(moves)));
+    TRY(const auto results, write_offsets(brokers, group, what, offsets));
     for (const auto& result : results) {
         if (result.error != 0) {
             return std::unexpected(to_error(
@@ -252,14 +252,14 @@ Result<void> commit_offsets(AskedBrokers& brokers, const Group& group,
     return {};
 }
 
-Result<void> delete_group(AskedBrokers& brokers, const Group& group) {
+Result<void> delete_group(AskedBrokers& brokers, const Group& group,
+                          const guard::Approved<guard::GroupDeletion>& deletion) {
     const auto what = fmt::format("cannot delete the group '{}'", group.name);
     TRY(const auto results, change<std::vector<kafka::DeletedGroup>>(
                                 brokers, group, what, [&](auto& broker, auto limit) {
-                                    return broker.exchange.ask(
-                                        ApiKey::delete_groups,
-                                        kafka::encode_delete_groups({group.name}),
-                                        kafka::decode_delete_groups, limit);
+                                    return broker.exchange.ask(ApiKey::delete_groups,
+                                                               request_for(deletion),
+                                                               kafka::decode_delete_groups, limit);
                                 }));
     for (const auto& result : results) {
         if (result.error != 0) {

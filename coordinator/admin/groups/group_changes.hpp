@@ -9,6 +9,7 @@
 #include "coordinator/admin/asked_brokers.hpp"
 #include "coordinator/admin/groups/group.hpp"
 #include "coordinator/admin/groups/offset_reset.hpp"
+#include "coordinator/guard/guard.hpp"
 
 namespace ballast {
 
@@ -26,7 +27,8 @@ Result<std::vector<OffsetMove>> recheck_reset(AskedBrokers& brokers, const Group
                                               std::vector<OffsetMove> moves);
 
 Result<void> commit_offsets(AskedBrokers& brokers, const Group& group,
-                            const std::vector<OffsetMove>& moves);
-Result<void> delete_group(AskedBrokers& brokers, const Group& group);
+                            const guard::Approved<guard::OffsetChange>& offsets);
+Result<void> delete_group(AskedBrokers& brokers, const Group& group,
+                          const guard::Approved<guard::GroupDeletion>& deletion);
 
 }  // namespace ballast

@@ -13,6 +13,7 @@
 #include "coordinator/admin/groups/group_json.hpp"
 #include "coordinator/admin/groups/group_questions.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
+#include "coordinator/admin/guarded_request.hpp"
 
 namespace ballast {
 namespace {
@@ -150,7 +151,9 @@ Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminReq
     GroupReader reader(broker_agents(cluster), kGroupLimit);
     TRY(const auto group, group_to_reset(reader, body, false));
     TRY(const auto moves, plan_reset(reader.brokers(), group, topics, target));
-    return AdminAnswer{.body = reset_json(name, moves, false)};
+    AdminAnswer answer{.body = reset_json(name, moves, false)};
+    add_effects(answer.body, effects_of(offset_change(group, moves)));
+    return answer;
 }
 
 // It takes offsets instead of a target, so that it commits what the caller has reviewed, even if
@@ -163,7 +166,9 @@ Result<AdminAnswer> post_group_reset(const AdminCluster& cluster, const AdminReq
     GroupReader reader(broker_agents(cluster), kGroupLimit);
     TRY(const auto group, group_to_reset(reader, body, true));
     TRY(const auto moves, recheck_reset(reader.brokers(), group, std::move(planned)));
-    TRY_VOID(commit_offsets(reader.brokers(), group, moves));
+    // The request names each old and new offset, which is the consent to skip what lies between.
+    TRY(const auto approved, guard::approve(offset_change(group, moves), {.loss = true}));
+    TRY_VOID(commit_offsets(reader.brokers(), group, approved));
     const auto costs = consequences(moves, false);
     return AdminAnswer{.body = reset_json(name, moves, true),
                        .event = fmt::format("reset the offsets of group {} in {}{}", name,
@@ -199,7 +204,8 @@ Result<AdminAnswer> remove_group(const AdminCluster& cluster, const AdminRequest
     }
     GroupReader reader(broker_agents(cluster), kGroupLimit);
     TRY(const auto group, group_to_delete(reader, name));
-    TRY_VOID(delete_group(reader.brokers(), group));
+    TRY(const auto approved, guard::approve(guard::GroupDeletion{name}, {.loss = true}));
+    TRY_VOID(delete_group(reader.brokers(), group, approved));
     return AdminAnswer{.body = deletion_json(group, true), .event = "deleted group " + name};
 }
 

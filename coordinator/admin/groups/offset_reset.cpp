@@ -71,12 +71,14 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
     return move;
 }
 
-std::vector<kafka::NewOffset> to_request(const std::vector<OffsetMove>& moves) {
-    std::vector<kafka::NewOffset> offsets;
+guard::OffsetChange offset_change(const Group& group, const std::vector<OffsetMove>& moves) {
+    guard::OffsetChange change{.group = group.name,
+                               .is_share_group = group.type == kafka::GroupType::share};
     for (const auto& move : moves) {
-        offsets.push_back({move.topic, move.partition, move.to});
+        change.offsets.push_back({move.topic, move.partition, move.to});
+        change.skipped_records += std::max<std::int64_t>(0, move.distance());
     }
-    return offsets;
+    return change;
 }
 
 std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run) {
@@ -84,7 +86,7 @@ std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run) {
     std::int64_t again = 0;
     std::int64_t skipped = 0;
     for (const auto& move : moves) {
-        const auto by = move.to - move.from_in_log.value_or(move.from.value_or(move.to));
+        const auto by = move.distance();
         (by < 0 ? again : skipped) += std::abs(by);
     }
     std::vector<std::string> parts;

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "common/base/result.hpp"
-#include "common/kafka/offset_commit.hpp"
 #include "coordinator/admin/groups/group.hpp"
+#include "coordinator/guard/changes.hpp"
 
 namespace ballast {
 
@@ -44,6 +44,8 @@ struct OffsetMove {
     std::int64_t to = 0;
     // If `from` is outside the log, this is the nearest offset within it.
     std::optional<std::int64_t> from_in_log = {};
+
+    std::int64_t distance() const { return to - from_in_log.value_or(from.value_or(to)); }
     bool operator==(const OffsetMove&) const = default;
 };
 
@@ -51,7 +53,7 @@ struct OffsetMove {
 Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget& target,
                              const LogRange& range);
 
-std::vector<kafka::NewOffset> to_request(const std::vector<OffsetMove>& moves);
+guard::OffsetChange offset_change(const Group& group, const std::vector<OffsetMove>& moves);
 
 // "120 records will be read again, 3 records will be skipped"; empty where none is.
 std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run);

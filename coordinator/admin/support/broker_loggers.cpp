@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
+#include "common/kafka/own_changes.hpp"
 #include "coordinator/admin/support/log_entry.hpp"
 #include "coordinator/agents/relay_channel.hpp"
 
@@ -76,9 +77,9 @@ net::awaitable<Result<void>> set_loggers(agent_api::Agent& agent, std::int32_t b
         request.resources.front().changes.push_back(
             {.name = logger, .operation = level ? set : remove, .value = level.value_or("")});
     }
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::log_level, request));
     CO_TRY(const auto results,
-           co_await exchange.ask(ApiKey::incremental_alter_configs,
-                                 kafka::encode_incremental_alter_configs(request),
+           co_await exchange.ask(ApiKey::incremental_alter_configs, body,
                                  kafka::decode_incremental_alter_configs, kLoggerLimit));
     for (const auto& result : results) {
         CO_TRY_VOID(check(result.error, result.message));

@@ -7,11 +7,42 @@
 
 #include "common/base/plural.hpp"
 #include "common/document/secrets.hpp"
-#include "coordinator/admin/access/acl_words.hpp"
-#include "coordinator/admin/access/quota_words.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
+#include "coordinator/guard/acl_words.hpp"
+#include "coordinator/guard/quota_words.hpp"
 
 namespace ballast {
+
+Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Inventory& present,
+                                    const coordinator::InventoryChanges& changes) {
+    ChangeSet set{.quotas = changes.quotas};
+    for (const auto& [name, topic] : changes.new_topics) {
+        set.new_topics.push_back({.name = name,
+                                  .partitions = topic.partitions,
+                                  .replication_factor = static_cast<std::int16_t>(topic.replicas),
+                                  .configs = topic.config});
+    }
+    for (const auto& [name, wanted] : changes.topics) {
+        TRY(const auto topic, kafka.describe(name));
+        TRY(set.topics.emplace_back(),
+            plan_change(topic, {wanted.partitions, wanted.config, wanted.unset}));
+    }
+    for (const auto& [name, operation, value] : changes.brokers) {
+        set.brokers.resize(1);
+        set.brokers.front().settings.push_back(
+            {.name = name,
+             .from = present.brokers.contains(name) ? present.brokers.at(name) : "",
+             .to = operation == kafka::ConfigOperation::set ? std::optional(value) : std::nullopt});
+    }
+    // ACLs without effect are imported too, since an export has to restore what the cluster had.
+    if (!changes.new_acls.empty() || !changes.old_acls.empty()) {
+        set.acls.push_back({.added = changes.new_acls,
+                            .removed = changes.old_acls,
+                            .present = {present.acls->begin(), present.acls->end()},
+                            .context = kafka.acl_context()});
+    }
+    return set;
+}
 
 Result<void> check_import_limits(const coordinator::InventoryChanges& changes) {
     for (const auto& [name, topic] : changes.new_topics) {
@@ -49,7 +80,7 @@ std::optional<std::string> keep_import_page(coordinator::InventoryChanges& chang
 }
 
 std::vector<std::string> describe_import(const coordinator::InventoryChanges& changes,
-                                         const std::vector<TopicPlan>& plans) {
+                                         const std::vector<TopicChange>& plans) {
     std::vector<std::string> lines;
     for (const auto& [name, topic] : changes.new_topics) {
         lines.push_back(
@@ -57,8 +88,8 @@ std::vector<std::string> describe_import(const coordinator::InventoryChanges& ch
                         counted(topic.partitions, "partition"), topic.replicas));
     }
     for (const auto& plan : plans) {
-        lines.push_back("alter topic " + plan.name);
-        for (const auto& line : describe_topic_change(plan.change)) {
+        lines.push_back("alter topic " + plan.topic);
+        for (const auto& line : describe_topic_change(plan)) {
             lines.push_back("  " + line);
         }
     }
@@ -84,7 +115,7 @@ std::vector<std::string> describe_import(const coordinator::InventoryChanges& ch
 }
 
 Json::Value import_json(const coordinator::InventoryChanges& changes,
-                        const std::vector<TopicPlan>& plans) {
+                        const std::vector<TopicChange>& plans) {
     Json::Value json;
     for (const char* list : {"create_topics", "alter_topics", "quotas", "not_changed"}) {
         json[list] = Json::arrayValue;
@@ -96,9 +127,9 @@ Json::Value import_json(const coordinator::InventoryChanges& changes,
         entry["replication_factor"] = topic.replicas;
         json["create_topics"].append(std::move(entry));
     }
-    for (const auto& [name, change] : plans) {
+    for (const auto& change : plans) {
         Json::Value entry;
-        entry["name"] = name;
+        entry["name"] = change.topic;
         entry["partitions"] = change.partitions_to;
         entry["config"] = Json::objectValue;
         for (const auto& setting : change.settings) {

@@ -7,16 +7,16 @@
 #include <string>
 #include <vector>
 
+#include "coordinator/admin/change_set.hpp"
 #include "coordinator/admin/topics/topic_change.hpp"
 #include "coordinator/inventory/inventory_changes.hpp"
 
 namespace ballast {
 
-// Each topic that differs, as `ballast topic alter` would change it.
-struct TopicPlan {
-    std::string name;
-    TopicChange change;
-};
+// Describes each topic that differs. `present` is the inventory that was compared. Errors: as
+// KafkaAdmin::describe().
+Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Inventory& present,
+                                    const coordinator::InventoryChanges& changes);
 
 // Checks the topics of all pages, so that a refused import has changed nothing.
 Result<void> check_import_limits(const coordinator::InventoryChanges& changes);
@@ -28,8 +28,8 @@ std::optional<std::string> keep_import_page(coordinator::InventoryChanges& chang
 
 // One line for each change. Secret broker settings are hidden in both forms.
 std::vector<std::string> describe_import(const coordinator::InventoryChanges& changes,
-                                         const std::vector<TopicPlan>& plans);
+                                         const std::vector<TopicChange>& plans);
 Json::Value import_json(const coordinator::InventoryChanges& changes,
-                        const std::vector<TopicPlan>& plans);
+                        const std::vector<TopicChange>& plans);
 
 }  // namespace ballast

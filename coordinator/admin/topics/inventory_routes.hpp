@@ -12,8 +12,5 @@ std::vector<AdminRoute> inventory_routes();
 
 // Both block. Errors: as ask_any_broker().
 Result<coordinator::Inventory> read_cluster_inventory(const AdminCluster& cluster);
-// Makes the changes to ACLs, quotas and cluster-wide settings.
-Result<void> change_access(const AdminCluster& cluster,
-                           const coordinator::InventoryChanges& changes);
 
 }  // namespace ballast

@@ -102,6 +102,11 @@ constexpr std::array kReasons{
            ErrorKind::refused,
            "too many topics or partitions were changed recently",
            "the controller_mutation_rate quota was exceeded; retry later"},
+    Reason{100,
+           {},
+           ErrorKind::not_found,
+           "the topic was deleted in the meantime",
+           "a topic that has its name now is another one"},
     Reason{-1,
            {},
            ErrorKind::refused,
@@ -111,7 +116,7 @@ constexpr std::array kReasons{
 
 // "Topic deletion is disabled." says less than the row does.
 bool tells_more(std::int16_t code) {
-    return code != 73 && code != 7 && code != 3 && code != 29 && code != 31;
+    return code != 73 && code != 7 && code != 3 && code != 29 && code != 31 && code != 100;
 }
 
 }  // namespace
@@ -134,6 +139,11 @@ Error to_error(const KafkaVerdict& verdict, Deed deed, const std::string& what) 
         fmt::format("{}: {}{}", what, kafkas ? std::string_view(verdict.message) : reason->words,
                     reason->hint.empty() ? "" : fmt::format(" ({})", reason->hint)),
         code};
+}
+
+// In ZooKeeper mode, only Kafka's message tells a pending deletion from an existing topic.
+bool is_existing_topic(const Error& error) {
+    return error.code == "TOPIC_ALREADY_EXISTS" && !error.message.contains("marked for deletion");
 }
 
 Result<void> check_partition_count(const std::string& topic, std::int32_t count) {

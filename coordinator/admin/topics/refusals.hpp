@@ -20,6 +20,9 @@ struct KafkaVerdict {
 // Kafka's name of the error.
 Error to_error(const KafkaVerdict& verdict, Deed deed, const std::string& what);
 
+// Whether a topic could not be created because it exists, and is not being deleted.
+bool is_existing_topic(const Error& error);
+
 // In ZooKeeper mode, a broker builds the whole assignment before it checks anything.
 inline constexpr std::int32_t kMaxTopicPartitions = 100'000;
 Result<void> check_partition_count(const std::string& topic, std::int32_t count);

@@ -9,9 +9,11 @@
 
 #include "common/base/clock.hpp"
 #include "common/kafka/broker_questions.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/delete_topics.hpp"
 #include "common/kafka/describe_configs.hpp"
+#include "common/kafka/own_changes.hpp"
 #include "coordinator/agents/broker_min_isr.hpp"
 #include "coordinator/agents/min_isr_cache.hpp"
 
@@ -302,57 +304,63 @@ Result<void> TopicClient::change(Deed deed, const std::string& what, const Reque
     }
 }
 
-Result<void> TopicClient::create(const kafka::CreatableTopic& topic) {
+Result<void> TopicClient::ask_to_create(const guard::TopicCreation& topic, std::string body) {
     TRY_VOID(check_partition_count(topic.name, topic.partitions));
     return change(Deed::create, about("cannot create", topic.name),
-                  request(ApiKey::create_topics,
-                          kafka::encode_create_topics({.topics = {topic}, .timeout = for_broker()}),
-                          kafka::decode_create_topics));
+                  request(ApiKey::create_topics, std::move(body), kafka::decode_create_topics));
 }
 
-Result<bool> TopicClient::create_if_missing(const kafka::CreatableTopic& topic) {
-    const auto created = create(topic);
-    if (created) {
-        return true;
+Result<void> TopicClient::ask_to_alter(const guard::TopicChange& wanted,
+                                       guard::TopicRequests requests, bool applies) {
+    TRY_VOID(
+        check_partition_count(wanted.topic, wanted.adds_partitions() ? wanted.partitions_to : 0));
+    const auto what = about("cannot alter", wanted.topic);
+    if (!wanted.settings.empty()) {
+        TRY_VOID(
+            change(Deed::alter, what,
+                   request(ApiKey::incremental_alter_configs, std::move(requests.alter_configs),
+                           kafka::decode_incremental_alter_configs)));
     }
-    // In ZooKeeper mode, only Kafka's message tells a pending deletion from an existing topic.
-    const auto& error = created.error();
-    if (error.code == "TOPIC_ALREADY_EXISTS" && !error.message.contains("marked for deletion")) {
-        return false;
+    if (!wanted.adds_partitions()) {
+        return {};
     }
-    return std::unexpected(error);
+    auto added = change(Deed::alter, what,
+                        request(ApiKey::create_partitions, std::move(requests.create_partitions),
+                                kafka::decode_create_partitions));
+    if (!added && applies && !wanted.settings.empty()) {
+        added.error().message += "; the new settings were already applied";
+    }
+    return added;
 }
 
-Result<void> TopicClient::remove(const std::string& name) {
-    return change(Deed::remove, about("cannot delete", name),
-                  request(ApiKey::delete_topics,
-                          kafka::encode_delete_topics({.names = {name}, .timeout = for_broker()}),
+Result<void> TopicClient::validate(const guard::TopicCreation& topic) {
+    return ask_to_create(topic, guard::validation_for(topic, for_broker()));
+}
+
+Result<void> TopicClient::validate(const guard::TopicChange& wanted) {
+    return ask_to_alter(wanted, validation_for(wanted, for_broker()), false);
+}
+
+Result<void> TopicClient::create(const guard::Approved<guard::TopicCreation>& topic) {
+    return ask_to_create(*topic, request_for(topic, for_broker()));
+}
+
+Result<void> TopicClient::alter(const guard::Approved<guard::TopicChange>& wanted) {
+    return ask_to_alter(*wanted, request_for(wanted, for_broker()), true);
+}
+
+Result<void> TopicClient::remove(const guard::Approved<guard::TopicDeletion>& deletion) {
+    return change(Deed::remove, about("cannot delete", deletion->topic),
+                  request(ApiKey::delete_topics, request_for(deletion, for_broker()),
                           kafka::decode_delete_topics));
 }
 
-Result<void> TopicClient::configure(const std::string& name,
-                                    std::vector<kafka::ConfigChange> changes, bool only_check) {
-    const kafka::IncrementalAlterConfigs wanted{
-        .resources = {{.resource = {kafka::ResourceType::topic, name},
-                       .changes = std::move(changes)}},
-        .validate_only = only_check};
-    return change(
-        Deed::alter, about("cannot alter", name),
-        request(ApiKey::incremental_alter_configs, kafka::encode_incremental_alter_configs(wanted),
-                kafka::decode_incremental_alter_configs));
-}
-
-Result<void> TopicClient::add_partitions(const std::string& name, std::int32_t count,
-                                         bool only_check) {
-    TRY_VOID(check_partition_count(name, count));
-    return change(Deed::alter, about("cannot alter", name),
-                  request(ApiKey::create_partitions,
-                          kafka::encode_create_partitions({.topic = name,
-                                                           .count = count,
-                                                           .assignments = {},
-                                                           .timeout = for_broker(),
-                                                           .validate_only = only_check}),
-                          kafka::decode_create_partitions));
+Result<void> TopicClient::remove_canary() {
+    TRY(auto body,
+        approve_own(kafka::OwnPurpose::canary,
+                    kafka::DeleteTopics{.names = {kafka::kCanaryTopic}, .timeout = for_broker()}));
+    return change(Deed::remove, about("cannot delete", kafka::kCanaryTopic),
+                  request(ApiKey::delete_topics, std::move(body), kafka::decode_delete_topics));
 }
 
 bool TopicClient::wait_until_known(const std::string& name, bool wanted, milliseconds patience) {

@@ -19,6 +19,7 @@
 #include "common/kafka/replication_factors.hpp"
 #include "coordinator/admin/asked_brokers.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
+#include "coordinator/guard/requests.hpp"
 
 namespace ballast {
 
@@ -54,14 +55,14 @@ class TopicClient {
     // As kafka::ask_target_factors(), from the controller.
     Result<kafka::ReplicationFactors> target_factors(std::span<const kafka::Topic> topics);
 
-    Result<void> create(const kafka::CreatableTopic& topic);
-    // Returns false if the topic already exists. One that is being deleted is still an error.
-    Result<bool> create_if_missing(const kafka::CreatableTopic& topic);
-    Result<void> remove(const std::string& name);
-    // Both: with `only_check` nothing is changed.
-    Result<void> configure(const std::string& name, std::vector<kafka::ConfigChange> changes,
-                           bool only_check);
-    Result<void> add_partitions(const std::string& name, std::int32_t count, bool only_check);
+    // These return the refusal that the change would get.
+    Result<void> validate(const guard::TopicCreation& topic);
+    Result<void> validate(const guard::TopicChange& wanted);
+
+    Result<void> create(const guard::Approved<guard::TopicCreation>& topic);
+    Result<void> alter(const guard::Approved<guard::TopicChange>& wanted);
+    Result<void> remove(const guard::Approved<guard::TopicDeletion>& deletion);
+    Result<void> remove_canary();
 
     // Until each broker that answers lists the topic, with a leader for every partition, or none of
     // them does (not `wanted`). False: not within `patience`.
@@ -87,6 +88,9 @@ class TopicClient {
     Result<AskedBroker*> controller();
     // Asks the controller, and the next one where it moves.
     Result<void> change(Deed deed, const std::string& what, const Request& request);
+    Result<void> ask_to_create(const guard::TopicCreation& topic, std::string body);
+    Result<void> ask_to_alter(const guard::TopicChange& wanted, guard::TopicRequests requests,
+                              bool applies);
     void add_config(TopicDescription& description);
 };
 

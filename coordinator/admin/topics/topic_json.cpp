@@ -42,6 +42,7 @@ Json::Value topic_summary_json(const kafka::Topic& topic,
 Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter,
                        const kafka::ReplicationFactors& targets) {
     auto out = topic_summary_json(description.topic, targets);
+    out["id"] = description.topic.id.text();
     out["partition_count"] = Json::Int64{std::ssize(description.topic.partitions)};
     out["partitions"] = Json::arrayValue;
     for (const auto& partition : description.topic.partitions) {
@@ -80,8 +81,6 @@ Json::Value topic_change_json(const std::string& topic, const TopicChange& chang
         out["config"].append(std::move(entry));
     }
     out["summary"] = text_array(describe_topic_change(change));
-    out["losses"] = text_array(change.losses);
-    out["warnings"] = text_array(change.warnings);
     return out;
 }
 

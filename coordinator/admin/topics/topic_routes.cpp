@@ -12,7 +12,9 @@
 #include "common/base/text.hpp"
 #include "common/document/config_values.hpp"
 #include "coordinator/admin/admin_route.hpp"
-#include "coordinator/admin/declared/declaration_pass.hpp"
+#include "coordinator/admin/cluster_kafka.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
+#include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/inventory_routes.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
@@ -143,6 +145,7 @@ Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& r
     return answer;
 }
 
+template <bool Applies>
 Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
     TRY_VOID(body.only({"name", "partitions", "replication_factor", "config", "if_not_exists"}));
@@ -160,21 +163,22 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
                                       .assignments = {},
                                       .configs = std::move(config)};
     TopicClient client(broker_agents(cluster), {});
-    bool created = true;
-    if (may_exist) {
-        TRY(created, client.create_if_missing(topic));
-    } else {
-        TRY_VOID(client.create(topic));
+    TRY(const auto approved, guard::approve(topic, {}));
+    const auto done = Applies ? client.create(approved) : client.validate(topic);
+    if (!done && (!may_exist || !is_existing_topic(done.error()))) {
+        return std::unexpected(done.error());
     }
+    const bool created = Applies && done;
     AdminAnswer answer{.body = {}, .event = created ? "created topic " + name : ""};
     answer.body["topic"] = name;
     answer.body["created"] = created;
     answer.body["warnings"] =
         created ? propagation_warnings(client, name, true) : Json::Value(Json::arrayValue);
-    if (created && !internal_topic_harm({.name = name}, Deed::alter).empty()) {
+    add_effects(answer.body, guard::effects_of(topic));
+    if (done && !internal_topic_harm({.name = name}, Deed::alter).empty()) {
         answer.body["warnings"].append(
             name +
-            " is an internal topic, which is normally created on first use. It now has your "
+            " is an internal topic, which is normally created on first use. It gets your "
             "settings instead; with the default retention, the state in it expires");
     }
     return answer;
@@ -196,43 +200,33 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
                                   bool applies) {
     TRY(const auto name, checked_topic_name(request.http.parameters.at("topic")));
     const JsonView body(request.body);
-    TRY_VOID(body.only({"partitions", "config", "unset", "accept_loss", "allow_internal"}));
+    TRY_VOID(body.only(
+        {"partitions", "config", "unset", "accept_loss", "accept_effects", "allow_internal"}));
     TopicAlterOptions options;
     TRY(options.partitions, optional_count(body, "partitions", kMaxTopicPartitions));
     TRY(options.config, requested_config(request.body));
     TRY(options.unset, body.strings("unset"));
-    TRY(const bool accepts_loss, body.boolean_or("accept_loss", false));
     TRY(const bool allows_internal, body.boolean_or("allow_internal", false));
-    TopicClient client(broker_agents(cluster), {});
-    TRY(const auto topic, client.describe(name));
-    if (topic.in_force.empty()) {  // Without the current settings, a loss cannot be detected.
-        return fail(ErrorKind::unreachable, topic.config_failure);
-    }
-    TRY(auto change, plan_change(topic, options));
-    if (const auto harm = internal_topic_harm(topic.topic, Deed::alter);
-        change.adds_partitions() && !harm.empty()) {
-        TRY_VOID(allows_internal ? Result<void>() : check_not_internal(topic.topic, Deed::alter));
-        change.warnings.push_back("this is an internal topic: " + harm);
-    }
-    if (!change.is_empty() && !check_topic_not_declared(cluster.folder, name)) {
-        change.warnings.emplace_back(
-            "this topic is declared in the cluster configuration: the coordinator sets declared "
-            "values back within 30 s, unless that could lose records");
-    }
+    ClusterKafka kafka(cluster);
+    TRY(const auto topic, kafka.describe(name));
+    TRY(const auto change, plan_change(topic, options));
+    const auto harm = change.adds_partitions() ? internal_topic_harm(topic.topic, Deed::alter) : "";
+    TRY_VOID(harm.empty() || allows_internal ? Result<void>()
+                                             : check_not_internal(topic.topic, Deed::alter));
     const bool does = applies && !change.is_empty();
-    if (does && !change.losses.empty() && !accepts_loss) {
-        return fail(ErrorKind::refused,
-                    fmt::format("not confirmed: nothing was altered, because this may lose records "
-                                "({}); set accept_loss to true to alter the topic anyway",
-                                join(change.losses, "; ")),
-                    "NOT_CONFIRMED");
-    }
-    TRY_VOID(alter_topic(client, name, change, true));
-    if (does) {
-        TRY_VOID(alter_topic(client, name, change, false));
-    }
-    return AdminAnswer{.body = topic_change_json(name, change, does),
+    TRY(const auto effects,
+        make_requested_changes(cluster, kafka, request, {.topics = {change}}, !does));
+    AdminAnswer answer{.body = topic_change_json(name, change, does),
                        .event = does ? alteration_event(name, change) : ""};
+    answer.body["losses"] = Json::arrayValue;
+    for (const auto& loss : guard::unconfirmed(effects, {})) {
+        answer.body["losses"].append(loss.key + ": " + loss.message);
+    }
+    add_effects(answer.body, effects);
+    if (!harm.empty()) {
+        answer.body["warnings"].append("this is an internal topic: " + harm);
+    }
+    return answer;
 }
 
 Result<AdminAnswer> plan_alteration(const AdminCluster& cluster, const AdminRequest& request) {
@@ -260,7 +254,16 @@ Result<AdminAnswer> remove_topic(const AdminCluster& cluster, const AdminRequest
     if (!coordinator::flag(request.http, "allow_internal")) {
         TRY_VOID(check_not_internal(topic, Deed::remove));
     }
-    TRY_VOID(client.remove(name));
+    if (const auto id = coordinator::text_of(request.http, "id");
+        !id.empty() && id != topic.id.text()) {
+        return fail(ErrorKind::refused,
+                    fmt::format("nothing was deleted, because topic {} was created again after you "
+                                "confirmed its deletion: its ID is now {}",
+                                name, topic.id.text()),
+                    "NOT_CONFIRMED");
+    }
+    TRY(const auto approved, guard::approve(guard::TopicDeletion{name, topic.id}, {.loss = true}));
+    TRY_VOID(client.remove(approved));
     AdminAnswer answer{.body = {}, .event = "deleted topic " + name};
     answer.body["topic"] = name;
     answer.body["deleted"] = true;
@@ -282,8 +285,12 @@ std::vector<AdminRoute> topic_routes() {
          .description = "The maximum number of topics to return. The default is 10,000.",
          .least = 1,
          .most = kTopicsPerPage}};
-    const auto create = admin_route("POST", "/v1/topics", post_topic, "createTopic",
+    const auto create = admin_route("POST", "/v1/topics", post_topic<true>, "createTopic",
                                     "Creates a topic", "TopicCreated", "TopicCreateRequest");
+    auto check =
+        admin_route("POST", "/v1/plan/topics", post_topic<false>, "planTopicCreation",
+                    "Checks whether a topic can be created", "TopicCreated", "TopicCreateRequest");
+    check.api.route.only_reads = true;
     auto describe = admin_route("GET", "/v1/topics/{topic}", get_topic, "describeTopic",
                                 "Returns a topic's settings and partitions. With filters, it "
                                 "returns the partitions that match any of them",
@@ -312,6 +319,7 @@ std::vector<AdminRoute> topic_routes() {
     removal.api.query = {
         {.name = "confirm",
          .description = "The name of the topic again. Without it, the request is refused."},
+        {.name = "id", .description = "Delete the topic only if it still has this ID."},
         {.name = "allow_internal",
          .type = ParameterType::boolean,
          .description =
@@ -319,7 +327,7 @@ std::vector<AdminRoute> topic_routes() {
     for (auto* const row : {&describe, &plan, &alter, &removal}) {
         row->api.path = {{.name = "topic", .description = "The name of the topic."}};
     }
-    std::vector<AdminRoute> rows{list, create, describe, plan, alter, removal};
+    std::vector<AdminRoute> rows{list, create, check, describe, plan, alter, removal};
     for (auto& row : rows) {
         row.api.route.deadline = std::chrono::minutes{2};
     }

@@ -187,19 +187,26 @@ Result<std::string> UserAccounts::rotate(const std::string& name) {
         name, in_kafka.empty() ? "" : ", and its old password no longer works");
 }
 
-Result<void> UserAccounts::complete(const std::string& name, std::string password) {
-    TRY(const auto in_kafka, check_and_look_up(name));
+Result<std::vector<ScramMechanism>> UserAccounts::check_completion(const std::string& name,
+                                                                   bool has_password) {
+    TRY(auto in_kafka, check_and_look_up(name));
     const auto here = files(name);
-    if (password.empty() && !here.pending_password && here.password) {
-        TRY(const auto stored, read_file(users_ / name / kUserPassword));
-        password = trim(stored);
-    }
-    if (password.empty() && !here.pending_password && !in_kafka.empty()) {
+    if (!has_password && !here.password && !here.pending_password && !in_kafka.empty()) {
         return fail(ErrorKind::refused,
                     fmt::format("it exists in Kafka with a password that the coordinator does not "
                                 "have; give the password with passwordFile (passwordSecret in the "
                                 "chart), or replace it with `ballast user rotate {}`",
                                 name));
+    }
+    return in_kafka;
+}
+
+Result<void> UserAccounts::complete(const std::string& name, std::string password) {
+    TRY(const auto in_kafka, check_completion(name, !password.empty()));
+    const auto here = files(name);
+    if (password.empty() && !here.pending_password && here.password) {
+        TRY(const auto stored, read_file(users_ / name / kUserPassword));
+        password = trim(stored);
     }
     return issue(name, in_kafka, required_.certificate, password);
 }
@@ -294,13 +301,12 @@ Result<void> UserAccounts::write_certificate(const std::string& name) {
 // That of an interrupted command is used again, because its request may still reach Kafka.
 Result<std::string> UserAccounts::pending_password(const std::string& name,
                                                    const std::string& given) {
-    constexpr std::size_t kBytes = 24;
     const auto file = users_ / name / kUserPendingPassword;
-    if (const auto kept = read_file(file);
-        given.empty() && kept && files(name).pending_password && trim(*kept).size() == 2 * kBytes) {
+    if (const auto kept = read_file(file); given.empty() && kept && files(name).pending_password &&
+                                           trim(*kept).size() == 2 * kGeneratedPasswordBytes) {
         return std::string(trim(*kept));
     }
-    auto password = given.empty() ? random_hex(kBytes) : given;
+    auto password = given.empty() ? random_hex(kGeneratedPasswordBytes) : given;
     TRY_VOID(write_file_durably(file, password + "\n", kPrivateFile, calls_));
     return password;
 }

@@ -19,6 +19,7 @@ namespace ballast {
 
 // A new password is written here before Kafka gets it, and moved once Kafka has confirmed it.
 constexpr const char* kUserPendingPassword = "password.pending";
+constexpr std::size_t kGeneratedPasswordBytes = 24;
 
 using document::is_plain_user_name;
 
@@ -84,6 +85,9 @@ class UserAccounts {
     // Issues what is required. Kafka gets `password`, or else the one that is stored; only a user
     // that Kafka does not know gets a generated one.
     Result<void> complete(const std::string& name, std::string password);
+    // Returns the refusal that complete() would get, or else the mechanisms that Kafka has.
+    Result<std::vector<kafka::ScramMechanism>> check_completion(const std::string& name,
+                                                                bool has_password);
 
     UserFiles files(const std::string& name) const;
 

@@ -11,6 +11,7 @@
 #include "common/base/clock.hpp"
 #include "common/tls/node_files.hpp"
 #include "coordinator/admin/users/client_config.hpp"
+#include "coordinator/guard/requests.hpp"
 #include "coordinator/pki/certificates.hpp"
 
 namespace ballast {
@@ -52,14 +53,12 @@ Result<std::vector<kafka::ScramMechanism>> ClusterIssuer::mechanisms(const std::
 
 Result<void> ClusterIssuer::set_password(const std::string& user, kafka::ScramMechanism mechanism,
                                          std::string_view password) {
-    constexpr std::size_t kSaltBytes = 12;
-    return alter(kafka::encode_set_scram_user(user, mechanism, password, random_hex(kSaltBytes)),
-                 user, mechanism, true);
+    return alter(user, mechanism, password, true);
 }
 
 Result<void> ClusterIssuer::delete_password(const std::string& user,
                                             kafka::ScramMechanism mechanism) {
-    return alter(kafka::encode_delete_scram_user(user, mechanism), user, mechanism, false);
+    return alter(user, mechanism, "", false);
 }
 
 Result<tls::Credentials> ClusterIssuer::issue_certificate(const std::string& user) {
@@ -67,8 +66,15 @@ Result<tls::Credentials> ClusterIssuer::issue_certificate(const std::string& use
     return authority.issue({.name = user, .role = tls::Role::none});
 }
 
-Result<void> ClusterIssuer::alter(std::string request, const std::string& user,
-                                  kafka::ScramMechanism mechanism, bool exists_afterwards) {
+Result<void> ClusterIssuer::alter(const std::string& user, kafka::ScramMechanism mechanism,
+                                  std::string_view password, bool exists_afterwards) {
+    constexpr std::size_t kSaltBytes = 12;
+    if (!approval_ || (*approval_)->user != user ||
+        ((*approval_)->kind == guard::UserChange::Kind::remove) == exists_afterwards) {
+        return fail(ErrorKind::internal, "this change of user " + user + " has no approval",
+                    "NOT_APPROVED");
+    }
+    auto request = request_for(*approval_, mechanism, password, random_hex(kSaltBytes));
     auto done = ask_any_broker<void>(
         broker_agents(cluster_), [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
             return exchange.ask(kafka::ApiKey::alter_user_scram_credentials, request,

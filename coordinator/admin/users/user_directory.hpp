@@ -8,6 +8,7 @@
 
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/users/user_accounts.hpp"
+#include "coordinator/guard/guard.hpp"
 
 namespace ballast {
 
@@ -28,7 +29,10 @@ ClusterFolder folder_with_ca(const ClusterFolder& folder);
 // Any broker that answers, and the CA in the cluster's folder. Its calls block.
 class ClusterIssuer : public CredentialIssuer {
   public:
-    explicit ClusterIssuer(const AdminCluster& cluster) : cluster_(cluster) {}
+    // Without an approval, it only reads.
+    explicit ClusterIssuer(const AdminCluster& cluster,
+                           std::optional<guard::Approved<guard::UserChange>> approval = {})
+        : cluster_(cluster), approval_(std::move(approval)) {}
 
     Result<std::vector<kafka::ScramMechanism>> mechanisms(const std::string& user) override;
     Result<void> set_password(const std::string& user, kafka::ScramMechanism mechanism,
@@ -39,9 +43,10 @@ class ClusterIssuer : public CredentialIssuer {
 
   private:
     const AdminCluster& cluster_;
+    std::optional<guard::Approved<guard::UserChange>> approval_;
 
-    Result<void> alter(std::string request, const std::string& user,
-                       kafka::ScramMechanism mechanism, bool exists_afterwards);
+    Result<void> alter(const std::string& user, kafka::ScramMechanism mechanism,
+                       std::string_view password, bool exists_afterwards);
 };
 
 // The warning for a user that has a pending password.

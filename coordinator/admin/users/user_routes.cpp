@@ -7,7 +7,9 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
-#include "coordinator/admin/declared/declaration_pass.hpp"
+#include "coordinator/admin/declared/declared_users.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
+#include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/admin/users/client_settings.hpp"
 #include "coordinator/admin/users/secret_import.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
@@ -16,16 +18,44 @@
 namespace ballast {
 namespace {
 
-using UserChange = Result<std::string> (UserAccounts::*)(const std::string& name);
+using UserChangeKind = guard::UserChange::Kind;
+
+Result<AdminAnswer> change_user(const AdminCluster& cluster, const AdminRequest& request,
+                                const guard::UserChange& change, RequiredCredentials required) {
+    const auto& [name, kind] = change;
+    TRY(const auto consent, consent_of(request));
+    TRY(const auto approved, guard::approve(change, consent));
+    Overrides overrides(open_used_declarations(cluster, StoreUse::changes));
+    // Two requests at once could leave one password in Kafka and another in the file.
+    TRY(const auto lock, lock_state(cluster.folder));
+    overrides.note_change(change, kind == UserChangeKind::replace
+                                      ? replaced_fingerprints(cluster.folder, name)
+                                      : std::vector<std::string>());
+    ClusterIssuer issuer(cluster, approved);
+    UserAccounts accounts(users_folder(cluster.folder), std::move(required), issuer);
+    AdminAnswer answer;
+    TRY_VOID(overrides.commit([&]() -> Result<void> {
+        TRY(const auto text, kind == UserChangeKind::issue     ? accounts.create(name)
+                             : kind == UserChangeKind::replace ? accounts.rotate(name)
+                                                               : accounts.remove(name));
+        answer.body["message"] = std::string(trim(text));
+        return {};
+    }));
+    answer.body["user"] = name;
+    add_effects(answer.body, overrides.warnings());
+    if (kind != UserChangeKind::remove) {
+        TRY(const auto files, read_credential_files(users_folder(cluster.folder) / name));
+        answer.body["files"] = credential_files_json(files);
+    }
+    return answer;
+}
 
 Result<AdminAnswer> issue_user(const AdminCluster& cluster, const AdminRequest& request,
-                               UserChange change, std::string_view event) {
+                               UserChangeKind kind, std::string_view event) {
     const JsonView body(request.body);
     TRY_VOID(body.only({"name"}));
     TRY(const auto name, body.string("name"));
     TRY(const auto document, cluster.document());
-    // Two requests at once could leave one password in Kafka and another in the file.
-    TRY(const auto lock, lock_state(cluster.folder));
     auto required = required_credentials(document);
     std::error_code error;
     if (required.certificate && !std::filesystem::exists(cluster.folder.ca_key(), error)) {
@@ -35,37 +65,24 @@ Result<AdminAnswer> issue_user(const AdminCluster& cluster, const AdminRequest& 
                     "pki/ca.key, which is where `ballast nodes prepare` first ran",
                     "CA_KEY_MISSING");
     }
-    ClusterIssuer issuer(cluster);
-    UserAccounts accounts(users_folder(cluster.folder), std::move(required), issuer);
-    TRY(const auto text, (accounts.*change)(name));
-    TRY(const auto files, read_credential_files(users_folder(cluster.folder) / name));
-    AdminAnswer answer;
-    answer.body["user"] = name;
-    answer.body["message"] = std::string(trim(text));
-    answer.body["files"] = credential_files_json(files);
+    TRY(auto answer, change_user(cluster, request, {name, kind}, std::move(required)));
     answer.event = fmt::format("{} {}", event, name);
     return answer;
 }
 
 Result<AdminAnswer> serve_user_create(const AdminCluster& cluster, const AdminRequest& request) {
-    return issue_user(cluster, request, &UserAccounts::create, "created user");
+    return issue_user(cluster, request, UserChangeKind::issue, "created user");
 }
 
 Result<AdminAnswer> serve_user_rotate(const AdminCluster& cluster, const AdminRequest& request) {
-    return issue_user(cluster, request, &UserAccounts::rotate, "rotated the credentials of user");
+    return issue_user(cluster, request, UserChangeKind::replace, "rotated the credentials of user");
 }
 
 Result<AdminAnswer> serve_user_delete(const AdminCluster& cluster, const AdminRequest& request) {
     TRY_VOID(JsonView(request.body).only({}));
     const auto name = coordinator::text_of(request.http, "name");
     TRY_VOID(check_user_not_declared(cluster.folder, name));
-    TRY(const auto lock, lock_state(cluster.folder));
-    ClusterIssuer issuer(cluster);
-    UserAccounts accounts(users_folder(cluster.folder), {}, issuer);
-    TRY(const auto text, accounts.remove(name));
-    AdminAnswer answer;
-    answer.body["user"] = name;
-    answer.body["message"] = std::string(trim(text));
+    TRY(auto answer, change_user(cluster, request, {name, UserChangeKind::remove}, {}));
     answer.event = "deleted user " + name;
     return answer;
 }

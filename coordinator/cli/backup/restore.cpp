@@ -13,6 +13,7 @@
 #include "coordinator/cli/backup/stored_journal.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/platform/local/processes.hpp"
+#include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/file_lock.hpp"
 #include "coordinator/state/owned_files.hpp"
 
@@ -198,6 +199,9 @@ Result<RestoreOutcome> restore_backup(const Backup& backup, const ClusterFolder&
     }
     if (!plan.replaced.empty() || !plan.removals.empty()) {
         outcome.replaced = new_replaced_directory(folder, request.now);
+    }
+    if (!plan.changes_nothing() && request.only != "pki") {
+        TRY_VOID(note_restored_declarations(folder, calls));
     }
     if (auto done = carry_out(outcome, folder, calls); !done) {
         done.error().message += "; the restore is incomplete, so run the same command again";

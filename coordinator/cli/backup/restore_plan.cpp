@@ -15,6 +15,7 @@
 #include "coordinator/cli/backup/restored_credentials.hpp"
 #include "coordinator/cli/backup/stored_journal.hpp"
 #include "coordinator/state/backup_schedule.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -204,6 +205,10 @@ class RestorePlanner {
             (path == "pki/tokens.json" || path == kBackupScheduleFile)) {
             return true;
         }
+        // The record has the overrides that were made after the backup.
+        if (path == kDeclarationsRecord && present_.files.contains(path)) {
+            return true;
+        }
         // These two only move forward.
         const auto present = content_of(present_.files, path);
         const auto saved = content_of(backup_.files, path);
@@ -247,6 +252,9 @@ class RestorePlanner {
         after.insert(present_.files.begin(), present_.files.end());
         for (const auto& path : plan_.removals) {
             after.erase(path);
+        }
+        if (after.contains(kDeclarationsFile) && only_ != "pki" && !plan_.changes_nothing()) {
+            plan_.notes.emplace_back(kDeclarationsNote);
         }
         std::ranges::move(credential_notes(present_.files, std::move(after)),
                           std::back_inserter(plan_.notes));

@@ -15,6 +15,7 @@
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
+#include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revisions.hpp"
 
@@ -160,6 +161,9 @@ Result<TakeOverPlan> plan_take_over(const Backup& backup, const ClusterFolder& h
         plan.owned[kMembersChanged] = "";
     }
     plan.notes = credential_notes({}, plan.owned);
+    if (plan.owned.contains(kDeclarationsFile)) {
+        plan.notes.emplace_back(kDeclarationsNote);
+    }
     TRY_VOID(choose_state(plan, backup, home));
     TRY_VOID(choose_hosts(plan));
     plan.members.coordinator = plan.host.address;

@@ -66,6 +66,7 @@ Result<NumberedDocument> wanted_document(const DocumentChoice& choice, const Clu
     }
     if (!choice.set.empty()) {
         TRY(auto changed, with_values(wanted.document, choice.set));
+        changed.document.declared.is_given = wanted.document.declared.is_given;
         tell_warnings(changed.warnings, terminal);
         wanted.document = std::move(changed.document);
     }
@@ -89,8 +90,9 @@ std::string consequences(const Json::Value& change) {
 }
 
 std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
+    const auto planned = declaration_lines(diff["declarations"], true);
     if (diff["changes"].empty()) {
-        return "no changes\n";
+        return (comparison_code(diff["declarations"]) == kExitDone ? "no changes\n" : "") + planned;
     }
     Table table({{"CHANGE"}, {"RESTARTS"}});
     for (const auto& change : diff["changes"]) {
@@ -120,7 +122,7 @@ std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
     for (const auto& refused : diff["refused"]) {
         page += fmt::format("refused: {}\n", refused.asString());
     }
-    return page;
+    return page + planned;
 }
 
 // Puts the coordinator's finding into words. Empty if the configuration overwrites no newer change.
@@ -144,16 +146,18 @@ struct Question {
     Json::Value diff;
     std::optional<ScaleOptions> scale;
     std::string stale;                                   // see check_base()
-    std::optional<document::Declarations> declarations;  // if they change
+    std::optional<document::Declarations> declarations;  // if they are applied
     bool changes_nodes = false;
+    bool adds_authorizer = false;
 };
 
 Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterChoice& choice,
-                                  Terminal& terminal) {
+                                  bool is_preview, Terminal& terminal) {
     Question question;
     TRY(question.coordinator, coordinator_of(choice));
     TRY(auto present, present_document(question.coordinator));
     TRY(present.document.declared, present_declarations(question.coordinator));
+    present.document.declared.is_given = false;
     TRY(const auto wanted, wanted_document(document, choice, present, terminal));
     question.document["document"] =
         revision_text(wanted.of, "", document::to_yaml(wanted.document));
@@ -179,12 +183,21 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     question.stale = check_base(document, question.diff, wanted.of, present.of);
     add_principal_notes(question.diff, present.document, wanted.document, choice);
     question.changes_nodes = !question.diff["changes"].empty();
+    question.adds_authorizer =
+        !present.document.authorization.is_on && wanted.document.authorization.is_on;
     const auto declared = declaration_diff(present.document.declared, wanted.document.declared);
     for (const auto& change : declared) {
         question.diff["changes"].append(change);
     }
-    if (!declared.empty()) {
+    // A file is applied even if it is stored already, because Kafka may still differ from it.
+    const bool is_own_file = wanted.document.declared.is_given && !document.is_edited_copy;
+    if (is_own_file || !declared.empty()) {
+        TRY_VOID(is_own_file ? Result<void>() : check_declarations_current(question.coordinator));
         question.declarations = wanted.document.declared;
+        if (is_preview) {
+            TRY_VOID(
+                preview_declarations(question.coordinator, *question.declarations, question.diff));
+        }
     }
     return question;
 }
@@ -241,7 +254,11 @@ std::string offline_version_change(const Error& error, const Json::Value& diff,
 }
 
 int exit_code_of(const Json::Value& diff) {
-    return !diff["refused"].empty() ? kExitRefused : diff["changes"].empty() ? kExitDone : kExitNo;
+    const auto& declarations = diff["declarations"];
+    if (!diff["refused"].empty() || !declarations["refused"].empty()) {
+        return kExitRefused;
+    }
+    return diff["changes"].empty() ? comparison_code(declarations) : kExitNo;
 }
 
 DocumentChoice document_choice(const Reader& read) {
@@ -252,7 +269,7 @@ DocumentChoice document_choice(const Reader& read) {
 }
 
 int run_diff(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto question = ask_what_differs(document_choice(read), choice, terminal);
+    const auto question = ask_what_differs(document_choice(read), choice, true, terminal);
     if (!question) {
         return report_error(terminal, question.error());
     }
@@ -304,7 +321,9 @@ CommandSpec diff_spec() {
             .summary = "Preview a configuration change and its restarts",
             .text =
                 "Compares a cluster configuration with the current one, and shows each change and "
-                "the nodes that it would restart. The command changes nothing. Differences in "
+                "the nodes that it would restart. Declared topics, users, ACLs and quotas are "
+                "compared with Kafka, with the refusals and warnings that `ballast apply` would "
+                "give. The command changes nothing. Differences in "
                 "notation or key order do not count as changes.",
             .arguments = {one_document()},
             .options = {file_option(), set_option(), output({"text", "json", "yaml"})},
@@ -378,7 +397,7 @@ CommandSpec apply_spec() {
 
 int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal& terminal) {
     start_operation_result(options.dry_run, terminal);
-    const auto question = ask_what_differs(options.document, choice, terminal);
+    const auto question = ask_what_differs(options.document, choice, options.dry_run, terminal);
     if (!question) {
         return report_error(terminal, question.error());
     }
@@ -386,7 +405,11 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     if (!question->stale.empty()) {
         return report_stale(*question, options.document, terminal);
     }
+    if (question->declarations && !options.dry_run && exit_code_of(question->diff) == kExitDone) {
+        return send_declarations(question->coordinator, *question->declarations, terminal, true);
+    }
     terminal.write(diff_page(question->diff, terminal));
+    report_refusals(question->diff["declarations"], terminal);
     if (const auto& refused = question->diff["refused"]; !refused.empty()) {
         terminal.failure() = {.message = refused[0].asString(), .code = {}, .next = {}};
     }
@@ -438,17 +461,27 @@ int run_apply(const ApplyOptions& options, const ClusterChoice& choice, Terminal
     request["reason"] = options.reason;
     request["allow_unavailable"] = options.allow_unavailable;
     request["supersede"] = options.supersede;
+    // The operation waits only for ACLs that the coordinator has stored.
+    if (question->adds_authorizer) {
+        declare();
+    }
+    if (declared != kExitDone && declared != kExitRefused) {
+        return declared;
+    }
     const auto operation = begin_operation(question->coordinator, request, terminal);
     if (!operation) {
         const auto advice = offline_version_change(operation.error(), question->diff, choice);
         return advice.empty() ? report_not_begun(operation.error(), terminal)
                               : report_error(terminal, operation.error(), advice);
     }
-    declare();
+    if (!question->adds_authorizer) {
+        declare();
+    }
     const int followed = follow_operation(question->coordinator, *operation, options.wait,
                                           OutputFormat::text, options.deadline, terminal);
     // What waited for the new configuration, such as the users of a new listener, is due now.
-    if (followed == kExitDone && options.wait) {
+    if (followed == kExitDone && options.wait && question->declarations &&
+        are_still_stored(question->coordinator, *question->declarations)) {
         declare();
     }
     return followed == kExitDone ? declared : followed;

@@ -16,6 +16,7 @@ struct DocumentChoice {
     std::filesystem::path file;    // empty: the cluster's own
     std::vector<std::string> set;  // KEY=VALUE, on top
     int against = 0;               // revision; 0: the one that the file names, if it does
+    bool is_edited_copy = false;   // The file was made from the stored configuration.
 };
 
 struct ApplyOptions {

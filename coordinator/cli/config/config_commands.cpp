@@ -94,6 +94,7 @@ int run_config_validate(const Reader& read, const ClusterChoice& /*choice*/, Ter
         return report_error(terminal, checked.error());
     }
     if (checked->document) {
+        checked->problems = checked->refused_declarations;
         if (const auto looked = check_metrics_files(*checked); !looked) {
             checked->warnings.push_back({.file = checked->file,
                                          .key = "metrics",

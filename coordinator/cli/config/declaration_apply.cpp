@@ -1,26 +1,53 @@
 #include "coordinator/cli/config/declaration_apply.hpp"
 
 #include <fmt/format.h>
+#include <set>
 
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
-#include "common/document/document.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::cli {
+namespace {
+
+// Returns null if the coordinator is of a release without the route.
+Result<Json::Value> unless_unknown(Result<Json::Value> answer) {
+    return !answer && (answer.error().kind == ErrorKind::not_found ||
+                       answer.error().code == kCoordinatorOutdated)
+               ? Json::Value()
+               : std::move(answer);
+}
+
+Result<Json::Value> ask_about_declarations(const Coordinator& coordinator, const char* method,
+                                           const char* target,
+                                           const document::Declarations& wanted) {
+    constexpr std::chrono::minutes kTwoPasses{3};
+    Json::Value body;
+    body["text"] = document::to_yaml(wanted);
+    return ask_coordinator(coordinator, {.method = method, .target = target, .body = to_json(body)},
+                           kTwoPasses);
+}
+
+}  // namespace
 
 Result<document::Declarations> present_declarations(const Coordinator& coordinator) {
-    const auto answer = ask_coordinator(coordinator, {.target = "/v1/declarations"});
-    if (!answer) {
-        const auto& error = answer.error();
-        return error.kind == ErrorKind::not_found || error.code == kCoordinatorOutdated
-                   ? Result<document::Declarations>()
-                   : std::unexpected(error);
+    TRY(const auto answer,
+        unless_unknown(ask_coordinator(coordinator, {.target = "/v1/declarations"})));
+    return parse_declarations(answer["text"].asString(), "the declarations");
+}
+
+Result<void> check_declarations_current(const Coordinator& coordinator) {
+    TRY(const auto answer,
+        unless_unknown(ask_coordinator(coordinator, {.target = "/v1/overrides"})));
+    if (answer["declarations_outdated"].asBool()) {
+        return fail(ErrorKind::refused,
+                    "the stored declarations may be outdated, so editing them could bring back "
+                    "removed users and ACLs; run `ballast apply` with your current file first",
+                    "DECLARATIONS_OUTDATED");
     }
-    auto declared = document::read_declarations((*answer)["text"].asString(), "the declarations");
-    return declared ? Result<document::Declarations>(*std::move(declared))
-                    : fail(ErrorKind::invalid, document::to_lines(declared.error()));
+    return {};
 }
 
 Json::Value declaration_diff(const document::Declarations& from, const document::Declarations& to) {
@@ -42,31 +69,84 @@ Json::Value declaration_diff(const document::Declarations& from, const document:
     return changes;
 }
 
-int send_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
-                      Terminal& terminal) {
-    constexpr std::chrono::minutes kTwoPasses{3};
-    Json::Value body;
-    body["text"] = document::to_yaml(wanted);
-    const auto report = ask_coordinator(
-        coordinator, {.method = "PUT", .target = "/v1/declarations", .body = to_json(body)},
-        kTwoPasses);
-    if (!report) {
-        return report_error(terminal, report.error());
+Result<void> preview_declarations(const Coordinator& coordinator,
+                                  const document::Declarations& wanted, Json::Value& diff) {
+    TRY(const auto plan, unless_unknown(ask_about_declarations(coordinator, "POST",
+                                                               "/v1/plan/declarations", wanted)));
+    if (plan.isNull()) {
+        return {};
     }
-    terminal.result()["declarations"] = *report;
-    for (const auto& [list, prefix] :
-         {std::pair{"done", ""}, std::pair{"waiting", "later: "}, std::pair{"drift", "drift: "},
-          std::pair{"refused", "refused: "}}) {
-        for (const auto& line : (*report)[list]) {
-            terminal.write(prefix + printable(line.asString()) + "\n");
+    std::set<std::string> losing;
+    for (const auto& effect : plan["effects"]) {
+        if (effect["kind"] == "loses_records") {
+            const auto object = effect["object"].asString();
+            losing.insert("topics." + object.substr(object.find(' ') + 1));
         }
     }
-    const auto& refused = (*report)["refused"];
+    for (auto& change : diff["changes"]) {
+        if (losing.contains(change.get("key", "").asString())) {
+            change["may_lose_records"] = true;
+        }
+    }
+    diff["declarations"] = plan;
+    return {};
+}
+
+std::string declaration_lines(const Json::Value& report, bool is_preview) {
+    std::string text;
+    for (const auto& [list, prefix] : {std::pair{"done", is_preview ? "planned: " : ""},
+                                       {"warnings", "warning: "},
+                                       {"waiting", "later: "},
+                                       {"overrides", "override: "},
+                                       {"drift", "drift: "},
+                                       {"refused", "refused: "}}) {
+        for (const auto& line : report[list]) {
+            text += prefix + printable(line.asString()) + "\n";
+        }
+    }
+    return text;
+}
+
+int comparison_code(const Json::Value& report) {
+    if (!report.get("compared", true).asBool()) {
+        return kExitUnreachable;
+    }
+    return report["done"].empty() && report["refused"].empty() && report["waiting"].empty()
+               ? kExitDone
+               : kExitNo;
+}
+
+bool are_still_stored(const Coordinator& coordinator, const document::Declarations& sent) {
+    const auto stored = present_declarations(coordinator);
+    return stored && declaration_changes(*stored, sent).empty();
+}
+
+int report_refusals(const Json::Value& report, Terminal& terminal) {
+    const auto& refused = report["refused"];
     if (!refused.empty()) {
         terminal.failure() = {
             .message = refused[0].asString(), .code = "DECLARATION_REFUSED", .next = {}};
     }
     return refused.empty() ? kExitDone : kExitRefused;
+}
+
+int send_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
+                      Terminal& terminal, bool is_repeated) {
+    const auto report = ask_about_declarations(coordinator, "PUT", "/v1/declarations", wanted);
+    if (!report) {
+        return report_error(terminal, report.error());
+    }
+    terminal.result()["declarations"] = *report;
+    const int compared = is_repeated ? comparison_code(*report) : kExitNo;
+    terminal.write((compared == kExitDone ? "no changes\n" : "") +
+                   declaration_lines(*report, false));
+    if (compared == kExitUnreachable) {
+        return report_error(terminal,
+                            {ErrorKind::unreachable,
+                             "the declarations are stored, but could not be compared with Kafka",
+                             {}});
+    }
+    return report_refusals(*report, terminal);
 }
 
 }  // namespace ballast::cli

@@ -15,8 +15,27 @@ Result<document::Declarations> present_declarations(const Coordinator& coordinat
 // As entries of `changes` in the answer of POST /v1/diff.
 Json::Value declaration_diff(const document::Declarations& from, const document::Declarations& to);
 
-// Stores and applies them, and prints what happened. Returns the exit code: 4 if some are refused.
+// Errors: refused (DECLARATIONS_OUTDATED) if the stored declarations must not be the base of a
+// change.
+Result<void> check_declarations_current(const Coordinator& coordinator);
+
+// Adds the plan as the member `declarations` of `diff`, unless the coordinator is of an earlier
+// release. Errors: as ask_coordinator().
+Result<void> preview_declarations(const Coordinator& coordinator,
+                                  const document::Declarations& wanted, Json::Value& diff);
+
+// False if somebody has applied others since.
+bool are_still_stored(const Coordinator& coordinator, const document::Declarations& sent);
+
+// These three take the schema DeclarationReport.
+std::string declaration_lines(const Json::Value& report, bool is_preview);
+// Returns the exit code for "no changes", "changes" or "unknown".
+int comparison_code(const Json::Value& report);
+// Returns the exit code, which is 4 if some are refused.
+int report_refusals(const Json::Value& report, Terminal& terminal);
+
+// Stores and applies them, and prints what happened. Returns the exit code.
 int send_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
-                      Terminal& terminal);
+                      Terminal& terminal, bool is_repeated = false);
 
 }  // namespace ballast::cli

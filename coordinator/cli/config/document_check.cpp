@@ -7,6 +7,8 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/document/values.hpp"
+#include "coordinator/admin/declared/declaration_review.hpp"
 #include "coordinator/admin/temporary_folder.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/platform/local/processes.hpp"
@@ -70,6 +72,21 @@ bool stands(const std::string& key, const document::Document& from, const docume
     return file(from) == file(to);
 }
 
+void check_declared_objects(CheckedDocument& checked, std::string_view text) {
+    const auto review = review_declarations(*checked.document);
+    const auto root = yaml::parse(text);
+    const auto place = [&](Problem problem) {
+        const auto position = document::locate(*root, problem.key, {1, 1});
+        problem.file = checked.file;
+        problem.line = position.line;
+        problem.column = position.column;
+        return problem;
+    };
+    std::ranges::transform(review.refusals, std::back_inserter(checked.refused_declarations),
+                           place);
+    std::ranges::transform(review.warnings, std::back_inserter(checked.warnings), place);
+}
+
 }  // namespace
 
 Result<CheckedDocument> check_document(const std::filesystem::path& file) {
@@ -81,6 +98,7 @@ Result<CheckedDocument> check_document(const std::filesystem::path& file) {
     if (reading) {
         out.document = std::move(reading->document);
         out.warnings = std::move(reading->warnings);
+        check_declared_objects(out, text);
     } else {
         out.problems = std::move(reading).error();
     }

@@ -17,6 +17,7 @@ struct CheckedDocument {
     std::optional<document::Document> accepted;  // what the cluster has
     std::vector<document::Problem> problems;
     std::vector<document::Problem> warnings;
+    std::vector<document::Problem> refused_declarations;  // They keep no cluster from starting.
 };
 
 // Errors: not_found, io.

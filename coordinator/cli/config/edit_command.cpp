@@ -121,7 +121,7 @@ int run_edit(const Reader& read, const ClusterChoice& choice, Terminal& terminal
     if (*text == draft->text) {
         terminal.write("nothing was changed\n");
     } else {
-        code = run_apply({.document = {.file = file, .set = {}},
+        code = run_apply({.document = {.file = file, .set = {}, .is_edited_copy = true},
                           .reason = read.text("reason").value_or(""),
                           .wait = read_wait(read),
                           .confirm = read_confirm_flags(read),

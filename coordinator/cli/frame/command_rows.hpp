@@ -32,6 +32,7 @@ std::vector<CommandSpec> operation_rows();
 std::vector<CommandSpec> scale_rows();
 std::vector<CommandSpec> balance_rows();
 std::vector<CommandSpec> apply_rows();
+std::vector<CommandSpec> override_rows();
 std::vector<CommandSpec> edit_rows();
 std::vector<CommandSpec> drift_rows();
 std::vector<CommandSpec> revision_rows();
@@ -88,6 +89,7 @@ inline constexpr std::array kCommandRows{up_rows,
                                          scale_rows,
                                          balance_rows,
                                          apply_rows,
+                                         override_rows,
                                          edit_rows,
                                          drift_rows,
                                          revision_rows,

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/shell_word.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/frame/args.hpp"
 #include "coordinator/cli/frame/guesses.hpp"
@@ -9,26 +10,10 @@
 namespace ballast::cli {
 namespace {
 
-// As a shell reads it.
-std::string in_quotes(const std::string& word) {
-    const bool plain = !word.empty() && std::ranges::all_of(word, [](char c) {
-        return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-               std::string_view("-_=./:,+@%").contains(c);
-    });
-    if (plain) {
-        return word;
-    }
-    std::string out = "'";
-    for (const char c : word) {
-        out += c == '\'' ? std::string("'\\''") : std::string{c};
-    }
-    return out + "'";
-}
-
 std::string as_typed(const std::vector<std::string>& words) {
     std::string line = "ballast";
     for (const auto& word : words) {
-        line += " " + in_quotes(word);
+        line += " " + shell_word(word);
     }
     return line;
 }

@@ -5,6 +5,7 @@
 #include "common/base/text.hpp"
 #include "common/net/address.hpp"
 #include "common/net/run_here.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/hosts/host_requests.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/hosts/host_checks.hpp"
@@ -22,7 +23,6 @@
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/cluster_index.hpp"
-#include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
 #include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revisions.hpp"
@@ -105,7 +105,7 @@ Result<JoinOutcome> init_cluster(const document::Document& document, const JoinO
     TRY_VOID(change_document(
         home, document,
         {.at = to_rfc3339(SystemClock().wall()), .by = "init", .reason = "ballast init"}));
-    TRY_VOID(write_declarations(home, document.declared));
+    TRY_VOID(submit_if_changed(home, document.declared));
     TRY_VOID(make_credentials(home, members));
     std::error_code ignored;  // Operators have their keys in their own directories.
     std::filesystem::remove(home.operator_key(), ignored);

@@ -9,6 +9,7 @@
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/local/log_directory.hpp"
+#include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/removed_nodes.hpp"
 
 namespace ballast::cli {
@@ -105,8 +106,8 @@ Result<void> end_former_coordinator(const std::filesystem::path& home, const Mac
         TRY_VOID(stop_init(folder.coordinator(), "the coordinator", processes, clock,
                            clock.steady() + kCoordinatorEnds));
     }
-    for (const auto& file :
-         {folder.coordinator_token(), folder.coordinator().pki(), folder.coordinator_identity()}) {
+    for (const auto& file : {folder.coordinator_token(), folder.coordinator().pki(),
+                             home / kDeclarationsRecord, folder.coordinator_identity()}) {
         TRY_VOID(forget(file));
     }
     return {};

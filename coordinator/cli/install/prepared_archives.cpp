@@ -84,8 +84,8 @@ Result<void> release_brokers(const ClusterFolder& folder, const document::Docume
                                 count, join(names, ", "), count > kListed ? " ..." : "",
                                 after.kafka.replicas));
     }
-    return std::ranges::find(topics, kafka::kCanaryTopic, &kafka::Topic::name) != topics.end()
-               ? client->remove(kafka::kCanaryTopic)
+    return std::ranges::count(topics, kafka::kCanaryTopic, &kafka::Topic::name) != 0
+               ? client->remove_canary()
                : Result<void>();
 }
 

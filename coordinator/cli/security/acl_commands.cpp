@@ -5,7 +5,6 @@
 
 #include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/admin/access/acl_words.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -13,6 +12,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/acl_watch.hpp"
+#include "coordinator/guard/acl_words.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -76,7 +76,7 @@ void print_acls(const std::vector<Acl>& acls, OutputFormat format, Terminal& ter
                                                   : page_of(acls, terminal));
 }
 
-Result<Json::Value> post_acls(const ClusterChoice& choice, const char* path,
+Result<Json::Value> post_acls(const ClusterChoice& choice, const std::string& path,
                               const std::vector<Acl>& acls) {
     Json::Value request;
     request["acls"] = acls_json(acls);
@@ -127,7 +127,9 @@ Result<std::vector<Acl>> given_acls(const Reader& read) {
 int change_acls(const char* path, const char* verb, const Reader& read, const ClusterChoice& choice,
                 Terminal& terminal) {
     auto acls = given_acls(read);
-    const auto answer = acls ? post_acls(choice, path, *acls) : std::unexpected(acls.error());
+    const bool is_dry_run = read.flag("dry-run");
+    const auto route = fmt::format("/v1/{}{}", is_dry_run ? "plan/" : "", path);
+    const auto answer = acls ? post_acls(choice, route, *acls) : std::unexpected(acls.error());
     if (!answer) {
         return report_error(terminal, answer.error());
     }
@@ -136,20 +138,23 @@ int change_acls(const char* path, const char* verb, const Reader& read, const Cl
     }
     const auto& changed = (*answer)[verb];
     terminal.result()[verb] = changed;
+    terminal.result()["dry_run"] = is_dry_run;
+    terminal.result()["effects"] = answer->get("effects", Json::arrayValue);
     // The lines follow the order of the arguments, with the host as Kafka spells it.
     for (auto& acl : *acls) {
         acl.host = changed[0]["host"].asString();
-        terminal.write(fmt::format("{} ACL: {}\n", verb, printable(describe_acl(acl))));
+        terminal.write(fmt::format("{}{} ACL: {}\n", is_dry_run ? "would have " : "", verb,
+                                   printable(describe_acl(acl))));
     }
     return kExitDone;
 }
 
 int run_acl_create(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return change_acls("/v1/acls", "created", read, choice, terminal);
+    return change_acls("acls", "created", read, choice, terminal);
 }
 
 int run_acl_remove(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    return change_acls("/v1/acls/remove", "removed", read, choice, terminal);
+    return change_acls("acls/remove", "removed", read, choice, terminal);
 }
 
 int run_acl_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -198,6 +203,7 @@ std::vector<OptionSpec> with_acl_options(std::vector<OptionSpec> more) {
                        .value = value(ValueKind::text, "ADDRESS"),
                        .help = "IP address of the client (default: any)"});
     options.insert(options.end(), more.begin(), more.end());
+    options.push_back(dry_run());
     options.push_back(result_output());
     return options;
 }

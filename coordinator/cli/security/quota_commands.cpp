@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "common/base/display_width.hpp"
-#include "coordinator/admin/access/quota_words.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -10,6 +9,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
+#include "coordinator/guard/quota_words.hpp"
 
 namespace ballast::cli {
 namespace {

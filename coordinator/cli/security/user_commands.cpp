@@ -17,6 +17,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/security/user_copies.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -48,6 +49,7 @@ Result<std::string> issue_user_credentials(const char* path, const char* verb,
     Json::Value body;
     body["name"] = name;
     TRY(const auto answer, call_admin(choice, {.method = "POST", .path = path, .body = body}));
+    print_each_warning(terminal, answer["warnings"]);
     const auto& files = answer["files"];
     if (is_on_machines(folder)) {
         if (const auto copied = write_user_copy(folder, name, files, terminal); !copied) {
@@ -72,6 +74,7 @@ Result<std::string> delete_user(const std::string& name, const ClusterChoice& ch
     TRY_VOID(check_users_imported(choice, folder, {name}));
     TRY(const auto answer,
         call_admin(choice, {.method = "DELETE", .path = "/v1/users", .query = {{"name", name}}}));
+    print_each_warning(terminal, answer["warnings"]);
     if (is_on_machines(folder) && is_plain_user_name(name)) {
         const auto copy = users_folder(folder) / name;
         std::error_code error;

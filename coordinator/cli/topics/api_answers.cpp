@@ -1,6 +1,7 @@
 #include "coordinator/cli/topics/api_answers.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "common/base/display_width.hpp"
@@ -65,6 +66,25 @@ std::string number_cell(const Json::Value& number) {
 void print_each_warning(Terminal& terminal, const Json::Value& warnings) {
     for (const auto& warning : warnings) {
         print_warning(terminal, printable(warning.asString()));
+    }
+}
+
+void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes) {
+    // A coordinator of an earlier release lists no effects.
+    request["accept_loss"] = has_yes || (!plan["losses"].empty() && plan["effects"].empty());
+    for (const auto& effect : plan["effects"]) {
+        if (effect["kind"] == "loses_records") {
+            request["accept_effects"].append(effect["id"]);
+        }
+    }
+}
+
+void print_new_warnings(Terminal& terminal, const Json::Value& plan, const Json::Value& answer) {
+    const std::set<Json::Value> shown(plan["warnings"].begin(), plan["warnings"].end());
+    for (const auto& warning : answer["warnings"]) {
+        if (!shown.contains(warning)) {
+            print_warning(terminal, printable(warning.asString()));
+        }
     }
 }
 

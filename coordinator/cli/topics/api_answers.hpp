@@ -32,4 +32,10 @@ std::string number_cell(const Json::Value& number);
 
 void print_each_warning(Terminal& terminal, const Json::Value& warnings);
 
+// Adds the consent to a request. Without --yes, it covers only the losses that `plan` has shown.
+void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes);
+
+// Prints the warnings of `answer` that `plan` did not have.
+void print_new_warnings(Terminal& terminal, const Json::Value& plan, const Json::Value& answer);
+
 }  // namespace ballast::cli

@@ -58,7 +58,8 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
     call.body["inventory"] = to_json_value(*wanted);
     call.body["prune"] = read.flag("prune");
     const auto plan = call_all_pages(
-        choice, call, {"summary", "losses", "changes.create_topics", "changes.alter_topics"});
+        choice, call,
+        {"summary", "losses", "effects", "changes.create_topics", "changes.alter_topics"});
     if (!plan) {
         return report_error(terminal, plan.error());
     }
@@ -85,12 +86,14 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
                             "type yes at the prompt, or pass --yes");
     }
     call.path = "/v1/import";
-    call.body["accept_loss"] = loses || read.flag("yes");
-    if (const auto done = call_all_pages(choice, call, {}); !done) {
+    accept_losses(call.body, *plan, read.flag("yes"));
+    const auto done = call_all_pages(choice, call, {});
+    if (!done) {
         return report_error(
             terminal, done.error(),
             "the changes made so far remain; run the same command again to continue");
     }
+    print_new_warnings(terminal, *plan, *done);
     terminal.result()["applied"] = true;
     terminal.write("done\n");
     return kExitDone;

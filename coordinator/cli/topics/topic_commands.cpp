@@ -161,11 +161,13 @@ int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& t
                                 "type the topic's name at the prompt, or pass --yes");
         }
         call.path = fmt::format("/v1/topics/{}/alter", name);
-        call.body["accept_loss"] = loses || read.flag("yes");
+        const auto plan = *change;
+        accept_losses(call.body, plan, read.flag("yes"));
         change = call_admin(choice, call);
         if (!change) {
             return report_error(terminal, change.error());
         }
+        print_new_warnings(terminal, plan, *change);
     }
     terminal.write(for_people ? fmt::format("topic {} {}\n", name,
                                             (*change)["summary"].empty()    ? "is unchanged"
@@ -176,9 +178,13 @@ int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& t
 }
 
 // Nobody is asked to confirm a deletion that would be refused.
-Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, AdminCall& deletion,
+                              Terminal& terminal) {
     const auto& name = read.argument();
     TRY(const auto described, call_admin(choice, {.path = "/v1/topics/" + name}));
+    if (described.isMember("id")) {  // The answer counts only for this topic, not for its name.
+        deletion.query["id"] = described["id"].asString();
+    }
     const kafka::Topic topic{.name = name, .internal = described["internal"].asBool()};
     if (!read.flag("allow-internal")) {
         TRY_VOID(check_not_internal(topic, Deed::remove));
@@ -191,8 +197,9 @@ Result<bool> confirm_deletion(const Reader& read, const ClusterChoice& choice, T
 
 int run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto& name = read.argument();
+    AdminCall call{.method = "DELETE", .path = "/v1/topics/" + name, .query = {{"confirm", name}}};
     const auto confirmed =
-        read.flag("yes") ? Result<bool>(true) : confirm_deletion(read, choice, terminal);
+        read.flag("yes") ? Result<bool>(true) : confirm_deletion(read, choice, call, terminal);
     if (!confirmed) {
         return report_error(terminal, confirmed.error());
     }
@@ -201,7 +208,6 @@ int run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& 
                             {ErrorKind::refused, "not confirmed: nothing was deleted", {}},
                             "type the topic's name at the prompt, or pass --yes");
     }
-    AdminCall call{.method = "DELETE", .path = "/v1/topics/" + name, .query = {{"confirm", name}}};
     if (read.flag("allow-internal")) {
         call.query["allow_internal"] = "true";
     }

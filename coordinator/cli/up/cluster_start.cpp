@@ -10,6 +10,7 @@
 #include "common/base/files.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/protocol_version.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/cli/config/document_file.hpp"
 #include "coordinator/cli/up/facts.hpp"
 #include "coordinator/cli/up/offline_change.hpp"
@@ -19,7 +20,6 @@
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/birth.hpp"
 #include "coordinator/state/cluster_id.hpp"
-#include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
 #include "coordinator/state/replication_choice.hpp"
 #include "coordinator/state/revisions.hpp"
@@ -262,7 +262,7 @@ Result<int> ClusterStart::write_files() {
     TRY_VOID(write_cluster_document(place_.folder, wanted_));
     TRY_VOID(write_record(place_.folder, record_));
     if (wanted_.declared.is_given) {
-        TRY_VOID(write_declarations(place_.folder, wanted_.declared));
+        TRY_VOID(submit_if_changed(place_.folder, wanted_.declared));
     }
     TRY_VOID(keep_revision(
         place_.folder, {.at = to_rfc3339(clock_.wall()),

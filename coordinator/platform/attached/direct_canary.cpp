@@ -9,6 +9,7 @@
 #include "common/kafka/canary_topic_name.hpp"
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/delete_topics.hpp"
+#include "common/kafka/own_changes.hpp"
 #include "common/kafka/produce.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
@@ -35,13 +36,12 @@ const TopicEntry* find_canary_topic(const ClusterView& view) {
 
 awaitable<Result<void>> delete_canary_at(DirectCluster& cluster, std::int32_t broker) {
     constexpr std::int16_t kNoSuchTopic = 3;
+    const kafka::DeleteTopics request{.names = {kafka::kCanaryTopic}, .timeout = kCanaryLimit};
     CO_TRY(auto connection, co_await cluster.connect(broker, kCanaryLimit));
-    CO_TRY(
-        const auto deleted,
-        co_await connection.exchange().ask(
-            kafka::ApiKey::delete_topics,
-            kafka::encode_delete_topics({.names = {kafka::kCanaryTopic}, .timeout = kCanaryLimit}),
-            kafka::decode_delete_topics, {.time = 2 * kCanaryLimit}));
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::canary, request));
+    CO_TRY(const auto deleted, co_await connection.exchange().ask(kafka::ApiKey::delete_topics,
+                                                                  body, kafka::decode_delete_topics,
+                                                                  {.time = 2 * kCanaryLimit}));
     co_return deleted.empty() || deleted[0].error == kNoSuchTopic
         ? Result<void>()
         : kafka::check_error(deleted[0].error, deleted[0].message);
@@ -91,10 +91,10 @@ awaitable<Result<void>> DirectCanary::create_topic(std::int32_t controller, std:
                                 {"cleanup.policy", "delete"},
                                 {"min.insync.replicas", std::to_string(replicas - 1)}}}},
         .timeout = kCanaryLimit};
-    CO_TRY(const auto created,
-           co_await connection.exchange().ask(
-               kafka::ApiKey::create_topics, kafka::encode_create_topics(request),
-               kafka::decode_create_topics, {.time = 2 * kCanaryLimit}));
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::canary, request));
+    CO_TRY(const auto created, co_await connection.exchange().ask(kafka::ApiKey::create_topics,
+                                                                  body, kafka::decode_create_topics,
+                                                                  {.time = 2 * kCanaryLimit}));
     auto done =
         created.empty() ? Result<void>() : kafka::check_error(created[0].error, created[0].message);
     if (!done && is_first_attempt && done.error().code != "REQUEST_TIMED_OUT") {

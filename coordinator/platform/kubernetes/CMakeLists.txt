@@ -3,6 +3,6 @@ ballast_library(platform_kubernetes IO
     cluster_secrets.cpp config_map_inventories.cpp config_map_journal.cpp kubernetes_api.cpp
     kubernetes_platform.cpp node_sets.cpp pod_folder.cpp pod_keeper.cpp pod_nodes.cpp
     pod_templates.cpp quorum_number.cpp time_window.cpp volume_sizes.cpp
-    chart_reader.cpp image_guard.cpp kept_objects.cpp pod_findings.cpp pod_watch.cpp release_keeper.cpp release_status.cpp
+    chart_declarations.cpp chart_reader.cpp image_guard.cpp kept_objects.cpp pod_findings.cpp pod_watch.cpp release_keeper.cpp release_status.cpp
     release_verdict.cpp sealed_state.cpp user_secrets.cpp
   DEPS ballast_admin ballast_coordinator_platform ballast_coordinator_reconcile)

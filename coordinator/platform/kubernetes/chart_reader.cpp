@@ -1,5 +1,6 @@
 #include "coordinator/platform/kubernetes/chart_reader.hpp"
 
+#include "common/base/bytes.hpp"
 #include "common/document/secrets.hpp"
 #include "common/net/blocking.hpp"
 #include "common/yaml/yaml.hpp"
@@ -17,6 +18,15 @@ std::string kafka_version_named_in(const std::string& document) {
 
 }  // namespace
 
+Result<void> write_chart_declarations(const ClusterFolder& folder,
+                                      const Result<ClusterFiles>& files) {
+    TRY_VOID(update_file_durably(
+        folder.root / kChartDeclarations,
+        files ? document::to_yaml(files->document.declared) : "# The values are invalid.\n",
+        kPrivateFile));
+    return {};
+}
+
 boost::asio::awaitable<Result<bool>> ChartReader::read(const ClusterFiles& present,
                                                        boost::asio::thread_pool& disk) {
     CO_TRY(const auto chart, co_await api_.find(kConfigMaps, cluster_));
@@ -28,11 +38,11 @@ boost::asio::awaitable<Result<bool>> ChartReader::read(const ClusterFiles& prese
             kafka_version_ = kafka_version_named_in(text);
             files_ = parse_cluster_files(text, chart["data"]["nodes.json"].asString(),
                                          "ConfigMap " + cluster_, cluster_, &present);
-            if (!files_) {
-                return Result<void>();
+            digest_ = sha256_hex(text);
+            if (files_) {
+                literal_secrets_ = document::literal_secrets(files_->document);
             }
-            literal_secrets_ = document::literal_secrets(files_->document);
-            return write_declarations(folder_, files_->document.declared);
+            return write_chart_declarations(folder_, files_);
         }));
         parsed_ = std::move(wanted);
     }

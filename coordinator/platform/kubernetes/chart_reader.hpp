@@ -13,6 +13,10 @@
 
 namespace ballast::coordinator {
 
+// Stores what the chart declares as kChartDeclarations. Errors: io.
+Result<void> write_chart_declarations(const ClusterFolder& folder,
+                                      const Result<ClusterFiles>& files);
+
 class ChartReader {
   public:
     ChartReader(KubernetesApi api, std::string cluster, ClusterFolder folder)
@@ -26,6 +30,7 @@ class ChartReader {
     // All as of the last read.
     const Result<ClusterFiles>& files() const { return files_; }
     const std::string& version() const { return version_; }  // of the ConfigMap
+    const std::string& digest() const { return digest_; }    // of its cluster.yaml
     // Also if the files are invalid; empty if they name none.
     const std::string& kafka_version() const { return kafka_version_; }
     const std::vector<std::string>& literal_secrets() const { return literal_secrets_; }  // keys
@@ -37,6 +42,7 @@ class ChartReader {
     std::string parsed_;  // the version and the revision that files_ was parsed for
     Result<ClusterFiles> files_;
     std::string version_;
+    std::string digest_;
     std::string kafka_version_;
     std::vector<std::string> literal_secrets_;
 };

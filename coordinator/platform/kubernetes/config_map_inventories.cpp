@@ -15,10 +15,6 @@ namespace {
 constexpr std::size_t kMostInventories = 5;
 constexpr std::size_t kInventoryBytes = std::size_t{900} << 10U;  // of 1 MiB
 
-std::string inventories_of(const std::string& cluster) {
-    return cluster + "-inventories";
-}
-
 // Those that have to go for another one of this size.
 std::vector<std::string> surplus(const Json::Value& data, const std::string& operation,
                                  std::size_t size) {

@@ -9,6 +9,10 @@
 
 namespace ballast::coordinator {
 
+inline std::string inventories_of(const std::string& cluster) {
+    return cluster + "-inventories";
+}
+
 // As many of the newest ones as an object has room for, five at most. Block on the network. Errors:
 // as KubernetesApi::ask(); refused where one alone is too large; not_found.
 Result<void> keep_inventory(const KubernetesApi& api, const std::string& cluster,

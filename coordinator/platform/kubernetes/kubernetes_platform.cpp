@@ -24,6 +24,7 @@
 #include "common/net/run_here.hpp"
 #include "coordinator/plan/document_steps.hpp"
 #include "coordinator/platform/kubernetes/broker_racks.hpp"
+#include "coordinator/platform/kubernetes/chart_declarations.hpp"
 #include "coordinator/platform/kubernetes/chart_reader.hpp"
 #include "coordinator/platform/kubernetes/chart_replicas.hpp"
 #include "coordinator/platform/kubernetes/chart_wish.hpp"
@@ -37,7 +38,6 @@
 #include "coordinator/platform/kubernetes/pod_watch.hpp"
 #include "coordinator/platform/kubernetes/quorum_number.hpp"
 #include "coordinator/platform/kubernetes/release_keeper.hpp"
-#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -221,6 +221,7 @@ class KubernetesPlatform final : public Platform {
     std::optional<PodKeeper> keeper_;
     std::optional<BrokerRacks> racks_;
     std::optional<ChartReader> chart_;
+    std::optional<ChartDeclarations> declarations_;
     std::optional<PodWatch> pods_;
     std::optional<ReleaseKeeper> release_;  // empty without a checksum
     ChartWish wish_;
@@ -231,7 +232,8 @@ class KubernetesPlatform final : public Platform {
     ClusterFiles files_;  // what the cluster is
     // Of the chart as it was when this pod started. Other values replace the pod.
     std::vector<document::Listener> planned_listeners_;
-    bool differs_ = false;  // from the chart, at the last look
+    bool changes_quorum_ = false;  // The gate is asked about the configuration only afterward.
+    bool differs_ = false;         // from the chart, at the last look
     std::vector<Notice> notices_;
     std::atomic<bool> is_replaced_ = false;  // by another coordinator
 
@@ -242,6 +244,7 @@ class KubernetesPlatform final : public Platform {
         keeper_.emplace(*api_, in_.cluster);
         racks_.emplace(*api_, in_.rack_label);
         chart_.emplace(*api_, in_.cluster, folder());
+        declarations_.emplace(*api_, in_.cluster, folder());
         pods_.emplace(*api_, folder());
         if (!in_.checksum.empty()) {
             TRY_VOID(make_folders(folder().root, kPrivateFolder));
@@ -272,7 +275,7 @@ class KubernetesPlatform final : public Platform {
         if (has_document && !document::literal_secrets(document_).empty()) {
             TRY_VOID(run_here(keeper_->change_mark(to_data(document_))));
         }
-        return wanted ? write_declarations(folder(), wanted->document.declared) : Result<void>();
+        return write_chart_declarations(folder(), wanted);
     }
 
     // Also renews certificates that end soon: pods take them at their next start.
@@ -347,16 +350,32 @@ class KubernetesPlatform final : public Platform {
                  .outlook = Notice::Outlook::refused});
         } else {
             notices = co_await look_at_wish(*wanted, coordinator);
+            CO_TRY_VOID(co_await follow_declarations(notices, coordinator));
             if (const auto& keys = chart_->literal_secrets(); !keys.empty()) {
                 notices.push_back(literal_secret_notice(keys, in_.cluster));
             }
         }
         if (release_ && keeper_->born() != nullptr) {
             files_.document = present_document();
-            CO_TRY_VOID(co_await release_->keep_objects(files_, *chart_, coordinator));
+            CO_TRY_VOID(co_await release_->keep_objects(
+                files_, *chart_, declarations_->has_followed(*chart_, true), coordinator));
             std::ranges::copy(release_->notices(), std::back_inserter(notices));
         }
         co_return looked;
+    }
+
+    net::awaitable<Result<void>> follow_declarations(const std::vector<Notice>& notices,
+                                                     const Coordinator& coordinator) {
+        const bool is_born = keeper_->born() != nullptr;
+        if (declarations_->has_followed(*chart_, is_born)) {
+            co_return Result<void>{};
+        }
+        const bool is_accepted =
+            !changes_quorum_ &&
+            is_chart_accepted(notices, present_document(), as_wished(chart_->files()->document),
+                              coordinator.view());
+        co_return co_await run_blocking(
+            coordinator.disk, [&] { return declarations_->follow(*chart_, is_born, is_accepted); });
     }
 
     // What the chart wants, and the cluster has not.
@@ -372,8 +391,9 @@ class KubernetesPlatform final : public Platform {
             co_return Notices{};
         }
         const ClusterFiles present{.document = present_document(), .nodes = files_.nodes};
-        if (auto step = next_quorum_step(present, wanted, coordinator.view());
-            step.files || !step.waits.empty()) {
+        auto step = next_quorum_step(present, wanted, coordinator.view());
+        changes_quorum_ = step.files || !step.waits.empty();
+        if (changes_quorum_) {
             auto notice =
                 wait_for(in_.window, "the controllers or ZooKeeper servers", SystemClock().wall());
             if (!notice) {

@@ -16,6 +16,7 @@ namespace net = boost::asio;
 
 net::awaitable<Result<void>> ReleaseKeeper::keep_objects(const ClusterFiles& present,
                                                          const ChartReader& chart,
+                                                         bool are_users_accepted,
                                                          const Platform::Coordinator& coordinator) {
     constexpr std::chrono::seconds kObjectsPeriod{10};
     const auto now = SystemClock().steady();
@@ -29,7 +30,7 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(const ClusterFiles& pre
     const auto& wanted = chart.files();
     auto document = present.document;
     document.declared = {};
-    if (wanted) {
+    if (wanted && are_users_accepted) {
         document.declared.users = wanted->document.declared.users;
     }
     notices_ = co_await user_secrets_.publish(std::move(document), coordinator.disk);

@@ -25,6 +25,7 @@ class ReleaseKeeper {
     // ten seconds afterwards. Errors: as KubernetesApi::ask().
     boost::asio::awaitable<Result<void>> keep_objects(const ClusterFiles& present,
                                                       const ChartReader& chart,
+                                                      bool are_users_accepted,
                                                       const Platform::Coordinator& coordinator);
     const std::vector<Notice>& notices() const { return notices_; }
 

@@ -14,6 +14,7 @@
 #include "common/net/blocking.hpp"
 #include "coordinator/operations/moved_journal.hpp"
 #include "coordinator/state/cluster_folder.hpp"
+#include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revisions.hpp"
 #include "coordinator/store/kept_inventories.hpp"
@@ -140,6 +141,12 @@ class LocalPlatform final : public Platform {
         TRY(const auto settings, JsonView(root).string_or("live_settings", ""));
         if (!settings.empty()) {
             TRY_VOID(inventories_.keep(kLiveSettings, settings));
+        }
+        TRY_VOID(note_restored_declarations(cluster()));
+        TRY(const auto declared, JsonView(root).string_or("applied_declarations", ""));
+        // A record that is still here is newer than that of a backup.
+        if (!declared.empty() && !inventories_.read(kAppliedDeclarations)) {
+            TRY_VOID(inventories_.keep(kAppliedDeclarations, declared));
         }
         if (root.isMember(kOwnedFilesMember)) {
             TRY(const auto files, decode_owned_files(root[kOwnedFilesMember]));

@@ -5,6 +5,7 @@
 
 #include "common/kafka/broker_questions.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
+#include "common/kafka/own_changes.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/cordons.hpp"
@@ -58,13 +59,13 @@ net::awaitable<Result<void>> write_cordon(AskedBroker& broker, kafka::CallLimit 
         .name = std::string(kCordonKey),
         .operation = cordons ? kafka::ConfigOperation::set : kafka::ConfigOperation::remove,
         .value = cordons ? "*" : ""};
+    const kafka::IncrementalAlterConfigs request{
+        .resources = {{.resource = resource_of(broker), .changes = {change}}}};
     broker.channel.set_changes(true);
+    CO_TRY(const auto body, approve_own(kafka::OwnPurpose::cordon, request));
     CO_TRY(const auto results,
-           co_await broker.exchange.ask(
-               kafka::ApiKey::incremental_alter_configs,
-               kafka::encode_incremental_alter_configs(
-                   {.resources = {{.resource = resource_of(broker), .changes = {change}}}}),
-               kafka::decode_incremental_alter_configs, limit));
+           co_await broker.exchange.ask(kafka::ApiKey::incremental_alter_configs, body,
+                                        kafka::decode_incremental_alter_configs, limit));
     for (const auto& result : results) {
         CO_TRY_VOID(kafka::check_error(result.error, result.message));
     }

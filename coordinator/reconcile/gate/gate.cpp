@@ -1,10 +1,13 @@
 #include "coordinator/reconcile/gate/gate.hpp"
 
 #include <fmt/format.h>
+#include <json/value.h>
 #include <algorithm>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
+#include "common/base/json.hpp"
+#include "coordinator/guard/effect.hpp"
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/reconcile/gate/configuration_gate.hpp"
 #include "coordinator/reconcile/gate/migration_gate.hpp"
@@ -30,9 +33,24 @@ net::awaitable<Result<void>> await_right_to_act(GateParts& parts, OperationKind 
     }
 }
 
+guard::OperationRisks risks_of(const Work& work, const std::string& body) {
+    return {.less_security = work.document.accepts_less_security,
+            .loss_of_node = work.kind == OperationKind::replace_node &&
+                            JsonView(parse_json(body).value_or(Json::objectValue))
+                                .boolean_or("accept_loss", false)
+                                .value_or(false),
+            .unavailable_partitions = work.options.allow_unavailable,
+            .runs_program = work.kind == OperationKind::agent_upgrade};
+}
+
 net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationRequest wanted,
                                                   Asker asker, std::string body) {
     const auto kind = wanted.work.kind;
+    if (wanted.is_session) {
+        if (const auto may = guard::check_session_limits(risks_of(wanted.work, body)); !may) {
+            co_return refused(may.error());
+        }
+    }
     // A repeated request would find a part of its work done, so it is not planned again.
     if (const auto* const known = parts.operations.book().find_key(wanted.key)) {
         if (!known->request_digest.empty() && known->request_digest != wanted.digest) {
@@ -53,6 +71,7 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
         CO_TRY(wanted, co_await settle_rebalance(parts, std::move(wanted)));
     }
     CO_TRY(auto begun, co_await parts.operations.begin(std::move(wanted)));
+    co_await record_replication_factors(parts, begun.operation);
     co_return std::move(begun.operation);
 }
 

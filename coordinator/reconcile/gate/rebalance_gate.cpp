@@ -5,6 +5,8 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
+#include "coordinator/admin/declared/folder_store.hpp"
+#include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/topics/remaining_metadata.hpp"
 #include "coordinator/reconcile/log_dir_stages.hpp"
 
@@ -72,6 +74,24 @@ net::awaitable<Gated<OperationRequest>> settle_rebalance(GateParts& parts,
     wanted.work.options.nodes = std::move(plan.nodes);
     wanted.moves.all = std::make_shared<const std::vector<PartitionMove>>(std::move(plan.moves));
     co_return wanted;
+}
+
+net::awaitable<void> record_replication_factors(GateParts& parts, const Operation& begun) {
+    if (!begun.moves.all || !parts.administer) {
+        co_return;
+    }
+    std::map<std::string, int> factors;
+    for (const auto& move : *begun.moves.all) {
+        if (move.to.size() != move.from.size()) {
+            factors[move.topic] = static_cast<int>(move.to.size());
+        }
+    }
+    if (!factors.empty()) {
+        (void)co_await parts.administer([&](const AdminCluster& cluster) {
+            return record_reassignments(
+                Overrides(open_used_declarations(cluster, StoreUse::changes)), factors, begun.id);
+        });
+    }
 }
 
 net::awaitable<std::string> warn_about_log_dir(GateParts& parts, std::string dir) {

@@ -16,4 +16,8 @@ boost::asio::awaitable<Gated<OperationRequest>> settle_rebalance(GateParts& part
 // Says why the directory is still in use after its partitions have moved. It is empty if it is not.
 boost::asio::awaitable<std::string> warn_about_log_dir(GateParts& parts, std::string dir);
 
+// Keeps the declarations from undoing or repeating the replication factors that this operation
+// changes.
+boost::asio::awaitable<void> record_replication_factors(GateParts& parts, const Operation& begun);
+
 }  // namespace ballast::coordinator

@@ -47,6 +47,7 @@ include-path = [
   "/v1/plan/group/reset", "/v1/plan/import", "/v1/plan/operation", "/v1/plan/topics/{topic}/alter",
   "/v1/quotas", "/v1/secrets/import", "/v1/tokens", "/v1/tokens/{name}", "/v1/topics",
   "/v1/topics/{topic}/alter", "/v1/usage/groups", "/v1/usage/topics",
+  "/v1/plan/acls", "/v1/plan/acls/remove", "/v1/plan/declarations", "/v1/plan/topics",
 ]
 checks.positive_data_acceptance.expected-statuses = ["2xx", "400", "404", "409", "422"]
 

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
-#include "coordinator/admin/access/acl_words.hpp"
+#include "coordinator/guard/acl_words.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "coordinator/admin/access/acl_words.hpp"
+#include "coordinator/guard/acl_words.hpp"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>

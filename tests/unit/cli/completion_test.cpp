@@ -84,8 +84,8 @@ TEST_F(BashCompletion, OffersEveryCommand) {
             "up", "status", "logs", "events", "down", "support", "completion", "version", "kafka",
             "help", "config", "topic", "group", "node", "agent", "health", "top", "may-stop",
             "plan", "dashboard", "log-level", "roll", "operations", "canary", "jmx", "metrics",
-            "context", "nodes", "coordinator", "diff", "apply", "drift", "upgrade", "edit",
-            "revisions", "quota", "export", "import", "user", "acl", "client-config",
+            "context", "nodes", "coordinator", "diff", "apply", "drift", "overrides", "upgrade",
+            "edit", "revisions", "quota", "export", "import", "user", "acl", "client-config",
             "certificates", "scale", "rebalance", "migrate", "backup", "restore", "token",
             "secrets", "init", "join", "join-token", "hosts", "doctor", "attach", "detach"));
     EXPECT_THAT(offered({"agent", ""}), UnorderedElementsAre("upgrade"));

@@ -264,12 +264,20 @@ TEST_F(GroupReaderTest, ChangesAGroupAtItsCoordinator) {
     const auto moves = plan_reset(reader().brokers(), *group, {}, {ResetTarget::To::latest});
     ASSERT_TRUE(moves) << moves.error().message;
     EXPECT_THAT(*moves, ElementsAre(OffsetMove{"orders", 0, 5, 12}));
-    EXPECT_TRUE(commit_offsets(reader().brokers(), *group, *moves));
+    EXPECT_TRUE(
+        commit_offsets(reader().brokers(), *group,
+                       guard::approve(offset_change(*group, *moves), {.loss = true}).value()));
     agents_[1]->bodies[std::to_underlying(ApiKey::delete_groups)] = deleted(68);
-    EXPECT_THAT(delete_group(reader().brokers(), *group).error().message,
-                HasSubstr("the group has active members again"));
+    EXPECT_THAT(
+        delete_group(reader().brokers(), *group,
+                     guard::approve(guard::GroupDeletion{group->name}, {.loss = true}).value())
+            .error()
+            .message,
+        HasSubstr("the group has active members again"));
     agents_[1]->bodies[std::to_underlying(ApiKey::delete_groups)] = deleted(0);
-    EXPECT_TRUE(delete_group(reader().brokers(), *group));
+    EXPECT_TRUE(
+        delete_group(reader().brokers(), *group,
+                     guard::approve(guard::GroupDeletion{group->name}, {.loss = true}).value()));
     const auto absent = plan_reset(reader().brokers(), *group, {{"absent", {}}}, {});
     EXPECT_EQ(absent.error().kind, ErrorKind::not_found);
     const auto beyond = plan_reset(reader().brokers(), *group, {{"orders", {7}}}, {});

@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 
 #include "common/base/text.hpp"
-#include "coordinator/admin/access/acl_words.hpp"
-#include "coordinator/admin/access/quota_words.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
+#include "coordinator/guard/acl_words.hpp"
+#include "coordinator/guard/quota_words.hpp"
 
 namespace ballast::cli {
 namespace {

@@ -127,7 +127,9 @@ class TopicClientTest : public ::testing::Test {
     Error deletion_refused(std::int16_t code, std::optional<std::string_view> message = {}) {
         agents_[1]->bodies[std::to_underlying(kafka::ApiKey::delete_topics)] =
             verdict(code, message);
-        return client().remove("orders").error();
+        return client()
+            .remove(guard::approve(guard::TopicDeletion{"orders"}, {.loss = true}).value())
+            .error();
     }
 
     test::FakeKafka kafka_;
@@ -138,7 +140,8 @@ class TopicClientTest : public ::testing::Test {
 
 TEST_F(TopicClientTest, AsksTheControllerForChanges) {
     agents_[1]->bodies[std::to_underlying(kafka::ApiKey::delete_topics)] = verdict(0, {});
-    EXPECT_TRUE(client().remove("orders"));
+    EXPECT_TRUE(
+        client().remove(guard::approve(guard::TopicDeletion{"orders"}, {.loss = true}).value()));
     EXPECT_EQ(agents_[1]->asked[std::to_underlying(kafka::ApiKey::delete_topics)], 1);
 }
 
@@ -147,7 +150,8 @@ TEST_F(TopicClientTest, NeverSendsAnExcessivePartitionCount) {
     topic.name = "huge";
     topic.partitions = 100'001;
     for (const auto& result :
-         {client().create(topic), client().add_partitions("orders", 999'999, true)}) {
+         {client().create(guard::approve(topic, {}).value()),
+          client().validate(TopicChange{.topic = "orders", .partitions_to = 999'999})}) {
         ASSERT_FALSE(result);
         EXPECT_EQ(result.error().code, "TOO_MANY_PARTITIONS");
     }
@@ -270,7 +274,7 @@ TEST(TopicChange, NamesWhatMayLoseRecords) {
         const auto change = plan_change(with(own), {.config = config, .unset = unset});
         ASSERT_TRUE(change);
         EXPECT_EQ(change->settings.size(), 1U);
-        EXPECT_EQ(!change->losses.empty(), loses)
+        EXPECT_EQ(!guard::approve(*change, {}), loses)
             << (config.empty() ? "unset" : config.begin()->first);
     }
 }
@@ -278,8 +282,10 @@ TEST(TopicChange, NamesWhatMayLoseRecords) {
 TEST(TopicChange, OnlyAddsPartitions) {
     const auto more = plan_change(with({}), {.partitions = 5}).value();
     EXPECT_TRUE(more.adds_partitions());
-    EXPECT_THAT(more.warnings, ElementsAre(HasSubstr("changes which partition a key maps to")));
-    EXPECT_TRUE(more.losses.empty());
+    EXPECT_THAT(effects_of(more),
+                ElementsAre(testing::Field(&guard::Effect::message,
+                                           HasSubstr("changes which partition a key maps to"))));
+    EXPECT_TRUE(guard::approve(more, {}));
     EXPECT_TRUE(plan_change(with({}), {.partitions = 3})->is_empty());
     EXPECT_EQ(plan_change(with({}), {.partitions = 2}).error().kind, ErrorKind::invalid);
     EXPECT_TRUE(
@@ -306,10 +312,11 @@ TEST_F(TopicClientTest, CreateIfMissingToleratesOnlyAnExistingTopic) {
     const auto create = [&](std::int16_t code, std::optional<std::string_view> message) {
         agents_[1]->bodies[std::to_underlying(kafka::ApiKey::create_topics)] =
             creation_verdict(code, message);
-        return client().create_if_missing({.name = "orders"});
+        return test::call_with_fakes(topic_routes(), agents_, "createTopic",
+                                     R"({"name":"orders","if_not_exists":true})");
     };
-    EXPECT_TRUE(create(0, {}).value());
-    EXPECT_FALSE(create(36, "Topic 'orders' already exists.").value());
+    EXPECT_TRUE(create(0, {}).value().body["created"].asBool());
+    EXPECT_FALSE(create(36, "Topic 'orders' already exists.").value().body["created"].asBool());
     EXPECT_FALSE(create(36, "Topic 'orders' is marked for deletion.").has_value());
     EXPECT_FALSE(create(38, "Too many replicas.").has_value());
 }
@@ -323,6 +330,12 @@ class TopicRoutesTest : public TopicClientTest {
 
     int asked(kafka::ApiKey key) { return agents_[1]->asked[std::to_underlying(key)]; }
 };
+
+TEST_F(TopicRoutesTest, DeletesOnlyTheTopicThatWasConfirmed) {
+    EXPECT_EQ(call("deleteTopic", "", {{"confirm", "orders"}, {"id", "earlier"}}).error().code,
+              "NOT_CONFIRMED");
+    EXPECT_EQ(asked(kafka::ApiKey::delete_topics), 0);
+}
 
 TEST_F(TopicRoutesTest, ListsTopicsInPages) {
     kafka_.topics["audit"] = kafka_.topics["orders"];

@@ -19,7 +19,8 @@ const WrongLine kWrongLines[] = {
      "available commands: up, status, logs, events, down, config, topic, group, quota, user, "
      "client-config, acl, certificates, token, secrets, export, import, health, top, may-stop, "
      "dashboard, canary, "
-     "plan, roll, operations, scale, rebalance, diff, apply, edit, drift, revisions, upgrade, "
+     "plan, roll, operations, scale, rebalance, diff, apply, overrides, edit, drift, revisions, "
+     "upgrade, "
      "migrate, metrics, jmx, log-level, node, nodes, coordinator, init, join, join-token, hosts, "
      "context, agent, backup, restore, "
      "support, kafka, doctor, attach, detach, help, completion, version"},

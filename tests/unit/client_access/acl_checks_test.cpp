@@ -1,10 +1,11 @@
-#include "coordinator/admin/access/acl_checks.hpp"
+#include "coordinator/guard/acl_checks.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "common/kafka/features.hpp"
 #include "coordinator/cli/frame/args.hpp"
+#include "coordinator/guard/changes.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -62,6 +63,17 @@ TEST(AclChecks, FindWhatCanNeverMatch) {
     EXPECT_EQ(why_acl_never_matches(checked_acl("TOPIC", "t", "User:ann", "10.0.0.0/8"),
                                     kafka::kMatchesAddressRanges),
               "");
+}
+
+std::vector<std::string> acl_warnings(const std::vector<kafka::Acl>& added,
+                                      const std::vector<kafka::Acl>& present,
+                                      const document::Document& document,
+                                      const std::optional<std::set<std::string>>& users) {
+    std::vector<std::string> messages;
+    for (const auto& effect : effects_of(guard::AclChange{added, {}, present, {document, users}})) {
+        messages.push_back(effect.message);
+    }
+    return messages;
 }
 
 TEST(AclChecks, WarnOfUnknownUsers) {

@@ -295,6 +295,21 @@ TEST_F(Session, GetsNoCredentialEvenFromItsPage) {
     }
 }
 
+TEST_F(Session, CannotAcceptWhatOnlyTheCliMay) {
+    const auto login = open(make_link());
+    auto ask = with_cookie(cookie_in(login));
+    ask.headers["x-ballast"] = page_secret_in(login);
+    for (const auto& body : std::vector<std::string>{
+             R"({"kind":"apply","document":"","accept_less_security":true})",
+             R"({"kind":"replace-node","node":"kafka-0","accept_loss":true})",
+             R"({"kind":"roll","allow_unavailable":true})",
+             R"({"kind":"agent-upgrade","nodes":["kafka-0"],"binary":"/a","sha256":")" +
+                 std::string(64, 'a') + "\"}"}) {
+        ask.body = body;
+        EXPECT_EQ(code_of(api.call("POST", "/v1/operations", ask)), "SESSION_NOT_ALLOWED") << body;
+    }
+}
+
 TEST_F(Session, HasACookieForEachCluster) {
     Access other(&api.tokens, api.clock, {.hosts = {}, .cookie = "ballast_session_other"});
     const auto headers = with_cookie(cookie_in(open(make_link()))).headers;

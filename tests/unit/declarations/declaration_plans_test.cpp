@@ -1,12 +1,14 @@
 #include <gmock/gmock.h>
 
-#include "common/document/document.hpp"
-#include "coordinator/admin/declared/access_plan.hpp"
-#include "coordinator/admin/declared/topic_plan.hpp"
+#include "coordinator/admin/declared/declaration_review.hpp"
+#include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/state/declarations_file.hpp"
+#include "tests/sim/declarations/kafka_model.hpp"
 
 namespace ballast {
 namespace {
 
+using ::testing::Each;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
@@ -14,79 +16,125 @@ using ::testing::SizeIs;
 
 class DeclaredObjects : public ::testing::Test {
   protected:
-    TopicDescription topic_;
-    coordinator::InventoryTopic applied_topic_;
-    coordinator::Inventory present_{
-        .topics = {}, .brokers = {}, .quotas = {}, .acls = std::set<kafka::Acl>()};
-    coordinator::Inventory applied_;
+    sim::KafkaModel kafka_;
     DeclarationReport report_;
 
     void SetUp() override {
-        topic_.topic.partitions.resize(2);
-        for (auto& partition : topic_.topic.partitions) {
-            partition.replicas = {0, 1};
-        }
-        topic_.in_force = {{"retention.ms", "1000"}, {"max.message.bytes", "10"}};
+        kafka_.create_topic("a");
+        kafka_.topics["a"].partitions = 2;
     }
-    // Plans the topic, and makes the changes of its settings.
+    static document::Declarations file(const std::string& text) {
+        return parse_declarations(text, "").value();
+    }
+    std::vector<std::string> pass(const PassOptions& options = {}) {
+        report_ = kafka_.pass(options).value();
+        return report_.done;
+    }
+    std::vector<std::string> declare(const std::string& text) { return pass({.file = file(text)}); }
     std::vector<std::string> declare_topic(const std::string& members) {
-        report_ = {};
-        const auto declared =
-            document::read_declarations("topics: [{name: a, " + members + "}]", "").value();
-        const auto plan = plan_declared_topic(declared.topics[0], topic_, applied_topic_, report_);
-        for (const auto& setting : plan.change.settings) {
-            if (setting.to) {
-                set_by_hand(setting.name, *setting.to);
-            } else {
-                topic_.config.erase(setting.name);
-            }
-        }
-        applied_topic_ = plan.applied;
-        return describe_topic_change(plan.change);
+        return declare("topics: [{name: a, " + members + "}]");
     }
-    void set_by_hand(const std::string& key, const std::string& value) {
-        topic_.config[key] = topic_.in_force[key] = value;
+    std::string& setting(const std::string& key) { return kafka_.topics.at("a").config[key]; }
+    std::string advised_line() const {
+        const auto& text = report_.refused.at(0);
+        const auto at = text.find("confirm: {");
+        return text.substr(at, text.rfind('`') - at);
     }
-    coordinator::InventoryChanges declare_access(const std::string& text) {
-        report_ = {};
-        const auto plan = plan_declared_access(document::read_declarations(text, "").value(),
-                                               present_, applied_, report_);
-        present_.acls->insert(plan.changes.new_acls.begin(), plan.changes.new_acls.end());
-        for (const auto& acl : plan.changes.old_acls) {
-            present_.acls->erase(acl);
-        }
-        applied_ = parse_applied_record(record_text({plan.applied, {}})).value().objects;
-        return plan.changes;
+    static std::string reader_of(const std::string& topics) {
+        return "users: [{name: u, acls: [{operations: read, topics: [" + topics + "]}]}]";
     }
 };
 
 TEST_F(DeclaredObjects, ShorterRetentionNeedsAMarkWithItsValue) {
-    EXPECT_THAT(declare_topic("config: {retention.ms: 10, max.message.bytes: 20}"),
-                ElementsAre(HasSubstr("max.message.bytes")));
+    const std::string entry = "config: {retention.ms: 10, max.message.bytes: 20}";
+    EXPECT_THAT(declare_topic(entry), ElementsAre(HasSubstr("(max.message.bytes: 5000 -> 20)")));
     EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("`confirm: {retention.ms: 10}`")));
-    EXPECT_THAT(
-        declare_topic(
-            "config: {retention.ms: 10, max.message.bytes: 20}, confirm: {retention.ms: 500}"),
-        IsEmpty());
-    EXPECT_THAT(
-        declare_topic(
-            "config: {retention.ms: 10, max.message.bytes: 20}, confirm: {retention.ms: 10}"),
-        SizeIs(1));
+    EXPECT_THAT(declare_topic(entry + ", confirm: {retention.ms: 500}"), IsEmpty());
+    EXPECT_THAT(declare_topic(entry + ", confirm: {retention.ms: 10}"), SizeIs(1));
+    EXPECT_THAT(report_.refused, IsEmpty());
+}
+
+TEST_F(DeclaredObjects, OneAdvisedLineConfirmsAllOfAnEntry) {
+    const std::string entry =
+        "partitions: 3, config: {retention.ms: '+10 ', cleanup.policy: 'compact, delete'}";
+    EXPECT_THAT(declare_topic(entry), IsEmpty());
+    EXPECT_THAT(report_.refused, SizeIs(3));
+    EXPECT_THAT(declare_topic(entry + ", " + advised_line()), SizeIs(1));
+    EXPECT_THAT(pass(), IsEmpty());
     EXPECT_THAT(report_.refused, IsEmpty());
 }
 
 TEST_F(DeclaredObjects, AnOldMarkDoesNotUndoRetentionThatWasRaisedByHand) {
     const std::string entry = "config: {retention.ms: 10}, confirm: {retention.ms: 10}";
     ASSERT_THAT(declare_topic(entry), SizeIs(1));
-    set_by_hand("retention.ms", "5000");
-    for (int pass = 0; pass < 2; ++pass) {
+    setting("retention.ms") = "5000";
+    for (int again = 0; again < 2; ++again) {
         EXPECT_THAT(declare_topic(entry), IsEmpty());
         EXPECT_THAT(report_.drift, ElementsAre(HasSubstr("retention.ms is 5000")));
     }
 }
 
+TEST_F(DeclaredObjects, ASecondDeletionNeedsACodeThatCountsOnce) {
+    ASSERT_THAT(declare_topic("delete: true"), ElementsAre("deleted topic a"));
+    declare_topic("partitions: 1");
+    EXPECT_THAT(declare_topic("delete: true"), IsEmpty());
+    const auto confirmed = "delete: true, " + advised_line();
+    EXPECT_THAT(declare_topic(confirmed), ElementsAre("deleted topic a"));
+    declare_topic("partitions: 1");
+    EXPECT_THAT(declare_topic(confirmed), IsEmpty());
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("another object")));
+}
+
+TEST_F(DeclaredObjects, AMarkIsSpentEvenIfItHadNoEffect) {
+    const std::string shorter = "config: {retention.ms: 10}, ";
+    const std::string longer = "config: {retention.ms: 5000}";
+    kafka_.is_reachable = false;
+    declare_topic(shorter + "confirm: {retention.ms: 10}");
+    kafka_.is_reachable = true;
+    declare_topic(longer);
+    EXPECT_THAT(declare_topic(shorter + "confirm: {retention.ms: 10}"), IsEmpty());
+    const auto with_code = shorter + advised_line();
+    setting("retention.ms") = "10";
+    declare_topic(with_code);
+    declare_topic(longer);
+    EXPECT_THAT(declare_topic(with_code), IsEmpty());
+    EXPECT_THAT(declare_topic(shorter + advised_line()), SizeIs(1));
+}
+
+TEST_F(DeclaredObjects, ThePeriodicPassFinishesOnlyWhatWasConfirmed) {
+    kafka_.is_reachable = false;
+    declare_topic("delete: true");
+    kafka_.is_reachable = true;
+    EXPECT_THAT(pass(), IsEmpty());
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("could not be checked")));
+    kafka_.allows_deletion = false;
+    EXPECT_THAT(declare_topic("delete: true"), IsEmpty());
+    kafka_.allows_deletion = true;
+    EXPECT_THAT(pass(), ElementsAre("deleted topic a"));
+}
+
+TEST_F(DeclaredObjects, TheMarksOfASubmittedFileExpire) {
+    for (const int minutes : {11, 1}) {
+        ASSERT_TRUE(submit_declarations(*kafka_.store(), file("topics: [{name: a, delete: true}]"),
+                                        SystemClock().wall() - std::chrono::minutes{minutes}));
+        EXPECT_EQ(pass().empty(), minutes == 11);
+    }
+}
+
+TEST_F(DeclaredObjects, APreviewRefusesTheSameAndChangesNothing) {
+    const auto* const text =
+        "topics: [{name: a, delete: true}, {name: b.c}, {name: b_c}, {name: d, config: {x: 1}}]";
+    EXPECT_THAT(pass({.file = file(text), .is_preview = true}),
+                ElementsAre("delete topic a", "create topic b.c"));
+    const auto refused = report_.refused;
+    EXPECT_THAT(refused, ElementsAre(HasSubstr("collides"), HasSubstr("topic d")));
+    EXPECT_FALSE(kafka_.files.record || kafka_.files.declarations);
+    EXPECT_THAT(declare(text), SizeIs(2));
+    EXPECT_EQ(report_.refused, refused);
+}
+
 TEST_F(DeclaredObjects, OnlyASettingThatWasDeclaredIsRemoved) {
-    set_by_hand("segment.ms", "7");
+    setting("segment.ms") = "7";
     ASSERT_THAT(declare_topic("config: {max.message.bytes: 20}"), SizeIs(1));
     EXPECT_THAT(declare_topic("partitions: 2"), ElementsAre(HasSubstr("max.message.bytes")));
     EXPECT_THAT(report_.drift,
@@ -98,7 +146,7 @@ TEST_F(DeclaredObjects, PartitionsAreAddedOnlyWithAMarkAndNeverRemoved) {
     EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("cannot remove partitions")));
     EXPECT_THAT(declare_topic("partitions: 4"), IsEmpty());
     EXPECT_THAT(declare_topic("partitions: 4, confirm: {partitions: 4}"),
-                ElementsAre("partitions: 2 -> 4"));
+                ElementsAre(HasSubstr("partitions: 2 -> 4")));
 }
 
 TEST_F(DeclaredObjects, FewerReplicasNeedAMarkAndMoreDoNot) {
@@ -111,32 +159,213 @@ TEST_F(DeclaredObjects, FewerReplicasNeedAMarkAndMoreDoNot) {
     }
 }
 
+TEST_F(DeclaredObjects, ACancelledReassignmentStaysCancelledWithoutTheJournal) {
+    declare_topic("replicas: 3");
+    record_reassignments(Overrides(kafka_.store()), {{"a", 3}}, "rebalance-1");
+    kafka_.topics["a"].replicas = 3;
+    pass({.active_operation = "rebalance-1"});
+    EXPECT_THAT(report_.waiting, SizeIs(1));
+    kafka_.topics["a"].replicas = 2;
+    declare_topic("replicas: 3");
+    EXPECT_TRUE(report_.reassignments.empty());
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("rebalance-1 was cancelled")));
+}
+
+TEST_F(DeclaredObjects, AReplicationFactorThatACommandSetIsAnOverride) {
+    declare_topic("replicas: 2");
+    record_reassignments(Overrides(kafka_.store()), {{"a", 1}}, "rebalance-1");
+    pass();  // It began before the operation did.
+    kafka_.topics["a"].replicas = 1;
+    pass();
+    EXPECT_TRUE(report_.reassignments.empty());
+    EXPECT_THAT(report_.overrides, SizeIs(1));
+}
+
+TEST_F(DeclaredObjects, AnOverrideLastsUntilItIsDroppedOrItsDeclarationChanges) {
+    declare_topic("config: {retention.ms: 9000}");
+    for (const bool drops : {true, false}) {
+        ASSERT_TRUE(kafka_.alter("a", {.config = {{"retention.ms", "100"}}}, true));
+        EXPECT_THAT(declare_topic("config: {retention.ms: 9000}"), IsEmpty());
+        EXPECT_THAT(report_.overrides, ElementsAre("retention.ms of topic a is 100"));
+        setting("retention.ms") = "50";
+        EXPECT_THAT(pass(), ElementsAre(HasSubstr("50 -> 100")));
+        ASSERT_TRUE(!drops || kafka_.drop("topics/a/retention.ms"));
+        EXPECT_THAT(drops ? pass() : declare_topic("config: {retention.ms: 8000}"), SizeIs(1));
+        EXPECT_THAT(report_.overrides, IsEmpty());
+    }
+}
+
+TEST_F(DeclaredObjects, AnEmergencyChangeDoesNotDependOnTheRecord) {
+    const auto effects = make_changes(kafka_, Overrides(fail(ErrorKind::io, "the disk is full")),
+                                      {.acls = {{.added = {sim::read_acl("u", "x")}}}}, {}, false);
+    EXPECT_THAT(effects.value().at(0).message, HasSubstr("no override can be recorded"));
+    EXPECT_THAT(*kafka_.acls, SizeIs(1));
+}
+
+TEST_F(DeclaredObjects, ARotatedPasswordDoesNotReturnWithItsFile) {
+    const auto* const text = "users: [{name: u, passwordFile: /p}]";
+    kafka_.password_files["u"] = "leaked";
+    declare(text);
+    ASSERT_TRUE(kafka_.change_user({"u", guard::UserChange::Kind::replace}));
+    EXPECT_THAT(declare(text), IsEmpty());
+    for (const std::string password : {"new", "leaked"}) {
+        kafka_.password_files["u"] = password;
+        pass();
+        EXPECT_EQ(kafka_.logins["u"], "new");
+        EXPECT_EQ(report_.overrides.empty(), password == "new");
+    }
+    kafka_.files.record.reset();
+    EXPECT_THAT(declare(text), IsEmpty());
+    ASSERT_TRUE(kafka_.drop("users/u/password"));
+    EXPECT_THAT(pass(), ElementsAre("set the password of user u"));
+}
+
 TEST_F(DeclaredObjects, AnAclIsRevokedWithItsLineButNotWithItsUser) {
-    const auto with = [](const std::string& topics) {
-        return "users: [{name: a, acls: [{operations: read, topics: [" + topics + "]}]}]";
-    };
-    EXPECT_THAT(declare_access(with("x, y")).new_acls, SizeIs(2));
-    EXPECT_TRUE(declare_access(with("x, y")).is_empty());
-    EXPECT_THAT(declare_access(with("x")).old_acls, SizeIs(1));
-    EXPECT_TRUE(declare_access("users: []").is_empty());
+    declare(reader_of("x, y"));
+    EXPECT_THAT(*kafka_.acls, SizeIs(2));
+    EXPECT_THAT(declare(reader_of("x, y")), IsEmpty());
+    EXPECT_THAT(declare(reader_of("x")), ElementsAre(HasSubstr("remove ACL")));
+    EXPECT_THAT(declare("users: []"), IsEmpty());
     EXPECT_THAT(report_.drift, ElementsAre(HasSubstr("no longer declared")));
-    EXPECT_THAT(declare_access("users: [{name: a, delete: true}]").old_acls, SizeIs(1));
+    EXPECT_THAT(declare("users: [{name: u, delete: true}]"),
+                ElementsAre("deleted user u", HasSubstr("remove ACL")));
+    declare(reader_of("x"));
+    EXPECT_THAT(declare("users: [{name: u, delete: true}]"), IsEmpty()) << "the mark is used";
+}
+
+TEST_F(DeclaredObjects, ARemovedAclReturnsOnlyAsANewGrant) {
+    declare(reader_of("x, y"));
+    ASSERT_TRUE(kafka_.command({.acls = {{.removed = {sim::read_acl("u", "y")}}}}, false));
+    EXPECT_THAT(declare(reader_of("x, y")), IsEmpty());
+    EXPECT_THAT(declare(reader_of("x")), IsEmpty());
+    EXPECT_THAT(pass({.file = file(reader_of("x, y")), .is_preview = true}), SizeIs(1));
+    EXPECT_THAT(report_.effects.at(0).message,
+                HasSubstr("was removed through Ballast, so this is a new grant"));
+}
+
+TEST_F(DeclaredObjects, AnAclThatACommandAddsRightAfterItsRemovalStays) {
+    declare(reader_of("x, y"));
+    declare(reader_of("x"));
+    ASSERT_TRUE(kafka_.command({.acls = {{.added = {sim::read_acl("u", "y")}}}}, false));
+    EXPECT_THAT(pass(), IsEmpty());
+}
+
+TEST_F(DeclaredObjects, AUserWhoseDeletionIsRefusedKeepsEverything) {
+    const std::string others = "}]\nacls: [{user: u, operations: read, topics: z}]";
+    const std::string deleted = "users: [{name: u, delete: true";
+    declare(deleted + others);
+    declare(
+        "users: [{name: u, acls: [{operations: read, topics: x}], quotas: {producer_byte_rate: 9}" +
+        others);
+    EXPECT_THAT(declare(deleted + others), IsEmpty());
+    EXPECT_THAT(
+        declare(deleted + ", " + advised_line() + others),
+        ElementsAre("deleted user u", HasSubstr("remove producer"), HasSubstr("remove ACL")));
+}
+
+TEST_F(DeclaredObjects, ARestoredPasswordNeverReplacesTheOneInKafka) {
+    declare("users: [{name: u}]");
+    kafka_.logins["u"] = "rotated after the backup";
+    kafka_.files.was_restored = true;
+    declare("users: [{name: u}]");
+    kafka_.needs_another_mechanism = true;
+    EXPECT_THAT(pass(), IsEmpty());
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("`ballast user rotate u`")));
+}
+
+TEST_F(DeclaredObjects, MoreObjectsThanTheRecordHoldsAreStillApplied) {
+    kafka_.largest_record = 800;
+    declare(reader_of("a, b, c, d, e, f, g, h"));
+    EXPECT_THAT(*kafka_.acls, SizeIs(8));
+    EXPECT_THAT(report_.waiting, ElementsAre(HasSubstr("too large")));
 }
 
 TEST_F(DeclaredObjects, AnAclThatWasAddedByHandIsReportedAndKept) {
-    ASSERT_THAT(declare_access("acls: [{user: a, operations: read, topics: x}]").new_acls,
-                SizeIs(1));
-    applied_ = {};
-    EXPECT_TRUE(declare_access("users: [{name: a}]").is_empty());
+    kafka_.acls->insert(sim::read_acl("u", "x"));
+    EXPECT_THAT(declare("users: [{name: u}]"), ElementsAre("created user u"));
     EXPECT_THAT(report_.drift, ElementsAre(HasSubstr("is not declared")));
 }
 
-TEST_F(DeclaredObjects, ALimitIsRemovedWithItsLine) {
-    const std::string entry = "users: [{name: a, quotas: {producer_byte_rate: 1000}}]";
-    EXPECT_EQ(declare_access(entry).quotas.at(0).changes.at(0).value, 1000);
-    present_.quotas = applied_.quotas;
-    EXPECT_TRUE(declare_access(entry).is_empty());
-    EXPECT_EQ(declare_access("users: [{name: a}]").quotas.at(0).changes.at(0).value, std::nullopt);
+TEST_F(DeclaredObjects, AclsWaitForTheAuthorizer) {
+    kafka_.acls.reset();
+    declare(reader_of("x"));
+    EXPECT_FALSE(report_.has_all_acls);
+    kafka_.acls.emplace();
+    pass();
+    EXPECT_TRUE(report_.has_all_acls);
+}
+
+TEST_F(DeclaredObjects, ALimitCanBeOverriddenAndIsRemovedWithItsLine) {
+    const std::string entry = "users: [{name: u, quotas: {producer_byte_rate: 1000}}]";
+    const kafka::QuotaEntity user{{"user", "u"}};
+    declare(entry);
+    EXPECT_EQ(kafka_.quotas[user]["producer_byte_rate"], 1000);
+    ASSERT_TRUE(kafka_.command({.quotas = {{user, {{"producer_byte_rate", 5}}}}}, false));
+    EXPECT_THAT(declare(entry), IsEmpty());
+    declare("users: [{name: u}]");
+    EXPECT_THAT(kafka_.quotas[user], IsEmpty());
+}
+
+TEST_F(DeclaredObjects, RestoredOnesAreOnlyComparedUntilAFileIsApplied) {
+    declare(reader_of("x"));
+    const auto backup = kafka_.files;
+    declare("users: [{name: u, delete: true}]");
+    kafka_.files = backup;
+    kafka_.files.was_restored = true;
+    for (int again = 0; again < 2; ++again) {
+        EXPECT_THAT(pass(), SizeIs(2));
+        EXPECT_TRUE(report_.is_outdated && kafka_.logins.empty() && kafka_.acls->empty());
+    }
+    EXPECT_THAT(declare("topics: [{name: a, delete: true}, {name: b}]"),
+                ElementsAre("created topic b"));
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("restored or lost")));
+}
+
+TEST_F(DeclaredObjects, ThoseOfAHostBundleApplyOnlyToANewCluster) {
+    kafka_.files = {.declarations = "topics: [{name: a}, {name: b}]"};
+    pass();
+    EXPECT_FALSE(kafka_.topics.contains("b"));
+    kafka_.files = {.declarations = "topics: [{name: b}]"};
+    EXPECT_THAT(pass(), ElementsAre("created topic b"));
+    EXPECT_THAT(declare("topics: [{name: b, delete: true}]"), SizeIs(1));
+}
+
+// The coordinator of commit 88ed39e3 wrote these files after it had deleted `old` and `leaver` and
+// shortened the retention of `orders`.
+TEST_F(DeclaredObjects, ThoseOfFormat4RepeatNoDeletion) {
+    const std::filesystem::path folder = BALLAST_DECLARED;
+    const auto text = read_file(folder / kDeclarationsFile).value();
+    kafka_.files = {.declarations = text,
+                    .record = read_file(folder / kDeclarationsRecord).value()};
+    kafka_.create_topic("old");
+    kafka_.create_topic("orders");
+    kafka_.logins["leaver"] = "again";
+    EXPECT_THAT(pass(),
+                ElementsAre("created user billing", HasSubstr("quota"), HasSubstr("create ACL")));
+    EXPECT_THAT(report_.drift, SizeIs(3));
+    EXPECT_THAT(declare("topics: [{name: a, delete: true}]"), ElementsAre("deleted topic a"));
+    EXPECT_THAT(declare(text), IsEmpty());
+    EXPECT_THAT(report_.refused, testing::AllOf(SizeIs(3), Each(HasSubstr("counts only once"))));
+}
+
+TEST(DeclarationReview, FindsWhatNeedsNoCluster) {
+    auto cluster = document::new_document("4.4.0");
+    cluster.declared = parse_declarations(R"(
+topics:
+  - {name: a.b, config: {retention.ms: "+5 ", cleanup.policy: "compact, delete", remote.storage.enable: true}}
+  - {name: a_b, config: {retention_ms: 1, retention.ms: 7d, num.io.threads: 1, min.insync.replicas: 2}}
+acls: [{user: u, operations: read, topics: a, host: app.example.com}]
+quotas: [{user: "*", limits: {producer_byte_rate: 1M}}])",
+                                          "")
+                           .value();
+    const auto review = review_declarations(cluster);
+    const auto says = [](const char* text) {
+        return testing::ResultOf([](const auto& problem) { return to_string(problem); },
+                                 HasSubstr(text));
+    };
+    EXPECT_THAT(review.refusals, ElementsAre(says("collides"), says("num.io.threads: unknown"),
+                                             says("'7d'"), says("did you mean retention.ms?")));
+    EXPECT_THAT(review.warnings, ElementsAre(says("not an IP address"), says("<default>")));
 }
 
 }  // namespace

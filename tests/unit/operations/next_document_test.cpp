@@ -86,6 +86,23 @@ TEST_F(NextDocument, IsInTheJournal) {
     EXPECT_THAT(documents(), ElementsAre("new"));
 }
 
+TEST_F(NextDocument, DeniesByDefaultOnlyOnceTheDeclaredAclsExist) {
+    ClusterView seen;
+    const document::Document present;
+    Operation operation;
+    set_steps(operation.work, present,
+              plan_documents(present, {.authorization = {.is_on = true}}, seen, book));
+    for (const bool awaits_acls : {true, false}) {
+        seen.own.awaits_acls = awaits_acls;
+        Step next;
+        begin_next_document(operation, {.view = seen}, next);
+        const auto running = document::read_accepted(operation.work.document.text, "").value();
+        EXPECT_TRUE(running.authorization.is_on);
+        EXPECT_EQ(running.authorization.allow_everyone, awaits_acls);
+        EXPECT_EQ(next.waits.empty(), !awaits_acls);
+    }
+}
+
 TEST_F(NextDocument, IsNotBegunOnceItIsCancelled) {
     begin_steps();
     run_until_reached("opened");

@@ -132,5 +132,15 @@ TEST(DocumentSteps, KnowsWhatChangesInSteps) {
     EXPECT_TRUE(change_in_steps({}, meeting(false, 9091, true)));
 }
 
+TEST(AuthorizationSteps, ExposeANewListenerOnlyWhenTheAuthorizerDenies) {
+    document::Document wanted{.authorization = {.is_on = true}};
+    wanted.kafka.listeners = {
+        {.name = "outside", .port = 9094, .type = "name", .advertised = "b{id}.example.com:9094"}};
+    const auto steps = documents_between({}, wanted);
+    ASSERT_EQ(steps.size(), 2U);
+    EXPECT_TRUE(steps[0].document.kafka.listeners.empty());
+    EXPECT_EQ(document::revision(steps[1].document), document::revision(wanted));
+}
+
 }  // namespace
 }  // namespace ballast::coordinator

@@ -7,9 +7,11 @@
 #include <boost/asio/io_context.hpp>
 
 #include "common/document/members.hpp"
+#include "coordinator/admin/declared/applied_record.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/coordinator_identity.hpp"
 #include "coordinator/platform/kubernetes/birth_mark.hpp"
+#include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
@@ -447,6 +449,36 @@ TEST_F(KubernetesPlatformTest, SaysWhichFileIsWrong) {
     refused = prepare();
     ASSERT_FALSE(refused);
     EXPECT_THAT(refused.error().message, HasSubstr("nodes.json: /coordinator is missing"));
+}
+
+TEST_F(KubernetesPlatformTest, OnlyChangedValuesThatTheGateAcceptsApplyTheirDeclarations) {
+    const auto start_pod = [&](const std::string& values) {
+        std::filesystem::remove_all(folder_.root);
+        write("cluster.yaml", kDocument + values);
+        first_words();
+        return parse_applied_record(
+                   server_.object("configmaps/demo-inventories")["data"]["applied-declarations"]
+                       .asString())
+            .value();
+    };
+    be_born();
+    const std::string deletes = "topics: [{name: a, delete: true}]\n";
+    const auto first = start_pod("");
+    EXPECT_EQ(start_pod(deletes + "logging: {format: json}\n"), first);
+    EXPECT_TRUE(read_declarations(folder_).value().empty());
+    const auto applied = start_pod(deletes);
+    EXPECT_GT(applied.accepts_marks_until, 0);
+    EXPECT_EQ(applied.gap, "");
+    EXPECT_EQ(start_pod(deletes), applied);
+    EXPECT_FALSE(read_declarations(folder_).value().empty());
+
+    auto restored = server_.object("configmaps/demo-inventories");
+    restored["metadata"]["uid"] = "restored";
+    server_.put("configmaps/demo-inventories", restored);
+    EXPECT_EQ(start_pod(deletes).standing, Standing::outdated);
+    EXPECT_EQ(start_pod("topics: [{name: b}]\n").standing, Standing::resuming);
+    server_.remove("configmaps/demo-inventories");
+    EXPECT_NE(start_pod(deletes).gap, "");
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-import type { Acl, Acls, Certificates, QuotaChange, QuotaResult, Quotas, UserList } from "api";
+import type { Acl, Acls, Certificates, Effect, QuotaChange, QuotaResult, Quotas, UserList } from "api";
 import type { VNode } from "preact";
 import { Action, type Change, type Preview } from "../parts/action";
 import { post, remove, useResource } from "../parts/api";
@@ -32,6 +32,16 @@ const deleteUser = (name: string): Change => ({
   }),
 });
 
+async function previewAcl(path: string, verb: string, acl: Acl): Promise<Preview> {
+  const { effects } = await post<{ effects: Effect[] }>(`/v1/plan/${path}`, { acls: [acl] });
+  return {
+    summary: `This ${verb} the ACL: ${ruleOf(acl)}.`,
+    warnings: effects.map(({ message }) => message),
+    mustType: effects.some(({ kind }) => kind !== "warning") ? acl.name : undefined,
+    run: () => post(`/v1/${path}`, { acls: [acl] }),
+  };
+}
+
 const addAcl: Change = {
   label: "Add ACL",
   fields: [
@@ -48,16 +58,13 @@ const addAcl: Change = {
       ...values,
       principal: values.principal?.includes(":") ? values.principal : `User:${values.principal}`,
     } as Acl;
-    return { summary: `This adds the ACL: ${ruleOf(acl)}.`, run: () => post("/v1/acls", { acls: [acl] }) };
+    return previewAcl("acls", "adds", acl);
   },
 };
 
 const removeAcl = (acl: Acl): Change => ({
   label: "Remove ACL",
-  preview: () => ({
-    summary: `This removes the ACL: ${ruleOf(acl)}.`,
-    run: () => post("/v1/acls/remove", { acls: [acl] }),
-  }),
+  preview: () => previewAcl("acls/remove", "removes", acl),
 });
 
 async function previewQuota(entity: Omit<QuotaChange, "quotas">, key: string, value: number | null): Promise<Preview> {

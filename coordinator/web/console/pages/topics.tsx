@@ -1,6 +1,7 @@
 import type {
   TopicAlteration,
   TopicAlterRequest,
+  TopicCreated,
   TopicCreateRequest,
   TopicDescription,
   TopicUsage,
@@ -31,14 +32,16 @@ const createTopic: Change = {
     { name: "replicas", label: "Replication factor", type: "number", hint: "default" },
     CONFIG,
   ],
-  preview: ({ name = "", partitions, replicas, config }) => {
+  preview: async ({ name = "", partitions, replicas, config }) => {
     const request: TopicCreateRequest = {
       name: name.trim(),
       partitions: numberOf(partitions),
       replication_factor: numberOf(replicas),
       config: propertiesOf(config),
     };
+    const { warnings } = await post<TopicCreated>("/v1/plan/topics", request);
     return {
+      warnings,
       summary: `This creates the topic ${request.name}. You can add partitions later, but you cannot remove any.`,
       run: () => post("/v1/topics", request),
       next: link("topics", { name: request.name }),
@@ -66,25 +69,29 @@ const alterTopic = ({ name, config, partition_count }: TopicDescription): Change
       config: Object.fromEntries(Object.entries(wanted).filter(([key, value]) => config[key] !== value)),
       unset: Object.keys(config).filter((key) => !(key in wanted)),
     };
-    const { summary, losses, warnings } = await post<TopicAlteration>(`${member("plan/topics", name)}/alter`, request);
+    const plan = await post<TopicAlteration>(`${member("plan/topics", name)}/alter`, request);
+    const { summary, losses, warnings, effects = [] } = plan;
     return {
       summary: <Notes of={summary} />,
       warnings: [...losses, ...warnings],
       mustType: losses.length ? name : undefined,
-      run: () => post(`${member("topics", name)}/alter`, { ...request, accept_loss: losses.length > 0 }),
+      run: () => post(`${member("topics", name)}/alter`, { ...request, accept_effects: effects.map(({ id }) => id) }),
     };
   },
 });
 
 const deleteTopic = (name: string, use?: TopicUsage): Change => ({
   label: "Delete topic",
-  preview: () => ({
-    summary: `This deletes the topic ${name} and all its records. It cannot be undone.`,
-    warnings: use?.groups ? [`The topic is read by ${plural(use.groups, "consumer group")}.`] : [],
-    mustType: name,
-    run: () => remove(member("topics", name), { confirm: name }),
-    next: link("topics"),
-  }),
+  preview: async () => {
+    const { id } = await ask<TopicDescription>(member("topics", name));
+    return {
+      summary: `This deletes the topic ${name} and all its records. It cannot be undone.`,
+      warnings: use?.groups ? [`The topic is read by ${plural(use.groups, "consumer group")}.`] : [],
+      mustType: name,
+      run: () => remove(member("topics", name), { confirm: name, id }),
+      next: link("topics"),
+    };
+  },
 });
 
 function replication({ offline, under_replicated }: TopicUsage): Content {

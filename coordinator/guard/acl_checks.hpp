@@ -25,11 +25,13 @@ std::string why_acl_never_matches(const kafka::Acl& acl, int metadata_version);
 std::string principal_type_warning(const std::string& principal,
                                    const document::Document& document);
 
-// Warnings about ACLs that are about to be added to `present`. `users` are the names in Kafka and
-// in the cluster's folder; none where they could not be listed.
-std::vector<std::string> acl_warnings(const std::vector<kafka::Acl>& added,
-                                      const std::vector<kafka::Acl>& present,
-                                      const document::Document& document,
-                                      const std::optional<std::set<std::string>>& users);
+// Returns a warning if no user has this principal. `users` are the names in Kafka and in the
+// cluster's folder.
+std::string unknown_user_warning(const std::string& principal, const document::Document& document,
+                                 const std::set<std::string>& users);
+
+bool is_prefixed(const kafka::Acl& acl);
+bool allows_everyone_without_acl(const document::Document& document);
+std::string first_acl_warning(const kafka::Acl& acl);
 
 }  // namespace ballast

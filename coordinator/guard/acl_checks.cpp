@@ -1,4 +1,4 @@
-#include "coordinator/admin/access/acl_checks.hpp"
+#include "coordinator/guard/acl_checks.hpp"
 
 #include <arpa/inet.h>
 #include <fmt/format.h>
@@ -19,10 +19,6 @@ using kafka::Acl;
 using kafka::AclPart;
 
 constexpr std::string_view kUserType = "User:";
-
-bool is_prefixed(const Acl& acl) {
-    return acl_word(AclPart::pattern, acl.pattern) == "PREFIXED";
-}
 
 bool is_wildcard(const Acl& acl) {
     return !is_prefixed(acl) && acl.name == "*";
@@ -61,24 +57,6 @@ std::string why_host_never_matches(const std::string& host, int metadata_version
                      host);
 }
 
-bool allows_everyone_without_acl(const document::Document& document) {
-    const auto own = document.kafka.config.find("allow.everyone.if.no.acl.found");
-    return document.authorization.allow_everyone ||
-           (own != document.kafka.config.end() && to_lower(trim(own->second)) == "true");
-}
-
-std::string first_acl_warning(const Acl& acl) {
-    const auto kind = kind_of(acl);
-    const auto what = kind == "cluster"  ? std::string("the cluster")
-                      : is_wildcard(acl) ? fmt::format("every {} that has none", kind)
-                      : is_prefixed(acl) ? fmt::format("the {} prefix {}", kind, acl.name)
-                                         : fmt::format("{} {}", kind, acl.name);
-    return fmt::format(
-        "this is the first ACL on {}: allowEveryoneIfNoAclFound no longer applies there, so every "
-        "client without an ACL that allows it is now denied",
-        what);
-}
-
 // Kerberos, OAuth, another CA and mapping rules produce principals that Ballast cannot list.
 bool has_unlisted_users(const document::Document& document) {
     const bool maps_names = std::ranges::any_of(document.kafka.config, [](const auto& entry) {
@@ -102,6 +80,30 @@ bool may_have_other_types(const document::Document& document) {
     });
 }
 
+}  // namespace
+
+bool is_prefixed(const Acl& acl) {
+    return acl_word(AclPart::pattern, acl.pattern) == "PREFIXED";
+}
+
+bool allows_everyone_without_acl(const document::Document& document) {
+    const auto own = document.kafka.config.find("allow.everyone.if.no.acl.found");
+    return document.authorization.allow_everyone ||
+           (own != document.kafka.config.end() && to_lower(trim(own->second)) == "true");
+}
+
+std::string first_acl_warning(const Acl& acl) {
+    const auto kind = kind_of(acl);
+    const auto what = kind == "cluster"  ? std::string("the cluster")
+                      : is_wildcard(acl) ? fmt::format("every {} that has none", kind)
+                      : is_prefixed(acl) ? fmt::format("the {} prefix {}", kind, acl.name)
+                                         : fmt::format("{} {}", kind, acl.name);
+    return fmt::format(
+        "this is the first ACL on {}: allowEveryoneIfNoAclFound no longer applies there, so every "
+        "client without an ACL that allows it is denied",
+        what);
+}
+
 std::string unknown_user_warning(const std::string& principal, const document::Document& document,
                                  const std::set<std::string>& users) {
     if (!principal.starts_with(kUserType)) {
@@ -119,8 +121,6 @@ std::string unknown_user_warning(const std::string& principal, const document::D
                        near ? fmt::format("; did you mean {}?", *near)
                             : "; the ACL has no effect until that user exists");
 }
-
-}  // namespace
 
 bool covers(const Acl& present, const Acl& added) {
     if (present.resource != added.resource || is_wildcard(present)) {
@@ -181,33 +181,6 @@ std::string principal_type_warning(const std::string& principal,
                      "{0} matches no client: Kafka takes '{1}' for the principal type, and all "
                      "clients have the type User; for a user with this name, write User:{0}",
                      principal, principal.substr(0, principal.find(':')));
-}
-
-std::vector<std::string> acl_warnings(const std::vector<Acl>& added,
-                                      const std::vector<Acl>& present,
-                                      const document::Document& document,
-                                      const std::optional<std::set<std::string>>& users) {
-    std::vector<std::string> warnings;
-    const auto warn = [&](std::string text) {
-        if (!text.empty() && std::ranges::find(warnings, text) == warnings.end()) {
-            warnings.push_back(std::move(text));
-        }
-    };
-    for (const auto& acl : added) {
-        warn(principal_type_warning(acl.principal, document));
-        if (users) {
-            warn(unknown_user_warning(acl.principal, document, *users));
-        }
-        if (acl.name != "*" && acl.name.ends_with('*')) {
-            warn(fmt::format("the '*' in '{}' is not a wildcard; use --prefix without it",
-                             acl.name));
-        }
-        if (allows_everyone_without_acl(document) &&
-            std::ranges::none_of(present, [&](const Acl& one) { return covers(one, acl); })) {
-            warn(first_acl_warning(acl));
-        }
-    }
-    return warnings;
 }
 
 }  // namespace ballast

@@ -1,4 +1,4 @@
-#include "coordinator/admin/access/quota_words.hpp"
+#include "coordinator/guard/quota_words.hpp"
 
 #include <fmt/format.h>
 

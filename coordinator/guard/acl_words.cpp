@@ -1,4 +1,4 @@
-#include "coordinator/admin/access/acl_words.hpp"
+#include "coordinator/guard/acl_words.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
-#include "coordinator/admin/access/acl_checks.hpp"
+#include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 
 namespace ballast {

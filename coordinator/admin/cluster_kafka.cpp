@@ -1,0 +1,140 @@
+#include "coordinator/admin/cluster_kafka.hpp"
+
+#include "coordinator/admin/declared/declared_users.hpp"
+#include "coordinator/admin/topics/inventory_routes.hpp"
+#include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/guard/requests.hpp"
+
+namespace ballast {
+namespace {
+
+using kafka::ApiKey;
+
+constexpr std::chrono::seconds kLargeRequest{15};
+
+Result<void> ask_about_brokers(const AdminCluster& cluster, const std::string& request) {
+    TRY(const auto results, ask_kafka(cluster, ApiKey::incremental_alter_configs, request,
+                                      kafka::decode_incremental_alter_configs, kLargeRequest));
+    for (const auto& result : results) {
+        TRY_VOID(kafka::check_error(result.error, result.message));
+    }
+    return {};
+}
+
+Result<void> ask_about_quota(const AdminCluster& cluster, const std::string& request) {
+    auto done =
+        ask_kafka(cluster, ApiKey::alter_client_quotas, request, kafka::decode_alter_client_quotas);
+    if (!done && done.error().message.contains("Invalid configuration key")) {
+        done.error().message +=
+            "; users and clients take producer_byte_rate, consumer_byte_rate, "
+            "request_percentage and controller_mutation_rate, and --ip takes "
+            "connection_creation_rate";
+    }
+    return done;
+}
+
+}  // namespace
+
+Result<KafkaState> ClusterKafka::read() {
+    KafkaState state;
+    TRY(document_, cluster_.document());
+    TRY(state.inventory, read_cluster_inventory(cluster_));
+    TRY(auto topics, topics_.list());
+    if (topics_.is_without_agents()) {
+        return fail(ErrorKind::unreachable, "no agent of a broker is responding");
+    }
+    for (auto& topic : topics) {
+        state.topics.emplace(topic.name, std::move(topic));
+    }
+    return state;
+}
+
+Result<TopicDescription> ClusterKafka::describe(const std::string& topic) {
+    TRY(auto description, topics_.describe(topic));
+    if (description.in_force.empty()) {
+        return fail(ErrorKind::unreachable, description.config_failure);
+    }
+    return description;
+}
+
+Result<UserState> ClusterKafka::read_user(const document::DeclaredUser& user,
+                                          const std::set<std::string>& logins) {
+    return read_declared_user(cluster_, document_, user, logins);
+}
+
+guard::AclContext ClusterKafka::acl_context() {
+    guard::AclContext context{.metadata_version = read_metadata_version(cluster_).value_or(0)};
+    auto document = cluster_.document();
+    if (!document) {
+        return context;
+    }
+    context.document = *std::move(document);
+    if (const auto scram = describe_scram_users(cluster_)) {
+        const auto stored = stored_users(cluster_.folder);
+        context.users.emplace(stored.begin(), stored.end());
+        for (const auto& user : *scram) {
+            context.users->insert(user.name);
+        }
+    }
+    return context;
+}
+
+Result<void> ClusterKafka::validate(const guard::TopicCreation& change) {
+    return topics_.validate(change);
+}
+
+Result<void> ClusterKafka::validate(const guard::TopicChange& change) {
+    return topics_.validate(change);
+}
+
+Result<void> ClusterKafka::validate(const guard::BrokerChange& change) {
+    return ask_about_brokers(cluster_, guard::validation_for(change));
+}
+
+Result<void> ClusterKafka::validate(const guard::QuotaChange& change) {
+    return ask_about_quota(cluster_, guard::validation_for(change));
+}
+
+Result<void> ClusterKafka::validate(const document::DeclaredUser& user) {
+    return validate_declared_user(cluster_, document_, user);
+}
+
+Result<void> ClusterKafka::send(const Approved<guard::TopicCreation>& change) {
+    return topics_.create(change);
+}
+
+Result<void> ClusterKafka::send(const Approved<guard::TopicChange>& change) {
+    return topics_.alter(change);
+}
+
+Result<void> ClusterKafka::send(const Approved<guard::TopicDeletion>& change) {
+    return topics_.remove(change);
+}
+
+Result<void> ClusterKafka::send(const Approved<guard::BrokerChange>& change) {
+    return ask_about_brokers(cluster_, request_for(change));
+}
+
+Result<void> ClusterKafka::send(const Approved<guard::AclChange>& change) {
+    const auto requests = request_for(change);
+    for (const auto& request : requests.create) {
+        TRY_VOID(ask_kafka(cluster_, ApiKey::create_acls, request, kafka::decode_create_acls,
+                           kLargeRequest));
+    }
+    for (const auto& request : requests.remove) {
+        TRY_VOID(ask_kafka(cluster_, ApiKey::delete_acls, request, kafka::decode_delete_acls,
+                           kLargeRequest));
+    }
+    return {};
+}
+
+Result<void> ClusterKafka::send(const Approved<guard::QuotaChange>& change) {
+    return ask_about_quota(cluster_, request_for(change));
+}
+
+Result<void> ClusterKafka::send(const Approved<guard::UserChange>& change,
+                                const document::DeclaredUser& user, const UserState& found) {
+    return change_declared_user(cluster_, document_, change, user, found);
+}
+
+}  // namespace ballast

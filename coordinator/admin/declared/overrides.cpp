@@ -1,0 +1,217 @@
+#include "coordinator/admin/declared/overrides.hpp"
+
+#include <fmt/format.h>
+
+#include "common/base/shell_word.hpp"
+#include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/admin/declared/entry_marks.hpp"
+#include "coordinator/guard/acl_words.hpp"
+#include "coordinator/guard/quota_words.hpp"
+#include "coordinator/guard/risky_settings.hpp"
+
+namespace ballast {
+
+Overrides::Overrides(Result<std::unique_ptr<DeclarationStore>> store) {
+    if (store && !*store) {
+        return;
+    }
+    auto state = store ? DeclaredState::load(**store) : std::unexpected(store.error());
+    if (!state) {
+        failure_ = state.error().message;
+        return;
+    }
+    store_ = *std::move(store);
+    state_ = *std::move(state);
+    committed_ = state_->record;
+    declared_ = declared_values(state_->declared.value_or(document::Declarations{}));
+}
+
+// A later decision about a value replaces a confirmation that is still waiting.
+void Overrides::end_consents(const std::string& name) {
+    const auto prefix = name + "=";
+    std::erase_if(state_->record.consents,
+                  [&](const auto& consent) { return consent.first.starts_with(prefix); });
+}
+
+// While the declarations may be outdated, any value may be a declared one.
+void Overrides::note_value(const std::string& name, Override entry) {
+    has_notes_ = true;
+    if (!state_) {
+        return;
+    }
+    end_consents(name);
+    const auto declared = declared_.find(name);
+    const bool is_declared = declared != declared_.end();
+    const bool differs = is_declared && declared->second != entry.value;
+    if (differs) {
+        warnings_.push_back(
+            {.object = name,
+             .message = fmt::format("this overrides a declaration ({}), until that changes or you "
+                                    "run `ballast overrides drop {}`",
+                                    entry.description, shell_word(name))});
+    }
+    if (state_->is_current()) {
+        if (!differs && (!is_declared || entry.operation.empty())) {
+            state_->record.overrides.erase(name);
+            return;
+        }
+        entry.declared = declared->second;
+    }
+    state_->record.overrides[name] = std::move(entry);
+}
+
+void Overrides::note_change(const guard::TopicChange& change) {
+    for (const auto& [key, from, to] : change.settings) {
+        const auto value = guard::canonical_setting(to.value_or(kAbsent));
+        note_value(topic_path(change.topic) + "/" + key,
+                   {.value = value,
+                    .description = fmt::format("{} of topic {} is {}", key, change.topic,
+                                               to ? value : "the broker default"),
+                    .topic_id = change.id.text()});
+    }
+}
+
+void Overrides::note_change(const guard::AclChange& change) {
+    for (const auto& acl : change.added) {
+        // Otherwise, the next pass would take it for the ACL of a line that was just removed.
+        if (state_ && state_->record.objects.acls && !declared_.contains(acl_path(acl))) {
+            state_->record.objects.acls->erase(acl);
+        }
+        note_value(acl_path(acl),
+                   {.value = kPresent,
+                    .description = fmt::format("the ACL \"{}\" exists", describe_acl(acl))});
+    }
+    for (const auto& acl : change.removed) {
+        note_value(acl_path(acl),
+                   {.value = kAbsent,
+                    .description = fmt::format("the ACL \"{}\" is removed", describe_acl(acl))});
+        if (state_) {
+            state_->record.add_removed(acl_path(acl));
+        }
+    }
+}
+
+void Overrides::note_change(const guard::QuotaChange& change) {
+    for (const auto& limit : change.changes) {
+        if (state_ && !declared_.contains(quota_path(change.entity, limit.name))) {
+            auto& applied = state_->record.objects.quotas;
+            applied[change.entity].erase(limit.name);
+            std::erase_if(applied, [](const auto& entry) { return entry.second.empty(); });
+        }
+        const guard::QuotaChange one{.entity = change.entity, .changes = {limit}};
+        note_value(quota_path(change.entity, limit.name),
+                   {.value = limit.value ? fmt::to_string(*limit.value) : kAbsent,
+                    .description = "quota for " + describe_quota_change(one)});
+    }
+}
+
+void Overrides::note_change(const guard::UserChange& change,
+                            const std::vector<std::string>& fingerprints) {
+    using enum guard::UserChange::Kind;
+    const auto path = user_path(change.user);
+    if (change.kind == replace) {
+        note_value(password_path(change.user), password_override(change.user));
+    } else {
+        const bool removes = change.kind == remove;
+        note_value(path, {.value = removes ? kAbsent : kPresent,
+                          .description = fmt::format("user {} {}", change.user,
+                                                     removes ? "is deleted" : "exists")});
+    }
+    if (!state_) {
+        return;
+    }
+    end_consents(path + "/" + guard::kDeletion);
+    if (change.kind == remove) {
+        state_->record.add_removed(path);
+        // A user has no ID, so this ends the codes that were printed for the deleted one.
+        auto& record = state_->record;
+        const auto mark = mark_name(path, guard::kDeletion, "");
+        if (record.marks.contains(mark) || !record.gap.empty()) {
+            record.marks.insert(mark + unused_code(record, mark, effects_of(change).front()));
+        }
+    }
+    state_->record.doubted_users.erase(change.user);
+    for (const auto& fingerprint : fingerprints) {
+        state_->record.revoked_passwords.insert(change.user + "/" + fingerprint);
+    }
+}
+
+void Overrides::note_reassignment(const std::string& topic, int replicas,
+                                  const std::string& operation) {
+    note_value(topic_path(topic) + "/" + guard::kReplicas,
+               {.value = std::to_string(replicas),
+                .description = fmt::format("{} sets the replication factor of topic {} to {}",
+                                           operation, topic, replicas),
+                .operation = operation});
+}
+
+Result<void> Overrides::commit(const std::function<Result<void>()>& send) {
+    if (!state_ || state_->record == committed_) {
+        return send();
+    }
+    const auto saved = state_->save();
+    failure_ = saved ? "" : saved.error().message;
+    auto sent = send();
+    const auto kind = sent ? ErrorKind::internal : sent.error().kind;
+    if (kind == ErrorKind::refused || kind == ErrorKind::invalid || kind == ErrorKind::not_found) {
+        state_->record = committed_;
+        (void)state_->save();  // If the override stays, `health` reports it.
+    }
+    committed_ = state_->record;
+    return sent;
+}
+
+guard::Effects Overrides::warnings() const {
+    if (failure_.empty() || !has_notes_) {
+        return warnings_;
+    }
+    return {{.object = "the declarations",
+             .message = fmt::format(
+                 "no override can be recorded ({}); if this changes a declared value, the "
+                 "coordinator will set it back, so change the declaration too",
+                 failure_)}};
+}
+
+std::string record_reassignments(Overrides overrides, const std::map<std::string, int>& factors,
+                                 const std::string& operation) {
+    for (const auto& [topic, replicas] : factors) {
+        overrides.note_reassignment(topic, replicas, operation);
+    }
+    (void)overrides.commit([] { return Result<void>(); });
+    const auto warnings = overrides.warnings();
+    return warnings.empty() ? "" : operation + ": " + warnings.front().message;
+}
+
+Override password_override(const std::string& user) {
+    return {.description = fmt::format("user {} has another password than its passwordFile", user)};
+}
+
+document::TextMap listed_overrides(const AppliedRecord& record) {
+    document::TextMap listed;
+    for (const auto& [name, entry] : record.overrides) {
+        if (entry.declared != entry.value) {
+            listed[name] = entry.description;
+        }
+    }
+    return listed;
+}
+
+Result<void> drop_overrides(AppliedRecord& record, const std::vector<std::string>& names) {
+    for (const auto& name : names) {
+        if (!record.overrides.contains(name)) {
+            return fail(ErrorKind::not_found,
+                        fmt::format("there is no override {}, so none was dropped; run `ballast "
+                                    "overrides list` to see their names",
+                                    name));
+        }
+    }
+    for (const auto& name : names) {
+        record.overrides.erase(name);
+        std::erase_if(record.revoked_passwords, [&](const std::string& revoked) {
+            return password_path(revoked.substr(0, revoked.rfind('/'))) == name;
+        });
+    }
+    return {};
+}
+
+}  // namespace ballast

@@ -1,0 +1,58 @@
+// Makes the changes of a command last: a change to a declared value is recorded as an override
+// before Kafka gets it.
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include "coordinator/admin/declared/declared_state.hpp"
+#include "coordinator/guard/guard.hpp"
+
+namespace ballast {
+
+class Overrides {
+  public:
+    // A null store means that nothing is declared. A store that fails only causes a warning,
+    // because a change in an emergency must not depend on it.
+    explicit Overrides(Result<std::unique_ptr<DeclarationStore>> store);
+
+    // These change only memory, so a preview calls them too.
+    void note_change(const guard::TopicChange& change);
+    void note_change(const guard::AclChange& change);
+    void note_change(const guard::QuotaChange& change);
+    // `fingerprints` are those of the passwords that must not return.
+    void note_change(const guard::UserChange& change, const std::vector<std::string>& fingerprints);
+    void note_reassignment(const std::string& topic, int replicas, const std::string& operation);
+
+    // Stores what was noted, and then calls `send`. If that is refused, the notes are taken back.
+    Result<void> commit(const std::function<Result<void>()>& send);
+
+    // Says what becomes an override.
+    guard::Effects warnings() const;
+
+  private:
+    std::unique_ptr<DeclarationStore> store_;
+    std::optional<DeclaredState> state_;
+    AppliedRecord committed_;
+    document::TextMap declared_;
+    std::string failure_;
+    bool has_notes_ = false;
+    guard::Effects warnings_;
+
+    void note_value(const std::string& name, Override entry);
+    void end_consents(const std::string& name);
+};
+
+// Records the replication factors that an operation has begun to set. Returns the event, if any.
+std::string record_reassignments(Overrides overrides, const std::map<std::string, int>& factors,
+                                 const std::string& operation);
+
+Override password_override(const std::string& user);
+
+// The descriptions by name. A reassignment to the declared replication factor is left out.
+document::TextMap listed_overrides(const AppliedRecord& record);
+
+// Errors: not_found, and then nothing is dropped.
+Result<void> drop_overrides(AppliedRecord& record, const std::vector<std::string>& names);
+
+}  // namespace ballast

@@ -1,0 +1,21 @@
+// Consents and effects in the requests and responses of the API.
+#pragma once
+
+#include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/change_set.hpp"
+
+namespace ballast {
+
+// A request that names ACLs or a user is itself the consent to their effects on clients. Lost
+// records need its member `accept_loss`, or their IDs in `accept_effects`. Errors: invalid.
+Result<guard::Consent> consent_of(const AdminRequest& request);
+
+// As make_changes(), with the request's consent and the cluster's declarations.
+Result<guard::Effects> make_requested_changes(const AdminCluster& cluster, KafkaAdmin& kafka,
+                                              const AdminRequest& request, const ChangeSet& changes,
+                                              bool is_preview);
+
+// Appends to the member `effects`, and the messages of those that lose no records to `warnings`.
+void add_effects(Json::Value& body, const guard::Effects& effects);
+
+}  // namespace ballast

@@ -1,0 +1,57 @@
+// Reads and changes the topics, users, ACLs and quotas of a cluster, or of its model in a
+// simulation. All calls block.
+#pragma once
+
+#include "coordinator/admin/topics/topic_client.hpp"
+#include "coordinator/guard/guard.hpp"
+#include "coordinator/inventory/inventory.hpp"
+
+namespace ballast {
+
+struct KafkaState {
+    coordinator::Inventory inventory;
+    std::map<std::string, kafka::Topic> topics;
+};
+
+struct UserState {
+    bool exists = false;  // Kafka or the coordinator has a credential.
+    bool is_in_kafka = false;
+    bool needs_password = false;
+    bool needs_certificate = false;  // It has none, or it expires soon or is of an earlier CA.
+    bool differs_from_file = false;  // Its password file has another password.
+    std::string file_fingerprint = {};
+};
+
+class KafkaAdmin {
+  public:
+    template <class Change>
+    using Approved = guard::Approved<Change>;
+
+    virtual ~KafkaAdmin() = default;
+
+    virtual Result<KafkaState> read() = 0;
+    // Fails if the effective settings cannot be read.
+    virtual Result<TopicDescription> describe(const std::string& topic) = 0;
+    // `logins` are those of the inventory.
+    virtual Result<UserState> read_user(const document::DeclaredUser& user,
+                                        const std::set<std::string>& logins) = 0;
+    virtual guard::AclContext acl_context() = 0;
+
+    // These return the refusal that the change would get.
+    virtual Result<void> validate(const guard::TopicCreation& change) = 0;
+    virtual Result<void> validate(const guard::TopicChange& change) = 0;
+    virtual Result<void> validate(const guard::BrokerChange& change) = 0;
+    virtual Result<void> validate(const guard::QuotaChange& change) = 0;
+    virtual Result<void> validate(const document::DeclaredUser& user) = 0;
+
+    virtual Result<void> send(const Approved<guard::TopicCreation>& change) = 0;
+    virtual Result<void> send(const Approved<guard::TopicChange>& change) = 0;
+    virtual Result<void> send(const Approved<guard::TopicDeletion>& change) = 0;
+    virtual Result<void> send(const Approved<guard::BrokerChange>& change) = 0;
+    virtual Result<void> send(const Approved<guard::AclChange>& change) = 0;
+    virtual Result<void> send(const Approved<guard::QuotaChange>& change) = 0;
+    virtual Result<void> send(const Approved<guard::UserChange>& change,
+                              const document::DeclaredUser& user, const UserState& found) = 0;
+};
+
+}  // namespace ballast

@@ -1,0 +1,80 @@
+// `ballast overrides`: the changes that take the place of declared values.
+#include "common/base/display_width.hpp"
+#include "common/base/json.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
+#include "coordinator/cli/config/declaration_apply.hpp"
+#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/table.hpp"
+#include "coordinator/cli/topics/api_answers.hpp"
+
+namespace ballast::cli {
+namespace {
+
+int run_override_list(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto answer = call_admin(choice, {.path = "/v1/overrides"});
+    if (!answer) {
+        return report_error(terminal, answer.error());
+    }
+    if (read.output() != OutputFormat::table) {
+        terminal.write(structured_text(cli::to_answer(*answer), read.output()));
+        return kExitDone;
+    }
+    const auto& overrides = (*answer)["overrides"];
+    Table table({{"NAME"}, {"OVERRIDE"}});
+    for (const auto& entry : overrides) {
+        table.add({{entry["name"].asString()}, {entry["description"].asString()}});
+    }
+    terminal.write(overrides.empty() ? "no declared value is overridden\n"
+                                     : table.render(terminal));
+    return kExitDone;
+}
+
+int run_override_drop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    AdminCall call{.method = "POST", .path = "/v1/overrides/drop"};
+    call.body["names"] = text_array(read.all_arguments());
+    const auto report = call_admin(choice, call);
+    if (!report) {
+        return report_error(terminal, report.error());
+    }
+    for (const auto& name : read.all_arguments()) {
+        terminal.write("dropped the override " + printable(name) + "\n");
+    }
+    terminal.result()["dropped"] = call.body["names"];
+    terminal.result()["declarations"] = *report;
+    terminal.write(declaration_lines(*report, false));
+    return kExitDone;
+}
+
+}  // namespace
+
+std::vector<CommandSpec> override_rows() {
+    return {
+        {.path = "overrides list",
+         .run = run_override_list,
+         .summary = "List the changes that override declarations",
+         .text =
+             "If you change a declared value with a command, the API or the dashboard, the "
+             "change becomes an override. It lasts until the declaration changes or you drop it.",
+         .options = {output({"table", "json", "yaml"})},
+         .examples = {{"ballast overrides list", "List all overrides"}},
+         .exit_codes = {{0, "the result was printed"}, {3, kNoCoordinator}}},
+        {.path = "overrides drop",
+         .run = run_override_drop,
+         .summary = "Return to the declared values",
+         .text = "The declared values apply again at once, including a revoked ACL or the password "
+                 "in a passwordFile. A value that could lose records is only reported, with the "
+                 "line that confirms it.",
+         .arguments = {{.value = value(ValueKind::text, "NAME"),
+                        .help = "Name from `ballast overrides list`",
+                        .many = true}},
+         .options = {result_output()},
+         .examples = {{"ballast overrides drop topics/orders/retention.ms",
+                       "Return to the declared retention"}},
+         .exit_codes = {{0, "the overrides were dropped"},
+                        {1, "there is no such override"},
+                        {3, kNoCoordinator}}}};
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,103 @@
+// The changes that users can make to Kafka. Each one includes what it replaces, so that its
+// effects follow from it alone.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "common/document/document.hpp"
+#include "common/kafka/acls.hpp"
+#include "common/kafka/client_quotas.hpp"
+#include "common/kafka/create_topics.hpp"
+#include "common/kafka/offset_commit.hpp"
+#include "coordinator/guard/effect.hpp"
+
+namespace ballast::guard {
+
+using TopicCreation = kafka::CreatableTopic;
+using QuotaChange = kafka::AlterClientQuotas;
+
+struct TopicDeletion {
+    std::string topic;
+    kafka::Uuid id = {};
+};
+
+struct SettingChange {
+    std::string name;
+    std::string from;               // The effective value. It is empty if it is unknown.
+    std::optional<std::string> to;  // Without a value, the default applies again.
+};
+
+struct TopicChange {
+    std::string topic;
+    kafka::Uuid id = {};
+    std::int32_t partitions_from = 0;
+    std::int32_t partitions_to = 0;
+    std::vector<SettingChange> settings = {};
+    // A partition is offline, and the cluster tracks eligible leader replicas.
+    bool needs_eligible_leaders = false;
+
+    bool adds_partitions() const { return partitions_to != partitions_from; }
+    bool is_empty() const { return !adds_partitions() && settings.empty(); }
+};
+
+// A reassignment makes this change, so it has no request of its own.
+struct ReplicationChange {
+    std::string topic;
+    kafka::Uuid id = {};
+    int from = 0;
+    int to = 0;
+};
+
+// Changes the dynamic settings that apply to all brokers.
+struct BrokerChange {
+    std::vector<SettingChange> settings;
+};
+
+// What decides how an ACL works. An empty member is not known, and causes no warnings.
+struct AclContext {
+    std::optional<document::Document> document = {};
+    std::optional<std::set<std::string>> users = {};
+    int metadata_version = 0;
+};
+
+struct AclChange {
+    std::vector<kafka::Acl> added = {};
+    std::vector<kafka::Acl> removed = {};
+    std::vector<kafka::Acl> present = {};
+    AclContext context = {};
+};
+
+struct UserChange {
+    // `issue` gives a user the credentials that it lacks, and `replace` ends its password.
+    enum class Kind : std::uint8_t { issue, replace, remove };
+    std::string user;
+    Kind kind = Kind::issue;
+};
+
+struct OffsetChange {
+    std::string group;
+    bool is_share_group = false;
+    std::vector<kafka::NewOffset> offsets = {};
+    std::int64_t skipped_records = 0;
+};
+
+struct GroupDeletion {
+    std::string group;
+};
+
+Effects effects_of(const TopicCreation& change);
+Effects effects_of(const TopicDeletion& change);
+Effects effects_of(const TopicChange& change);
+Effects effects_of(const ReplicationChange& change);
+Effects effects_of(const BrokerChange& change);
+Effects effects_of(const AclChange& change);
+Effects effects_of(const QuotaChange& change);
+Effects effects_of(const UserChange& change);
+Effects effects_of(const OffsetChange& change);
+Effects effects_of(const GroupDeletion& change);
+
+}  // namespace ballast::guard

@@ -1,0 +1,93 @@
+#include "coordinator/guard/effect.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <utility>
+
+#include "common/base/bytes.hpp"
+
+namespace ballast::guard {
+namespace {
+
+bool is_covered(const Effect& effect, const Consent& consent) {
+    const auto is_named = [&] { return consent.effects.contains(effect.id()); };
+    switch (effect.kind) {
+        case EffectKind::loses_records:
+            return consent.loss || is_named();
+        case EffectKind::locks_clients_out:
+            return consent.lockout || is_named();
+        case EffectKind::weakens_security:
+            return !consent.is_session && (consent.less_security || is_named());
+        case EffectKind::warning:
+            return true;
+    }
+    return false;
+}
+
+std::unexpected<Error> refuse_session(std::string_view action) {
+    return fail(
+        ErrorKind::refused,
+        fmt::format("a browser session cannot {}; use the CLI, a token or a client certificate",
+                    action),
+        "SESSION_NOT_ALLOWED");
+}
+
+}  // namespace
+
+std::string_view to_string(EffectKind kind) {
+    constexpr std::array<std::string_view, 4> kNames{"loses_records", "locks_clients_out",
+                                                     "weakens_security", "warning"};
+    return kNames.at(std::to_underlying(kind));
+}
+
+std::string Effect::id() const {
+    constexpr std::size_t kDigits = 16;
+    return sha256_hex(fmt::format("{}\n{}\n{}\n{}\n{}", object, object_id, key, from, to))
+        .substr(0, kDigits);
+}
+
+Effects unconfirmed(const Effects& effects, const Consent& consent) {
+    Effects open;
+    std::ranges::copy_if(effects, std::back_inserter(open),
+                         [&](const Effect& effect) { return !is_covered(effect, consent); });
+    return open;
+}
+
+Result<void> check_consent(const Effects& effects, const Consent& consent) {
+    const auto open = unconfirmed(effects, consent);
+    if (open.empty()) {
+        return {};
+    }
+    const auto& first = open.front();
+    if (consent.is_session && first.kind == EffectKind::weakens_security) {
+        return refuse_session("weaken security (" + first.message + ")");
+    }
+    const bool loses = first.kind == EffectKind::loses_records;
+    return fail(
+        ErrorKind::refused,
+        fmt::format("not confirmed: {} was not changed, because {}; {}", first.object,
+                    loses ? fmt::format("this may lose records ({}: {})", first.key, first.message)
+                          : first.message,
+                    loses && consent.effects.empty()
+                        ? "set accept_loss to true to change it anyway"
+                        : "it has changed since the preview, so review the change again"),
+        "NOT_CONFIRMED");
+}
+
+Result<void> check_session_limits(const OperationRisks& risks) {
+    for (const auto& [is_asked, action] :
+         {std::pair{risks.less_security, "weaken security"},
+          {risks.loss_of_node, "accept the loss of a replaced node's records"},
+          {risks.unavailable_partitions, "allow unavailable partitions"},
+          {risks.runs_program, "upgrade the agents"}}) {
+        if (is_asked) {
+            return refuse_session(action);
+        }
+    }
+    return {};
+}
+
+}  // namespace ballast::guard

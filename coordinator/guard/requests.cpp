@@ -1,0 +1,144 @@
+#include "coordinator/guard/requests.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "common/kafka/create_partitions.hpp"
+#include "common/kafka/delete_groups.hpp"
+#include "common/kafka/delete_topics.hpp"
+#include "common/kafka/incremental_alter_configs.hpp"
+#include "common/kafka/share_group_offsets.hpp"
+#include "coordinator/guard/acl_checks.hpp"
+
+namespace ballast::guard {
+namespace {
+
+using std::chrono::milliseconds;
+
+std::string encode_settings(kafka::ConfigResource resource,
+                            const std::vector<SettingChange>& settings, bool validate_only) {
+    kafka::IncrementalAlterConfigs request{.resources = {{.resource = std::move(resource)}},
+                                           .validate_only = validate_only};
+    for (const auto& setting : settings) {
+        request.resources.front().changes.push_back(
+            {.name = setting.name,
+             .operation = setting.to ? kafka::ConfigOperation::set : kafka::ConfigOperation::remove,
+             .value = setting.to.value_or("")});
+    }
+    return kafka::encode_incremental_alter_configs(request);
+}
+
+TopicRequests encode_topic_change(const TopicChange& change, milliseconds timeout,
+                                  bool validate_only) {
+    TopicRequests requests;
+    if (!change.settings.empty()) {
+        requests.alter_configs = encode_settings({kafka::ResourceType::topic, change.topic},
+                                                 change.settings, validate_only);
+    }
+    if (change.adds_partitions()) {
+        requests.create_partitions =
+            kafka::encode_create_partitions({.topic = change.topic,
+                                             .count = change.partitions_to,
+                                             .timeout = timeout,
+                                             .validate_only = validate_only});
+    }
+    return requests;
+}
+
+// A batch ends before a resource that overlaps with none in it, unless the overlapping resources
+// alone exceed a limit. An agent relays at most 1 MiB.
+std::vector<std::string> encode_acls(std::vector<kafka::Acl> acls, std::ptrdiff_t most,
+                                     std::string (*encode)(const std::vector<kafka::Acl>&)) {
+    constexpr std::size_t kMostBytes = std::size_t{900} << 10U;
+    constexpr std::size_t kFixedBytes = 16;
+    std::ranges::sort(acls, {}, [](const kafka::Acl& acl) {
+        return std::tuple(acl.resource, acl.name != "*", std::string_view(acl.name),
+                          !is_prefixed(acl));
+    });
+    std::vector<std::string> requests;
+    for (auto first = acls.begin(); first != acls.end();) {
+        auto widest = first;
+        auto end = first;
+        for (std::size_t bytes = 0; end != acls.end(); ++end) {
+            widest = covers(*widest, *end) ? widest : end;
+            if (bytes > kMostBytes || end - first == most) {
+                end = widest == first ? end : widest;
+                break;
+            }
+            bytes += kFixedBytes + end->name.size() + end->principal.size() + end->host.size();
+        }
+        requests.push_back(encode({first, end}));
+        first = end;
+    }
+    return requests;
+}
+
+}  // namespace
+
+std::string request_for(const Approved<TopicCreation>& change, milliseconds timeout) {
+    return kafka::encode_create_topics({.topics = {*change}, .timeout = timeout});
+}
+
+// Kafka refuses an ID that is gone, so a topic that was created again in the meantime stays.
+// Topics have no ID only with an inter-broker protocol before 2.8.
+std::string request_for(const Approved<TopicDeletion>& change, milliseconds timeout) {
+    return change->id == kafka::Uuid{}
+               ? kafka::encode_delete_topics({.names = {change->topic}, .timeout = timeout})
+               : kafka::encode_delete_topics({.timeout = timeout, .ids = {change->id}});
+}
+
+TopicRequests request_for(const Approved<TopicChange>& change, milliseconds timeout) {
+    return encode_topic_change(*change, timeout, false);
+}
+
+std::string request_for(const Approved<BrokerChange>& change) {
+    return encode_settings({kafka::ResourceType::broker, ""}, change->settings, false);
+}
+
+// A KRaft controller writes at most 10,000 records for a request. It scans all ACLs for each one
+// that it removes.
+AclRequests request_for(const Approved<AclChange>& change) {
+    return {.create = encode_acls(change->added, 9'000, kafka::encode_create_acls),
+            .remove = encode_acls(change->removed, 500, kafka::encode_delete_acls)};
+}
+
+std::string request_for(const Approved<QuotaChange>& change) {
+    return kafka::encode_alter_client_quotas(*change);
+}
+
+std::string request_for(const Approved<UserChange>& change, kafka::ScramMechanism mechanism,
+                        std::string_view password, std::string_view salt) {
+    return change->kind == UserChange::Kind::remove
+               ? kafka::encode_delete_scram_user(change->user, mechanism)
+               : kafka::encode_set_scram_user(change->user, mechanism, password, salt);
+}
+
+std::string request_for(const Approved<OffsetChange>& change) {
+    return change->is_share_group
+               ? kafka::encode_alter_share_offsets(change->group, change->offsets)
+               : kafka::encode_offset_commit(change->group, change->offsets);
+}
+
+std::string request_for(const Approved<GroupDeletion>& change) {
+    return kafka::encode_delete_groups({change->group});
+}
+
+std::string validation_for(const TopicCreation& change, milliseconds timeout) {
+    return kafka::encode_create_topics(
+        {.topics = {change}, .timeout = timeout, .validate_only = true});
+}
+
+TopicRequests validation_for(const TopicChange& change, milliseconds timeout) {
+    return encode_topic_change(change, timeout, true);
+}
+
+std::string validation_for(const BrokerChange& change) {
+    return encode_settings({kafka::ResourceType::broker, ""}, change.settings, true);
+}
+
+std::string validation_for(QuotaChange change) {
+    change.validate_only = true;
+    return kafka::encode_alter_client_quotas(change);
+}
+
+}  // namespace ballast::guard

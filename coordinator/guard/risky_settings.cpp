@@ -1,0 +1,147 @@
+#include "coordinator/guard/risky_settings.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <limits>
+#include <vector>
+
+#include "common/base/text.hpp"
+
+namespace ballast::guard {
+namespace {
+
+constexpr auto kUnlimited = std::numeric_limits<std::int64_t>::max();
+
+// Java's String.trim() also removes control characters.
+std::string_view java_trim(std::string_view text) {
+    const auto is_blank = [](char c) { return static_cast<unsigned char>(c) <= ' '; };
+    while (!text.empty() && is_blank(text.front())) {
+        text.remove_prefix(1);
+    }
+    while (!text.empty() && is_blank(text.back())) {
+        text.remove_suffix(1);
+    }
+    return text;
+}
+
+// The comparisons get canonical values, and this text in place of an unknown one.
+constexpr const char* kUnknown = "?";
+
+bool lowers(std::string_view from, std::string_view to) {
+    return parse_integer(to).value_or(-1) < parse_integer(from).value_or(kUnlimited);
+}
+
+// A negative limit is no limit.
+bool lowers_limit(std::string_view from, std::string_view to) {
+    const auto is_off = [](std::string_view value) { return parse_integer(value).value_or(0) < 0; };
+    return !is_off(to) && lowers(is_off(from) ? kUnknown : from, to);
+}
+
+bool adds_policy(std::string_view from, std::string_view to) {
+    const auto before = split(from, ',');
+    return to == kUnknown || std::ranges::any_of(split(to, ','), [&](std::string_view policy) {
+               return !policy.empty() && std::ranges::count(before, policy) == 0;
+           });
+}
+
+bool turns_on(std::string_view from, std::string_view to) {
+    return to != "false" && from != "true";
+}
+
+bool turns_off(std::string_view from, std::string_view to) {
+    return to != "true" && from != "false";
+}
+
+struct RiskySetting {
+    std::string_view topic_key;
+    std::string_view broker_key;
+    bool (*loses)(std::string_view from, std::string_view to);
+    std::string_view risk;
+    // Without a default, every change of the key in the cluster configuration is risky, because a
+    // synonym or a dynamic value can be the effective one.
+    const char* broker_default = nullptr;
+};
+
+constexpr std::string_view kExpires = "records older than that are deleted within minutes";
+constexpr std::string_view kCompactsSooner =
+    "compaction removes the earlier records of a key sooner";
+constexpr std::string_view kDropsRemote = "the records in tiered storage can be deleted";
+
+constexpr auto kRiskySettings = std::to_array<RiskySetting>({
+    {"retention.ms", "log.retention.ms", lowers_limit, kExpires},
+    {"", "log.retention.minutes", lowers_limit, kExpires},
+    {"", "log.retention.hours", lowers_limit, kExpires},
+    {"retention.bytes", "log.retention.bytes", lowers_limit,
+     "the oldest records of partitions larger than that are deleted within minutes"},
+    {"cleanup.policy", "log.cleanup.policy", adds_policy,
+     "records that were retained until now are deleted: `delete` removes those past the "
+     "retention limit, and `compact` removes all but the latest record of each key"},
+    {"unclean.leader.election.enable", "unclean.leader.election.enable", turns_on,
+     "acknowledged records are lost when a replica that is out of sync becomes the leader"},
+    {"min.insync.replicas", "min.insync.replicas", lowers,
+     "records are acknowledged by fewer replicas, and are lost if those replicas fail"},
+    {"file.delete.delay.ms", "log.segment.delete.delay.ms", lowers,
+     "deleted segments are removed from the disk sooner, which leaves less time to recover them"},
+    {"delete.retention.ms", "log.cleaner.delete.retention.ms", lowers,
+     "tombstones are removed sooner, so a slow consumer can miss deletions", "86400000"},
+    {"min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms", lowers, kCompactsSooner, "0"},
+    {"max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms", lowers, kCompactsSooner,
+     "9223372036854775807"},
+    {"", "offsets.retention.minutes", lowers, "the committed offsets of idle groups expire sooner",
+     "10080"},
+    {"remote.storage.enable", "", turns_off, kDropsRemote},
+    {"remote.log.delete.on.disable", "", turns_on, kDropsRemote},
+});
+
+}  // namespace
+
+std::string canonical_setting(std::string_view value) {
+    value = java_trim(value);
+    if (auto word = to_lower(value); word == "true" || word == "false") {
+        return word;
+    }
+    const auto digits =
+        value.starts_with('+') && !value.starts_with("+-") ? value.substr(1) : value;
+    if (const auto whole = parse_integer(digits)) {
+        return std::to_string(*whole);
+    }
+    // Only ratios are fractions. Kafka reads no duration or size from "1e3" or "-1.0".
+    double ratio = 0;
+    const auto* const end = digits.data() + digits.size();
+    if (const auto read = std::from_chars(digits.data(), end, ratio);
+        read.ec == std::errc{} && read.ptr == end && ratio >= 0 && ratio <= 1) {
+        return fmt::format("{}", ratio);
+    }
+    std::vector<std::string> items;
+    for (const auto item : split(value, ',')) {
+        items.emplace_back(java_trim(item));
+    }
+    return join(items, ",");
+}
+
+std::string_view setting_risk(std::string_view key, const SettingValue& from,
+                              const SettingValue& to) {
+    const auto* const row = std::ranges::find_if(kRiskySettings, [&](const RiskySetting& one) {
+        return !key.empty() && (one.topic_key == key || one.broker_key == key);
+    });
+    return row != kRiskySettings.end() && row->loses(canonical_setting(from.value_or(kUnknown)),
+                                                     canonical_setting(to.value_or(kUnknown)))
+               ? row->risk
+               : "";
+}
+
+std::string_view configuration_risk(std::string_view key, const SettingValue& from,
+                                    const SettingValue& to) {
+    const auto* const row = std::ranges::find(kRiskySettings, key, &RiskySetting::broker_key);
+    if (row == kRiskySettings.end()) {
+        return "";
+    }
+    const auto* const unset = row->broker_default;
+    return unset == nullptr ? row->risk
+                            : setting_risk(key, from.value_or(unset), to.value_or(unset));
+}
+
+}  // namespace ballast::guard

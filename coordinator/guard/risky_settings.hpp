@@ -1,0 +1,25 @@
+// The settings of topics and brokers that can lose records, and their values as Kafka reads them.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace ballast::guard {
+
+// A value that is not known is empty.
+using SettingValue = std::optional<std::string>;
+
+// Returns one spelling for all the texts that Kafka reads as the same value of a topic setting.
+std::string canonical_setting(std::string_view value);
+
+// Returns how the change can lose records, or an empty text. `key` is a topic's or a broker's. A
+// value that is unknown or unreadable counts as the worst one.
+std::string_view setting_risk(std::string_view key, const SettingValue& from,
+                              const SettingValue& to);
+
+// The same for a key of `kafka.config`, where an empty value means that the key is not set.
+std::string_view configuration_risk(std::string_view key, const SettingValue& from,
+                                    const SettingValue& to);
+
+}  // namespace ballast::guard

@@ -1,0 +1,104 @@
+// The effects of changes to topics, and to the broker settings that topics inherit.
+#include <fmt/format.h>
+
+#include "coordinator/guard/changes.hpp"
+#include "coordinator/guard/risky_settings.hpp"
+#include "coordinator/inventory/inventory_changes.hpp"
+
+namespace ballast::guard {
+namespace {
+
+Effect with_outcome(Effect effect, EffectKind kind, std::string message) {
+    effect.kind = kind;
+    effect.message = std::move(message);
+    return effect;
+}
+
+// `about` names the object.
+void add_setting_effects(Effects& effects, Effect about, const SettingChange& setting,
+                         bool needs_eligible_leaders) {
+    about.key = setting.name;
+    about.from = canonical_setting(setting.from);
+    about.to = canonical_setting(setting.to.value_or(document::kConfirmsDefault));
+    if (setting.name == "min.insync.replicas" && needs_eligible_leaders) {
+        effects.push_back(
+            with_outcome(about, EffectKind::loses_records,
+                         "Kafka clears the eligible leader replicas of the offline partitions, "
+                         "which may then need an unclean leader election"));
+    }
+    if (coordinator::is_throttle(setting.name)) {
+        effects.push_back(with_outcome(
+            about, EffectKind::warning,
+            setting.name +
+                " throttles reassignments, and a running rebalance does not set it again"));
+    }
+    if (const auto risk = setting_risk(setting.name, setting.from, setting.to); !risk.empty()) {
+        effects.push_back(with_outcome(
+            about, EffectKind::loses_records,
+            fmt::format("{}{}", setting.to ? "" : "the broker default is unknown; if it is lower, ",
+                        risk)));
+    }
+}
+
+}  // namespace
+
+// A new topic has no records that its settings could lose.
+Effects effects_of(const TopicCreation& change) {
+    Effects effects;
+    for (const auto& [name, value] : change.configs) {
+        add_setting_effects(effects, {.object = "topic " + change.name}, {name, "", value}, false);
+    }
+    std::erase_if(effects, [](const Effect& effect) { return effect.kind != EffectKind::warning; });
+    return effects;
+}
+
+Effects effects_of(const TopicDeletion& change) {
+    return {{.kind = EffectKind::loses_records,
+             .object = "topic " + change.topic,
+             .object_id = change.id.text(),
+             .key = kDeletion,
+             .to = change.topic,
+             .message = "all its records are deleted"}};
+}
+
+Effects effects_of(const TopicChange& change) {
+    const Effect about{.object = "topic " + change.topic, .object_id = change.id.text()};
+    Effects effects;
+    if (change.adds_partitions()) {
+        auto& effect = effects.emplace_back(about);
+        effect.key = kPartitions;
+        effect.from = std::to_string(change.partitions_from);
+        effect.to = std::to_string(change.partitions_to);
+        effect.message =
+            "adding partitions cannot be undone and changes which partition a key maps to: a key's "
+            "new records may be read before its older ones, and a compacted topic keeps the key's "
+            "latest record in both partitions";
+    }
+    for (const auto& setting : change.settings) {
+        add_setting_effects(effects, about, setting, change.needs_eligible_leaders);
+    }
+    return effects;
+}
+
+Effects effects_of(const ReplicationChange& change) {
+    if (change.to >= change.from) {
+        return {};
+    }
+    return {{.kind = EffectKind::loses_records,
+             .object = "topic " + change.topic,
+             .object_id = change.id.text(),
+             .key = kReplicas,
+             .from = std::to_string(change.from),
+             .to = std::to_string(change.to),
+             .message = "fewer replicas survive fewer failures"}};
+}
+
+Effects effects_of(const BrokerChange& change) {
+    Effects effects;
+    for (const auto& setting : change.settings) {
+        add_setting_effects(effects, {.object = "the brokers' configuration"}, setting, false);
+    }
+    return effects;
+}
+
+}  // namespace ballast::guard

@@ -1,0 +1,97 @@
+#include "coordinator/platform/kubernetes/chart_declarations.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/document/protocol_version.hpp"
+#include "common/net/run_here.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
+#include "coordinator/plan/change_gate.hpp"
+#include "coordinator/platform/kubernetes/config_map_inventories.hpp"
+#include "coordinator/platform/kubernetes/pod_keeper.hpp"
+#include "coordinator/state/declarations_file.hpp"
+#include "coordinator/store/kept_inventories.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+// These keys of NAME-born outlive the record's own ConfigMap, which gets another UID if it is
+// restored or created again.
+constexpr const char* kAppliedValues = "applied-values";
+constexpr const char* kRecordUid = "inventories-uid";
+
+}  // namespace
+
+bool is_chart_accepted(std::span<const Notice> notices, const document::Document& present,
+                       const document::Document& wanted, const ClusterView& view) {
+    return std::ranges::all_of(notices, [&](const Notice& notice) {
+        if (notice.outlook != Notice::Outlook::scheduled) {
+            return notice.outlook == Notice::Outlook::none;
+        }
+        const auto change =
+            compare_documents(present, document::with_protocol_kept(present, wanted), view);
+        return change.refused.empty() && check_confirmed(change, {}).has_value();
+    });
+}
+
+Result<std::string> ChartDeclarations::record_uid() const {
+    TRY(const auto object, run_here(api_.find(kConfigMaps, inventories_of(cluster_))));
+    return object["metadata"]["uid"].asString();
+}
+
+Result<void> ChartDeclarations::store(const document::Declarations& declared, Values values) const {
+    const std::string key(kAppliedDeclarations);
+    const AdminCluster cluster{
+        .folder = folder_,
+        .applied_declarations = [&] { return kept_inventory(api_, cluster_, key); },
+        .keep_applied_declarations =
+            [&](const std::string& text) { return keep_inventory(api_, cluster_, key, text); }};
+    TRY(const auto store, open_declarations(cluster, StoreUse::changes));
+    // A new pod first gets the file that the previous one had.
+    if (values != Values::changed && !declared.empty()) {
+        TRY_VOID(store->write_declarations(
+            fmt::format("{}\n{}", values == Values::unchanged ? kRecordedDeclarations : "",
+                        document::to_yaml(declared))));
+    }
+    if (values == Values::unchanged && !declared.empty()) {
+        TRY(auto state, DeclaredState::load(*store));
+        return state.save();
+    }
+    return submit_declarations(*store, declared, SystemClock().wall(), values == Values::changed);
+}
+
+Result<void> ChartDeclarations::follow(const ChartReader& chart, bool is_born, bool is_accepted) {
+    if (chart.digest() != stored_) {
+        TRY(const auto mark, run_here(api_.find(kConfigMaps, mark_of(cluster_))));
+        const auto& data = mark["data"];
+        const bool is_known = data.isMember(kAppliedValues);
+        auto values = Values::changed;
+        if (stored_.empty() && data[kAppliedValues] == chart.digest()) {
+            values = Values::unchanged;
+        } else if (stored_.empty() && !is_known && is_born) {
+            values = Values::from_earlier_release;
+        }
+        // This thread also writes the journal, so it does not wait for a running pass.
+        if ((values != Values::unchanged && !is_accepted) ||
+            is_locked(folder_.root / kDeclarationsLock)) {
+            return {};
+        }
+        TRY(const auto uid, record_uid());
+        if (is_known && data[kRecordUid] != uid) {
+            TRY_VOID(note_restored_declarations(folder_));
+        }
+        TRY_VOID(store(chart.files()->document.declared, values));
+        stored_ = chart.digest();
+    }
+    if (is_born) {
+        Json::Value data;
+        data[kAppliedValues] = stored_;
+        TRY(data[kRecordUid], record_uid());
+        TRY_VOID(run_here(patch_mark(api_, cluster_, std::move(data))));
+        recorded_ = stored_;
+    }
+    return {};
+}
+
+}  // namespace ballast::coordinator

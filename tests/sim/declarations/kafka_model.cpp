@@ -1,0 +1,320 @@
+#include "tests/sim/declarations/kafka_model.hpp"
+
+#include <cstring>
+
+#include "coordinator/guard/acl_words.hpp"
+
+namespace ballast::sim {
+namespace {
+
+const TextMap kDefaults{{"retention.ms", "5000"},
+                        {"retention.bytes", "-1"},
+                        {"delete.retention.ms", "5000"},
+                        {"cleanup.policy", "delete"},
+                        {"max.message.bytes", "5000"}};
+
+kafka::Uuid uuid_of(const ModelTopic& topic) {
+    kafka::Uuid id;
+    std::memcpy(id.bytes.data(), &topic.id, sizeof(topic.id));
+    return id;
+}
+
+Result<void> check_setting(const std::string& key, const std::string& value) {
+    return parse_like_kafka(key, value) ? Result<void>()
+                                        : fail(ErrorKind::invalid, "invalid value for " + key);
+}
+
+class MemoryStore final : public DeclarationStore {
+  public:
+    explicit MemoryStore(KafkaModel& model) : model_(model) {}
+
+    Result<std::string> read_declarations() override { return read(model_.files.declarations); }
+    Result<std::string> read_record() override { return read(model_.files.record); }
+    Result<void> write_declarations(const std::string& text) override {
+        return model_.write([&] { model_.files.declarations = text; });
+    }
+    Result<void> write_record(const std::string& text) override {
+        if (text.size() > model_.largest_record) {
+            return fail(ErrorKind::refused, "it is too large");
+        }
+        return model_.write([&] { model_.files.record = text; });
+    }
+    bool was_restored() override { return model_.files.was_restored; }
+    void forget_restore() override {
+        (void)model_.write([&] { model_.files.was_restored = false; });
+    }
+
+  private:
+    KafkaModel& model_;
+
+    static Result<std::string> read(const std::optional<std::string>& file) {
+        return file ? Result<std::string>(*file) : fail(ErrorKind::not_found, "there is no file");
+    }
+};
+
+}  // namespace
+
+// Java trims control characters too, and its numbers can have the digits of any script.
+std::optional<std::string> parse_like_kafka(const std::string& key, const std::string& value) {
+    const auto first = value.find_first_not_of(" \t\n\x1f");
+    if (!kDefaults.contains(key) || first == std::string::npos) {
+        return std::nullopt;
+    }
+    auto text = value.substr(first, value.find_last_not_of(" \t\n\x1f") + 1 - first);
+    if (key == "cleanup.policy") {
+        text = text == "compact, delete" ? "compact,delete" : text;
+        return text == "delete" || text == "compact" || text == "compact,delete"
+                   ? std::optional(text)
+                   : std::nullopt;
+    }
+    const std::string wide_zero = "\uff10";
+    while (text.contains(wide_zero)) {
+        text.replace(text.find(wide_zero), wide_zero.size(), "0");
+    }
+    char* end = nullptr;
+    const auto number = std::strtoll(text.c_str(), &end, 10);
+    return *end == '\0' && number >= (key.starts_with("retention") ? -1 : 0)
+               ? std::optional(std::to_string(number))
+               : std::nullopt;
+}
+
+std::string ModelTopic::effective(const std::string& key) const {
+    return key == "delete"     ? ""
+           : key == "replicas" ? std::to_string(replicas)
+                               : (config.contains(key) ? config : kDefaults).at(key);
+}
+
+unsigned ModelTopic::kept_records() const {
+    const auto policy = effective("cleanup.policy");
+    unsigned kept = policy.contains("compact") ? 0 : 1;  // an earlier record of a key
+    for (const auto& [key, cleaner] : {std::pair{"retention.ms", "delete"},
+                                       {"retention.bytes", "delete"},
+                                       {"delete.retention.ms", "compact"}}) {
+        const auto limit = std::stoll(effective(key));
+        for (const int distance : {500, 2'000, 7'000, 50'000}) {
+            kept = kept * 2 + (!policy.contains(cleaner) || limit < 0 || distance < limit ? 1 : 0);
+        }
+    }
+    return kept << 3U | ((1U << static_cast<unsigned>(replicas)) - 1);  // the copies
+}
+
+kafka::Acl read_acl(const std::string& user, const std::string& topic) {
+    return acls_of({.user = user, .operations = {"read"}, .topics = {topic}}).value().at(0);
+}
+
+std::unique_ptr<DeclarationStore> KafkaModel::store() {
+    return std::make_unique<MemoryStore>(*this);
+}
+
+Result<void> KafkaModel::reach() const {
+    return is_reachable && steps_left != 0 ? Result<void>()
+                                           : fail(ErrorKind::unreachable, "no broker responded");
+}
+
+Result<void> KafkaModel::write(const std::function<void()>& change) {
+    const auto survives = [&] { return steps_left < 0 || (steps_left > 0 && --steps_left > 0); };
+    if (survives()) {
+        change();
+    }
+    return survives() ? Result<void>() : fail(ErrorKind::timed_out, "the coordinator was killed");
+}
+
+Result<DeclarationReport> KafkaModel::pass(const PassOptions& options) {
+    return run_declaration_pass(*store(), *this, SystemClock(), options);
+}
+
+Result<guard::Effects> KafkaModel::command(const ChangeSet& changes, bool accepts_loss) {
+    return make_changes(*this, Overrides(files.declarations ? store() : nullptr), changes,
+                        {.loss = accepts_loss, .lockout = true}, false);
+}
+
+Result<guard::Effects> KafkaModel::alter(const std::string& topic, const TopicAlterOptions& options,
+                                         bool accepts_loss) {
+    TRY(const auto present, describe(topic));
+    TRY(const auto change, plan_change(present, options));
+    return command({.topics = {change}}, accepts_loss);
+}
+
+// A password is its own fingerprint here.
+Result<void> KafkaModel::change_user(const guard::UserChange& change) {
+    using enum guard::UserChange::Kind;
+    const auto& user = change.user;
+    std::vector<std::string> replaced;
+    for (const auto* const known : {&files.passwords, &password_files}) {
+        if (change.kind == replace && known->contains(user)) {
+            replaced.push_back(known->at(user));
+        }
+    }
+    Overrides overrides(files.declarations ? store() : nullptr);
+    overrides.note_change(change, replaced);
+    return overrides.commit([&]() -> Result<void> {
+        TRY_VOID(reach());
+        if (logins.contains(user) == (change.kind == issue)) {
+            return fail(ErrorKind::refused, "the user exists already, or does not exist");
+        }
+        return write([&] { change.kind == remove ? remove_login(user) : set_login(user, ""); });
+    });
+}
+
+Result<void> KafkaModel::drop(const std::string& name) {
+    const auto opened = store();
+    TRY(auto state, DeclaredState::load(*opened));
+    TRY_VOID(drop_overrides(state.record, {name}));
+    return state.save();
+}
+
+Result<KafkaState> KafkaModel::read() {
+    TRY_VOID(reach());
+    KafkaState state{.inventory = {.quotas = quotas, .acls = acls}};
+    for (const auto& [name, topic] : topics) {
+        state.inventory.topics[name] = {topic.partitions, topic.replicas, topic.config};
+        state.topics[name] = describe(name)->topic;
+    }
+    return state;
+}
+
+Result<TopicDescription> KafkaModel::describe(const std::string& topic) {
+    TRY_VOID(reach());
+    if (!topics.contains(topic)) {
+        return fail(ErrorKind::not_found, "there is no such topic");
+    }
+    const auto& found = topics.at(topic);
+    TopicDescription description{.topic = {.name = topic, .id = uuid_of(found)},
+                                 .config = found.config,
+                                 .in_force = found.config};
+    description.in_force.insert(kDefaults.begin(), kDefaults.end());
+    description.topic.partitions.assign(
+        static_cast<std::size_t>(found.partitions),
+        {.leader = 0, .replicas = std::vector<int>(static_cast<std::size_t>(found.replicas))});
+    return description;
+}
+
+Result<UserState> KafkaModel::read_user(const document::DeclaredUser& user,
+                                        const std::set<std::string>& /*listed*/) {
+    const bool is_stored = files.passwords.contains(user.name);
+    const auto given = user.password_file.empty() ? "" : password_files.at(user.name);
+    return UserState{
+        .exists = is_stored || logins.contains(user.name),
+        .is_in_kafka = logins.contains(user.name),
+        .needs_password = needs_another_mechanism || !is_stored || !logins.contains(user.name),
+        .differs_from_file =
+            !given.empty() && (!is_stored || files.passwords.at(user.name) != given),
+        .file_fingerprint = given};
+}
+
+Result<void> KafkaModel::validate(const guard::TopicCreation& change) {
+    for (const auto& [key, value] : change.configs) {
+        TRY_VOID(check_setting(key, value));
+    }
+    return reach();
+}
+
+Result<void> KafkaModel::validate(const guard::TopicChange& change) {
+    for (const auto& [key, from, to] : change.settings) {
+        TRY_VOID(check_setting(key, to.value_or(from)));
+    }
+    return reach();
+}
+
+Result<void> KafkaModel::validate(const document::DeclaredUser& user) {
+    return user.password_file.empty() && logins.contains(user.name) &&
+                   !files.passwords.contains(user.name)
+               ? fail(ErrorKind::refused, "the coordinator does not have its password")
+               : reach();
+}
+
+Result<void> KafkaModel::send(const Approved<guard::TopicCreation>& change) {
+    TRY_VOID(validate(*change));
+    return write([&] {
+        create_topic(change->name);
+        auto& topic = topics[change->name];
+        topic.partitions = std::max(topic.partitions, change->partitions);
+        topic.replicas =
+            change->replication_factor < 0 ? topic.replicas : change->replication_factor;
+        for (const auto& [key, value] : change->configs) {
+            topic.config[key] = *parse_like_kafka(key, value);
+        }
+    });
+}
+
+Result<void> KafkaModel::send(const Approved<guard::TopicChange>& change) {
+    TRY_VOID(validate(*change));
+    return write([&] {
+        auto& topic = topics.at(change->topic);
+        const auto before = topic;
+        topic.partitions = change->partitions_to;
+        for (const auto& [key, from, to] : change->settings) {
+            topic.config.erase(key);
+            if (to) {
+                topic.config[key] = *parse_like_kafka(key, *to);
+            }
+        }
+        on_topic(before, &topic);
+    });
+}
+
+Result<void> KafkaModel::send(const Approved<guard::TopicDeletion>& change) {
+    if (!allows_deletion || uuid_of(topics.at(change->topic)) != change->id) {
+        return fail(ErrorKind::timed_out, "the topic was not deleted");
+    }
+    return write([&] { on_topic(topics.extract(change->topic).mapped(), nullptr); });
+}
+
+Result<void> KafkaModel::send(const Approved<guard::BrokerChange>& /*change*/) {
+    return fail(ErrorKind::internal, "the model has no dynamic broker settings");
+}
+
+Result<void> KafkaModel::send(const Approved<guard::AclChange>& change) {
+    TRY_VOID(reach());
+    return write([&] {
+        for (const auto& acl : change->added) {
+            acls->insert(acl);
+            on_right(describe_acl(acl), true);
+        }
+        for (const auto& acl : change->removed) {
+            acls->erase(acl);
+            on_right(describe_acl(acl), false);
+        }
+    });
+}
+
+Result<void> KafkaModel::send(const Approved<guard::QuotaChange>& change) {
+    return write([&] {
+        for (const auto& [name, value] : change->changes) {
+            quotas[change->entity].erase(name);
+            if (value) {
+                quotas[change->entity][name] = *value;
+            }
+        }
+    });
+}
+
+void KafkaModel::set_login(const std::string& user, const std::string& password) {
+    if (!logins.contains(user)) {
+        on_right("user " + user, true);
+    }
+    logins[user] = files.passwords[user] =
+        password.empty() ? "generated-" + std::to_string(++serial_) : password;
+    on_right("password " + logins[user], true);
+}
+
+void KafkaModel::remove_login(const std::string& user) {
+    files.passwords.erase(user);
+    if (logins.erase(user) != 0) {
+        on_right("user " + user, false);
+    }
+}
+
+Result<void> KafkaModel::send(const Approved<guard::UserChange>& change,
+                              const document::DeclaredUser& user, const UserState& /*found*/) {
+    if (change->kind == guard::UserChange::Kind::remove) {
+        return write([&] { remove_login(user.name); });
+    }
+    TRY_VOID(validate(user));
+    return write([&] {
+        set_login(user.name,
+                  (user.password_file.empty() ? files.passwords : password_files)[user.name]);
+    });
+}
+
+}  // namespace ballast::sim

@@ -1,0 +1,99 @@
+// A model of Kafka's topics, users, ACLs and quotas, and of the coordinator's files. It knows
+// nothing of the guard's table.
+#pragma once
+
+#include <functional>
+
+#include "coordinator/admin/change_set.hpp"
+#include "coordinator/admin/declared/declaration_pass.hpp"
+#include "coordinator/admin/topics/topic_change.hpp"
+
+namespace ballast::sim {
+
+using document::TextMap;
+
+// Returns the value as Kafka stores it, or nothing if Kafka refuses it.
+std::optional<std::string> parse_like_kafka(const std::string& key, const std::string& value);
+
+struct ModelTopic {
+    int id = 0;
+    int partitions = 1;
+    int replicas = 2;
+    TextMap config = {};
+
+    std::string effective(const std::string& key) const;
+    // A topic has records of all ages, sizes and kinds. Each bit is one that the brokers keep.
+    unsigned kept_records() const;
+};
+
+struct CoordinatorFiles {
+    std::optional<std::string> declarations;
+    std::optional<std::string> record;
+    TextMap passwords;
+    bool was_restored = false;
+};
+
+class KafkaModel final : public KafkaAdmin {
+  public:
+    std::map<std::string, ModelTopic> topics;
+    TextMap logins;  // passwords by user
+    std::optional<std::set<kafka::Acl>> acls = std::set<kafka::Acl>();
+    coordinator::Quotas quotas;
+    TextMap password_files;  // by user
+    CoordinatorFiles files;
+    bool is_reachable = true;
+    bool allows_deletion = true;
+    bool needs_another_mechanism = false;
+    std::size_t largest_record = std::string::npos;
+    // The coordinator is killed after this many steps, of which each write has two.
+    int steps_left = -1;
+
+    // These see each change that Ballast makes. A deleted topic has no `after`.
+    std::function<void(const ModelTopic& before, const ModelTopic* after)> on_topic = [](auto&,
+                                                                                         auto) {};
+    std::function<void(const std::string& right, bool is_granted)> on_right = [](auto&, auto) {};
+
+    void create_topic(const std::string& name) { topics[name] = {.id = ++serial_}; }
+    std::unique_ptr<DeclarationStore> store();
+
+    // These do what the routes do.
+    Result<DeclarationReport> pass(const PassOptions& options = {});
+    Result<guard::Effects> command(const ChangeSet& changes, bool accepts_loss);
+    Result<guard::Effects> alter(const std::string& topic, const TopicAlterOptions& options,
+                                 bool accepts_loss);
+    Result<void> change_user(const guard::UserChange& change);
+    Result<void> drop(const std::string& name);
+
+    Result<KafkaState> read() override;
+    Result<TopicDescription> describe(const std::string& topic) override;
+    Result<UserState> read_user(const document::DeclaredUser& user,
+                                const std::set<std::string>& listed) override;
+    guard::AclContext acl_context() override { return {}; }
+    Result<void> validate(const guard::TopicCreation& change) override;
+    Result<void> validate(const guard::TopicChange& change) override;
+    Result<void> validate(const guard::BrokerChange& /*change*/) override { return reach(); }
+    Result<void> validate(const guard::QuotaChange& /*change*/) override { return reach(); }
+    Result<void> validate(const document::DeclaredUser& user) override;
+    Result<void> send(const Approved<guard::TopicCreation>& change) override;
+    Result<void> send(const Approved<guard::TopicChange>& change) override;
+    Result<void> send(const Approved<guard::TopicDeletion>& change) override;
+    Result<void> send(const Approved<guard::BrokerChange>& change) override;
+    Result<void> send(const Approved<guard::AclChange>& change) override;
+    Result<void> send(const Approved<guard::QuotaChange>& change) override;
+    Result<void> send(const Approved<guard::UserChange>& change, const document::DeclaredUser& user,
+                      const UserState& found) override;
+
+    // A kill comes before the write, or between the write and its answer.
+    Result<void> write(const std::function<void()>& change);
+
+  private:
+    int serial_ = 0;
+
+    Result<void> reach() const;
+    void set_login(const std::string& user, const std::string& password);
+    void remove_login(const std::string& user);
+};
+
+kafka::Acl read_acl(const std::string& user, const std::string& topic);
+
+}  // namespace ballast::sim

@@ -1,0 +1,97 @@
+#include <gmock/gmock.h>
+
+#include "common/kafka/canary_topic_name.hpp"
+#include "common/kafka/own_changes.hpp"
+#include "coordinator/guard/requests.hpp"
+#include "coordinator/guard/risky_settings.hpp"
+#include "tests/sim/declarations/kafka_model.hpp"
+
+namespace ballast::guard {
+namespace {
+
+static_assert(!std::is_constructible_v<Approved<TopicDeletion>, TopicDeletion>);
+
+TEST(Guard, ReadsValuesAsKafkaDoesAndDistrustsTheRest) {
+    for (const auto& [key, from, to, loses] :
+         {std::tuple{"retention.ms", "-1", "60000 ", true},
+          {"retention.ms", "-1", "+60000", true},
+          {"retention.ms", "100", "\x1f+0100\n", false},
+          {"retention.ms", "100", " -1", false},
+          {"retention.ms", "100", "+-1", true},
+          {"retention.ms", "100", "-1.0", true},
+          {"retention.ms", "100", "-0", true},
+          {"retention.ms", "100", "\uff15", true},
+          {"retention.ms", "100", "99999999999999999999", true},
+          {"log.retention.bytes", "", "5", true},
+          {"delete.retention.ms", "86400000", "1000", true},
+          {"log.cleaner.delete.retention.ms", "86400000", "1000", true},
+          {"min.compaction.lag.ms", "5", "0", true},
+          {"max.compaction.lag.ms", "5", "6", false},
+          {"cleanup.policy", "compact,delete", " delete , compact", false},
+          {"cleanup.policy", "compact", "compact, delete", true},
+          {"unclean.leader.election.enable", "false", " True ", true},
+          {"unclean.leader.election.enable", "", "FALSE", false},
+          {"remote.storage.enable", "true", "false", true},
+          {"max.message.bytes", "5", "x", false}}) {
+        EXPECT_EQ(!setting_risk(key, from, to).empty(), loses) << key << " " << to;
+    }
+}
+
+TEST(Guard, BindsAConsentToTheTopicAndTheReplacedValue) {
+    const TopicChange change{.topic = "a", .id = {{1}}, .settings = {{"retention.ms", "9", "1"}}};
+    const Consent consent{.effects = {effects_of(change).at(0).id()}};
+    EXPECT_TRUE(approve(change, consent));
+    EXPECT_FALSE(approve(change, {.lockout = true, .less_security = true}));
+    auto other = change;
+    other.id = {{2}};
+    EXPECT_FALSE(approve(other, consent));
+    other = change;
+    other.settings[0].from = "-1";
+    EXPECT_EQ(approve(other, consent).error().code, "NOT_CONFIRMED");
+    EXPECT_FALSE(approve(BrokerChange{{{"log.retention.ms", "", "1"}}}, consent));
+}
+
+TEST(Guard, LetsNoSessionOpenAResourceToEveryone) {
+    AclChange change{.removed = {sim::read_acl("u", "a")},
+                     .context = {.document = document::Document{}}};
+    change.present = change.removed;
+    const Consent session{.lockout = true, .less_security = true, .is_session = true};
+    EXPECT_TRUE(approve(change, session));
+    change.context.document->authorization.allow_everyone = true;
+    EXPECT_EQ(approve(change, session).error().code, "SESSION_NOT_ALLOWED");
+    EXPECT_TRUE(approve(change, {.less_security = true}));
+}
+
+TEST(Guard, KeepsTheAclsOfAResourceInOneRequest) {
+    AclChange change;
+    for (const auto& [topic, count] : {std::pair{"first", 1U}, {"second", 1U}, {"third", 2U}}) {
+        for (int user = 0; user < 4'000; ++user) {
+            change.added.push_back(sim::read_acl(std::to_string(user), topic));
+        }
+        const auto requests = request_for(approve(change, {}).value()).create;
+        EXPECT_EQ(requests.size(), count);
+        EXPECT_THAT(requests, testing::Contains(testing::HasSubstr(topic)).Times(1));
+    }
+}
+
+TEST(Guard, GivesOwnChangesOnlyNarrowApprovals) {
+    using enum kafka::OwnPurpose;
+    const auto of_topic = [](const char* key) {
+        return kafka::IncrementalAlterConfigs{
+            .resources = {{{kafka::ResourceType::topic, "a"}, {{.name = key}}}}};
+    };
+    for (const auto purpose :
+         {throttle, cordon, canary, log_level, certificate_reload, journaled}) {
+        EXPECT_FALSE(approve_own(purpose, of_topic("retention.ms")));
+        EXPECT_FALSE(approve_own(purpose, kafka::DeleteTopics{.names = {"a"}}));
+        EXPECT_EQ(
+            approve_own(purpose, of_topic("leader.replication.throttled.replicas")).has_value(),
+            purpose == throttle);
+        EXPECT_EQ(
+            approve_own(purpose, kafka::DeleteTopics{.names = {kafka::kCanaryTopic}}).has_value(),
+            purpose == canary);
+    }
+}
+
+}  // namespace
+}  // namespace ballast::guard
