@@ -69,19 +69,25 @@ void print_list(Terminal& terminal, std::string_view title, const std::vector<st
 
 int run_config_import(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
     ImportedFiles files;
+    files.declarations.chosen_cluster = read.text("strimzi-cluster").value_or("");
     for (const auto& file : read.all_arguments()) {
         if (const auto added = import_file(file, files); !added) {
             return report_error(terminal, added.error());
         }
     }
+    if (const auto one = check_one_cluster(files.declarations); !one) {
+        return report_error(terminal, one.error());
+    }
     const bool has_cluster = !files.properties.empty();
     auto imported = has_cluster ? import_cluster(files.properties) : ImportedCluster{};
-    auto& [declared, not_declared, warnings] = files.declarations;
+    const auto& declared = files.declarations.declared;
+    auto& not_declared = files.declarations.left_out;
     if (!has_cluster && declared.empty()) {
+        print_list(terminal, "These objects were not imported:", not_declared);
         return report_error(terminal,
                             {ErrorKind::invalid, "the files have no topic or user to import", {}});
     }
-    std::ranges::move(warnings, std::back_inserter(imported.warnings));
+    std::ranges::move(files.declarations.warnings, std::back_inserter(imported.warnings));
     std::ranges::move(files.warnings, std::back_inserter(imported.warnings));
     const auto text =
         (has_cluster ? to_short_yaml(imported.document) : "") + document::to_yaml(declared);
@@ -142,7 +148,11 @@ CommandSpec config_import_spec() {
                        .help = "A server.properties file, a YAML file of Strimzi or Bitnami, or - "
                                "for standard input",
                        .many = true}},
-        .options = {result_output()},
+        .options = {{.name = "strimzi-cluster",
+                     .value = value(ValueKind::text, "NAME"),
+                     .help = "Import only the resources of this Strimzi cluster, as NAME or "
+                             "NAMESPACE/NAME; required if the files have several"},
+                    result_output()},
         .examples = {{"ballast config import server.properties > cluster.yaml", ""},
                      {"ballast config import topics.yaml users.yaml >> values.yaml",
                       "Declare Strimzi's topics and users"}},

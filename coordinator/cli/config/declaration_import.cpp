@@ -1,6 +1,7 @@
 #include "coordinator/cli/config/declaration_import.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -33,6 +34,24 @@ std::string separated_words(std::string_view camel, char separator) {
     return to_lower(out);
 }
 
+// Strimzi's earlier topic operator copied all of a topic's settings into its resource.
+const char* why_setting_is_dropped(std::string_view key) {
+    if (key.ends_with(".replication.throttled.replicas")) {
+        return "it is left over from a reassignment";
+    }
+    if (key == "message.timestamp.difference.max.ms") {
+        return "Kafka 4 refuses it; use message.timestamp.before.max.ms and "
+               "message.timestamp.after.max.ms";
+    }
+    return key == "message.format.version" || key == "message.downconversion.enable"
+               ? "Kafka 4 refuses it"
+               : nullptr;
+}
+
+std::string_view without_namespace(std::string_view cluster) {
+    return cluster.substr(cluster.find('/') + 1);
+}
+
 class ResourceReader {
   public:
     ResourceReader(const std::string& file, int first_line, ImportedDeclarations& into)
@@ -58,7 +77,12 @@ class ResourceReader {
             return {};
         }
         if (kind == "KafkaTopic" || kind == "KafkaUser") {
+            const auto resource = kind + " " + name;
+            if (!is_of_chosen_cluster(resource, below(root, {"metadata"}))) {
+                return {};
+            }
             const auto& spec = below(root, {"spec"});
+            note_other_fields(resource, spec);
             return kind == "KafkaTopic" ? read_strimzi_topic(name, spec) : read_user(name, spec);
         }
         if (!kind.empty()) {
@@ -76,6 +100,35 @@ class ResourceReader {
     int first_line_;
     ImportedDeclarations& into_;
 
+    bool is_of_chosen_cluster(const std::string& resource, const Node& metadata) {
+        const auto& label = below(metadata, {"labels", "strimzi.io/cluster"}).text;
+        const auto& space = below(metadata, {"namespace"}).text;
+        const auto cluster = space.empty() ? label : space + "/" + label;
+        const auto& chosen = into_.chosen_cluster;
+        const bool is_chosen = chosen.empty() || chosen == label || chosen == cluster;
+        if (!label.empty()) {
+            (is_chosen ? into_.clusters : into_.other_clusters).insert(cluster);
+        }
+        if (!is_chosen) {
+            into_.left_out.push_back(resource + (label.empty()
+                                                     ? ": it has no label strimzi.io/cluster"
+                                                     : ": it belongs to the cluster " + cluster));
+        }
+        return is_chosen;
+    }
+
+    void note_other_fields(const std::string& resource, const Node& spec) {
+        constexpr std::array<std::string_view, 7> kImported{
+            "topicName",      "partitions",    "replicas", "config",
+            "authentication", "authorization", "quotas"};
+        for (const auto& entry : spec.entries) {
+            if (std::ranges::count(kImported, entry.key) == 0) {
+                into_.left_out.push_back(fmt::format(
+                    "spec.{} of {}: declarations have no such field", entry.key, resource));
+            }
+        }
+    }
+
     Result<int> count(const Node& map, const char* key, int fallback) const {
         const auto& node = below(map, {key});
         if (node.kind == yaml::Kind::null) {
@@ -91,18 +144,23 @@ class ResourceReader {
     }
 
     void add_topic(document::DeclaredTopic topic, const Node& config) {
+        if (topic.name.starts_with("__")) {
+            into_.left_out.push_back(fmt::format("topic {}: it is an internal topic", topic.name));
+            return;
+        }
         for (const auto& entry : config.entries) {
+            if (const auto* const why = why_setting_is_dropped(entry.key)) {
+                into_.left_out.push_back(
+                    fmt::format("{} of topic {}: {}", entry.key, topic.name, why));
+                continue;
+            }
             std::vector<std::string> values;
             for (const auto& item : entry.value.items) {
                 values.push_back(item.text);
             }
             topic.config[entry.key] = entry.value.text + join(values, ",");
         }
-        if (topic.name.starts_with("__")) {
-            into_.left_out.push_back(fmt::format("topic {}: it is an internal topic", topic.name));
-        } else {
-            into_.declared.topics.push_back(std::move(topic));
-        }
+        into_.declared.topics.push_back(std::move(topic));
     }
 
     Result<void> read_strimzi_topic(const std::string& name, const Node& spec) {
@@ -204,6 +262,30 @@ bool has_importable_declarations(std::string_view text) {
            std::ranges::any_of(split(text, '\n'), [](std::string_view line) {
                return trim(line).starts_with("provisioning:");
            });
+}
+
+Result<void> check_one_cluster(const ImportedDeclarations& imported) {
+    auto clusters = imported.clusters;
+    // Files in Git often leave the namespace to kubectl.
+    for (const auto& cluster : imported.clusters) {
+        if (cluster.contains('/')) {
+            clusters.erase(std::string(without_namespace(cluster)));
+        }
+    }
+    if (clusters.size() > 1) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("the resources belong to several Strimzi clusters: {}; choose one "
+                                "with --strimzi-cluster",
+                                fmt::join(clusters, ", ")));
+    }
+    if (clusters.empty() && !imported.chosen_cluster.empty()) {
+        return fail(
+            ErrorKind::invalid,
+            fmt::format("--strimzi-cluster: no resource belongs to {}{}{}", imported.chosen_cluster,
+                        imported.other_clusters.empty() ? "" : "; the files have ",
+                        fmt::join(imported.other_clusters, ", ")));
+    }
+    return {};
 }
 
 Result<void> import_declarations(std::string_view text, const std::string& file,

@@ -1,6 +1,7 @@
 // Reads Strimzi's KafkaTopic and KafkaUser resources, and `provisioning.topics` of Bitnami's chart.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +15,10 @@ struct ImportedDeclarations {
     document::Declarations declared;
     std::vector<std::string> left_out;
     std::vector<std::string> warnings;
+    std::string chosen_cluster = {};  // If it is set, only this Strimzi cluster is imported.
+    // Each is NAME, or NAMESPACE/NAME if its resources have a namespace.
+    std::set<std::string> clusters = {};
+    std::set<std::string> other_clusters = {};  // These were not chosen.
 };
 
 // Whether the text is one of these files rather than a properties file.
@@ -23,5 +28,9 @@ bool has_importable_declarations(std::string_view text);
 // Errors: invalid, with `file` and the line.
 Result<void> import_declarations(std::string_view text, const std::string& file,
                                  ImportedDeclarations& into);
+
+// Call it after the last file. Errors: invalid, if the resources belong to several Strimzi
+// clusters, or none belongs to the chosen one.
+Result<void> check_one_cluster(const ImportedDeclarations& imported);
 
 }  // namespace ballast::cli

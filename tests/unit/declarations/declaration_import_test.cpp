@@ -53,6 +53,47 @@ users:
     }
 }
 
+TEST(DeclarationImport, KeepsStrimziClustersApart) {
+    const auto outcome = [](const char* chosen) {
+        ImportedDeclarations imported{.chosen_cluster = chosen};
+        for (const std::string metadata :
+             {"name: a, namespace: eu, labels: {strimzi.io/cluster: live}",
+              "name: b, namespace: us, labels: {strimzi.io/cluster: live}",
+              "name: c, namespace: eu, labels: {strimzi.io/cluster: sandbox}",
+              "name: d, labels: {strimzi.io/cluster: sandbox}"}) {
+            EXPECT_TRUE(import_declarations("kind: KafkaTopic\nmetadata: {" + metadata + "}", "",
+                                            imported));
+        }
+        EXPECT_EQ(imported.declared.topics.size() + imported.left_out.size(), 4U);
+        std::string names;
+        for (const auto& topic : imported.declared.topics) {
+            names += topic.name;
+        }
+        const auto checked = check_one_cluster(imported);
+        return checked ? names : checked.error().message;
+    };
+    EXPECT_THAT(outcome(""), HasSubstr("eu/live, eu/sandbox, us/live; choose one"));
+    EXPECT_THAT(outcome("live"), HasSubstr("eu/live, us/live; choose one"));
+    EXPECT_THAT(outcome("test"), HasSubstr("no resource belongs to test"));
+    EXPECT_EQ(outcome("us/live"), "b");
+    EXPECT_EQ(outcome("sandbox"), "cd");
+}
+
+TEST(DeclarationImport, NamesWhatItDrops) {
+    ImportedDeclarations imported;
+    ASSERT_TRUE(import_declarations(R"(kind: KafkaTopic
+metadata: {name: a}
+spec:
+  partitons: 3
+  config: {message.format.version: 3.0-IV1, leader.replication.throttled.replicas: "0:1", retention.ms: 1}
+)",
+                                    "", imported));
+    EXPECT_THAT(imported.declared.topics.at(0).config, ElementsAre(::testing::Key("retention.ms")));
+    EXPECT_THAT(imported.left_out,
+                ElementsAre(HasSubstr("spec.partitons"), HasSubstr("message.format.version"),
+                            HasSubstr("throttled.replicas")));
+}
+
 TEST(DeclarationImport, UsesBitnamisDefaults) {
     ImportedDeclarations imported;
     ASSERT_TRUE(import_declarations(
