@@ -89,8 +89,10 @@ Json::Value group_lag_value(const GroupLag& group, Moment now) {
     out["state"] = group.state;
     out["members"] = count_value(group.members);
     out["lag"] = number_or_null(group.records);
-    out["lag_seconds"] = group.records ? Json::Value(group.age.count()) : Json::Value();
+    out["lag_seconds"] =
+        group.records || group.age.count() > 0 ? Json::Value(group.age.count()) : Json::Value();
     out["stalled_seconds"] = group.stalled.count();
+    out["uncommitted_partitions"] = group.uncommitted_partitions;
     out["trend"] = Json::arrayValue;
     for (const auto& point : group.trend) {
         auto& entry = out["trend"].append(Json::objectValue);
@@ -233,6 +235,9 @@ std::vector<ApiOperation> make_usage_rows(ApiParts& parts) {
 }
 
 std::string consumer_metrics(const LagReading& reading) {
+    if (reading.is_turned_off) {
+        return {};
+    }
     prometheus::Registry now;
     Gauges(now, "ballast_consumergroups_complete",
            "Whether the last reading covered all consumer groups")

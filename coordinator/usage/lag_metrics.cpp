@@ -41,16 +41,23 @@ std::string group_series(const std::vector<const GroupLag*>& groups) {
     LagFamily stalled{
         "ballast_consumergroup_stalled_seconds",
         "Time for which a member has not advanced in a partition with unread records"};
+    LagFamily uncommitted{
+        "ballast_consumergroup_uncommitted_partitions",
+        "Assigned partitions with records and no commit, which the lag in records omits"};
     for (const auto* const group : groups) {
         const SeriesLabels labels{{"consumergroup", group->name}};
         members.add(labels, static_cast<std::int64_t>(group->members));
         if (group->records) {
             records.add(labels, *group->records);
+        }
+        // One partition with an unknown lag must not hide a stall in another.
+        if (group->records || group->uncommitted_partitions > 0 || group->age.count() > 0) {
+            uncommitted.add(labels, group->uncommitted_partitions);
             age.add(labels, group->age.count());
             stalled.add(labels, group->stalled.count());
         }
     }
-    return serialized({&members, &records, &age, &stalled});
+    return serialized({&members, &records, &age, &stalled, &uncommitted});
 }
 
 std::string topic_series(const std::vector<const Group*>& groups) {

@@ -44,35 +44,78 @@ void LagTracker::Backlog::advance(std::int64_t position, EndOffset end) {
     ends.erase(dropped);
 }
 
-void LagTracker::Tracked::measure_backlogs(const Group& group, GroupLag& lag) {
+bool LagTracker::Backlog::has_records(const GroupPartition& partition, std::int64_t position,
+                                      const TailReader& read_tail) {
+    if (*partition.end - position > kMostTrailingMarkers || tail == LogTail::records) {
+        return true;
+    }
+    // The log is read only once it stands still, and once for each end.
+    if (std::exchange(tail_end, *partition.end) != *partition.end) {
+        tail = LogTail::unchecked;
+    } else if (tail == LogTail::unchecked && read_tail) {
+        tail = read_tail(partition, position);
+    }
+    // Without a commit, the lag is the whole log, which begins with a record as a rule.
+    return tail == LogTail::records || (tail == LogTail::unreadable && !partition.committed);
+}
+
+void LagTracker::Tracked::measure_backlogs(const Group& group, GroupLag& lag,
+                                           const TailReader& read_tail) {
     using std::chrono::floor;
     using std::chrono::seconds;
     auto before = std::exchange(backlogs, {});
     const bool is_rebalancing = !group.members.empty() && group.state != "Stable";
+    const auto count = [&](const Backlog& backlog) {
+        lag.age = std::max(lag.age, floor<seconds>(seen - backlog.ends.front().first_seen));
+        lag.stalled = std::max(lag.stalled, floor<seconds>(seen - backlog.unchanged_since));
+    };
     for (const auto& partition : group.partitions) {
         const std::pair key(partition.topic, partition.partition);
         const auto behind = lag_of(partition);
         if (behind.unknown) {
             backlogs.insert(before.extract(key));
         }
-        // A lag of 1 may be a transaction marker, which some clients never commit.
-        if (behind.records <= 1 || !partition.committed || !partition.end) {
+        // A share group has no offset until its first fetch, and then usually starts at the end.
+        const bool is_first =
+            awaits_first_commit(partition) && group.type != kafka::GroupType::share;
+        lag.uncommitted_partitions += is_first ? 1 : 0;
+        auto earlier = before.extract(key);
+        // Some clients commit the offset of their last record, which leaves a lag of 1.
+        if (!is_first && behind.records <= 1) {
             continue;
         }
-        auto& backlog = backlogs[key] = std::move(before[key]);
-        if (backlog.committed != *partition.committed ||
-            (partition.member.empty() && !is_rebalancing)) {
-            backlog.committed = *partition.committed;
+        auto& backlog = backlogs[key] =
+            earlier ? std::move(earlier.mapped()) : Backlog{.unchanged_since = seen};
+        if (const auto committed = partition.committed.value_or(-1);
+            backlog.committed != committed) {
+            backlog = {
+                .committed = committed, .unchanged_since = seen, .ends = std::move(backlog.ends)};
+        }
+        const auto position = std::max(backlog.committed, partition.start.value_or(0));
+        const bool has_records =
+            partition.share_lag || backlog.has_records(partition, position, read_tail);
+        if (!has_records || (partition.member.empty() && !is_rebalancing)) {
             backlog.unchanged_since = seen;
         }
-        backlog.advance(std::max(backlog.committed, partition.start.value_or(0)),
-                        {seen, *partition.end});
-        lag.age = std::max(lag.age, floor<seconds>(seen - backlog.ends.front().first_seen));
-        lag.stalled = std::max(lag.stalled, floor<seconds>(seen - backlog.unchanged_since));
+        if (!has_records) {
+            backlog.ends.clear();
+            continue;
+        }
+        backlog.advance(position, {seen, *partition.end});
+        count(backlog);
+    }
+    // A partition without a commit is not listed while it has no member, and a consumer that fails
+    // on its first record causes one rebalance after another.
+    for (auto& [key, backlog] : before) {
+        if (is_rebalancing && backlog.committed < 0 && !backlog.ends.empty()) {
+            ++lag.uncommitted_partitions;
+            count(backlogs[key] = std::move(backlog));
+        }
     }
 }
 
-std::vector<GroupLag> LagTracker::update(const std::vector<Group>& groups, SteadyTime now) {
+std::vector<GroupLag> LagTracker::update(const std::vector<Group>& groups, SteadyTime now,
+                                         const TailReader& read_tail) {
     // A group is missing for a while when its coordinator restarts.
     std::erase_if(groups_, [&](const auto& entry) { return now - entry.second.seen > 5min; });
     std::vector<GroupLag> all;
@@ -88,7 +131,7 @@ std::vector<GroupLag> LagTracker::update(const std::vector<Group>& groups, Stead
         }
         auto& tracked = groups_[group.name];
         tracked.seen = now;
-        tracked.measure_backlogs(group, lag);
+        tracked.measure_backlogs(group, lag, read_tail);
         if (lag.records) {
             extend_trend(tracked.trend, {now, *lag.records});
         }

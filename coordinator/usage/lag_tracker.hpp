@@ -1,6 +1,7 @@
 // Derives lag in seconds, stalls and trends from successive readings of the consumer groups. Pure.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -28,12 +29,20 @@ struct GroupLag {
     // The longest time for which a member has not advanced in a partition that has unread records.
     std::chrono::seconds stalled{0};
     std::vector<LagPoint> trend = {};  // one point for each minute of the last hour, and the latest
+    // `records` does not include these partitions, in which a member has not committed yet.
+    std::int64_t uncommitted_partitions = 0;
 };
+
+// What lies between a group's position and the log end. An unchecked tail is asked for again.
+enum class LogTail : std::uint8_t { unchecked, records, markers, unreadable };
+using TailReader = std::function<LogTail(const GroupPartition& partition, std::int64_t position)>;
 
 class LagTracker {
   public:
-    // Returns one entry for each group, in the same order.
-    std::vector<GroupLag> update(const std::vector<Group>& groups, SteadyTime now);
+    // Returns one entry for each group, in the same order. A lag that could consist of transaction
+    // markers counts for the age and the stall only if `read_tail` finds a record in it.
+    std::vector<GroupLag> update(const std::vector<Group>& groups, SteadyTime now,
+                                 const TailReader& read_tail = {});
 
   private:
     struct EndOffset {
@@ -45,7 +54,11 @@ class LagTracker {
         std::int64_t committed = -1;
         SteadyTime unchanged_since;
         std::vector<EndOffset> ends;  // ascending, and all beyond the group's position
+        LogTail tail = LogTail::unchecked;
+        std::int64_t tail_end = -1;  // the log end to which `tail` applies
 
+        bool has_records(const GroupPartition& partition, std::int64_t position,
+                         const TailReader& read_tail);
         void advance(std::int64_t position, EndOffset end);
     };
     struct Tracked {
@@ -53,7 +66,7 @@ class LagTracker {
         std::map<std::pair<std::string, std::int32_t>, Backlog> backlogs;
         std::vector<LagPoint> trend;
 
-        void measure_backlogs(const Group& group, GroupLag& lag);
+        void measure_backlogs(const Group& group, GroupLag& lag, const TailReader& read_tail);
     };
 
     std::map<std::string, Tracked> groups_;

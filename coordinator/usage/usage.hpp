@@ -16,6 +16,7 @@ struct LagReading {
     std::vector<GroupLag> groups;       // sorted by name
     std::vector<std::string> warnings;  // why groups may be missing
     std::string metrics;
+    bool is_turned_off = false;
 };
 
 // An empty member was not measured.

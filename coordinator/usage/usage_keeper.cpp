@@ -4,12 +4,14 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
+#include <cstdlib>
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/agents/topic_traffic.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/partition_counts.hpp"
 #include "coordinator/usage/lag_metrics.hpp"
+#include "coordinator/usage/log_tails.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -41,9 +43,16 @@ LagReading read_lag(const AdminCluster& cluster, LagTracker& tracker, const Cloc
     if (reader.next()) {
         reading.warnings.emplace_back("only the first 10,000 consumer groups by name are measured");
     }
-    reading.groups = tracker.update(*groups, clock.steady());
+    reading.groups =
+        tracker.update(*groups, clock.steady(), make_tail_reader(reader.brokers(), clock));
     reading.metrics = lag_metrics(*groups, reading.groups);
     return reading;
+}
+
+bool is_lag_turned_off(const ClusterView& view) {
+    const auto* const setting = std::getenv("BALLAST_CONSUMER_LAG");
+    return (view.agentless && !view.agentless->reads_lag) ||
+           (setting != nullptr && std::string_view(setting) == "off");
 }
 
 LoadSample sample_of(const ClusterView& view) {
@@ -108,6 +117,10 @@ void add_topic_use(const DiskUse& disk, std::unordered_map<std::string, TopicUse
 
 net::awaitable<void> keep_lag(const GateParts& parts, Usage& usage,
                               std::function<void(std::vector<Notice>)> set_notices) {
+    if (is_lag_turned_off(*parts.view())) {
+        usage.lag = {.warnings = {"reading the consumer lag is turned off"}, .is_turned_off = true};
+        co_return;
+    }
     LagTracker tracker;
     while (!parts.view()->kafka.taken) {
         co_await pause_for(1s);

@@ -7,7 +7,7 @@
 
 namespace ballast::coordinator {
 
-// `parts` and `usage` outlive the tasks, which never end.
+// `parts` and `usage` outlive the tasks.
 boost::asio::awaitable<void> keep_lag(const GateParts& parts, Usage& usage,
                                       std::function<void(std::vector<Notice>)> set_notices);
 boost::asio::awaitable<void> keep_load_history(const GateParts& parts, Usage& usage);

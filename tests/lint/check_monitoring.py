@@ -54,6 +54,7 @@ def main():
     problems = [made.stdout + made.stderr] if made.returncode else []
     problems += check_expressions(list(expressions(root)))
     problems += promtool("check", "rules", str(root / "alerts.yml"))
+    problems += promtool("test", "rules", str(pathlib.Path(__file__).with_name("lag_alerts.yml")))
     print("\n".join(problems))
     return 1 if problems else 0
 

@@ -48,6 +48,16 @@ Group make_group(kafka::DescribedGroup described, const kafka::GroupOffsets& off
     return group;
 }
 
+bool awaits_first_commit(const GroupPartition& partition) {
+    return partition.problem.empty() && !partition.committed && !partition.member.empty() &&
+           partition.end.value_or(0) > partition.start.value_or(0);
+}
+
+bool has_missed_records(const GroupPartition& partition) {
+    return partition.committed &&
+           partition.start.value_or(0) - *partition.committed > kMostTrailingMarkers;
+}
+
 Lag lag_of(const GroupPartition& partition) {
     if (!partition.problem.empty()) {
         return {.records = {}, .unknown = true};
@@ -71,8 +81,7 @@ Lag lag_of(const Group& group) {
         if (lag.unknown) {
             return lag;
         }
-        sum.more = sum.more || (!partition.committed && !partition.member.empty() &&
-                                partition.end.value_or(0) > 0);
+        sum.more = sum.more || awaits_first_commit(partition);
         if (lag.records) {
             // What one partition lacks is not taken off the others.
             sum.records = sum.records.value_or(0) + std::max<std::int64_t>(*lag.records, 0);

@@ -38,6 +38,15 @@ struct Group {
 Group make_group(kafka::DescribedGroup described, const kafka::GroupOffsets& offsets,
                  std::string coordinator);
 
+// Each transaction ends with a marker, which takes an offset that some consumers never commit. A
+// gap of up to this many offsets may therefore hold no record.
+inline constexpr std::int64_t kMostTrailingMarkers = 16;
+
+// Whether it has a member and records, but no committed offset.
+bool awaits_first_commit(const GroupPartition& partition);
+// Whether retention has deleted more unread offsets than transaction markers can explain.
+bool has_missed_records(const GroupPartition& partition);
+
 // Records that are written and not yet committed as read.
 struct Lag {
     std::optional<std::int64_t> records;  // none: nothing was committed, or

@@ -20,18 +20,24 @@ Group reading(std::int64_t committed, std::int64_t end, const std::string& name 
 struct TrackedLag : testing::Test {
     LagTracker tracker;
     SteadyTime now;
+    LogTail tail = LogTail::unreadable;
+    int fetches = 0;
+    TailReader read_tail = [this](const GroupPartition&, std::int64_t) {
+        ++fetches;
+        return tail;
+    };
 
     GroupLag after(std::chrono::seconds time, const Group& group) {
         for (const auto until = now + time - 15s; now < until;) {
-            tracker.update({group}, now += 15s);
+            tracker.update({group}, now += 15s, read_tail);
         }
-        return tracker.update({group}, now += 15s).front();
+        return tracker.update({group}, now += 15s, read_tail).front();
     }
 };
 
 TEST_F(TrackedLag, InSecondsIsACloseLowerBoundOverThreeDays) {
     // One record arrives each second, and the group reads at half that rate.
-    for (std::int64_t time = 30; time < 3 * 86'400L; time += 15) {
+    for (std::int64_t time = 45; time < 3 * 86'400L; time += 15) {
         const auto lag = after(15s, reading(time / 2, time));
         const auto truth = time - time / 2;
         ASSERT_LE(lag.age.count(), truth);
@@ -66,6 +72,43 @@ TEST_F(TrackedLag, IsStalledOnlyWithAMemberAndUnreadRecords) {
     EXPECT_EQ(after(1h, group).stalled, 0s);
     EXPECT_GT(after(15s, group).age, 1h);
     EXPECT_EQ(after(1h, reading(499, 500)).stalled, 0s) << "this may be a transaction marker";
+}
+
+TEST_F(TrackedLag, IsStalledBeforeTheFirstCommit) {
+    auto group = reading(0, 500);
+    group.partitions[0].committed.reset();
+    const auto text = lag_metrics({group}, {after(75s, group)});
+    EXPECT_THAT(text, HasSubstr(R"(stalled_seconds{consumergroup="billing"} 60)"));
+    EXPECT_THAT(text, HasSubstr(R"(uncommitted_partitions{consumergroup="billing"} 1)"));
+    EXPECT_THAT(text, Not(HasSubstr("lag_records{")));
+    auto rebalancing = group;
+    rebalancing.state = "PreparingRebalance";
+    rebalancing.partitions.clear();
+    EXPECT_EQ(after(15s, rebalancing).stalled, 75s);
+    EXPECT_EQ(after(15s, group).stalled, 90s);
+    group.partitions[0].start = 500;
+    EXPECT_EQ(after(15s, group).stalled, 0s) << "retention has emptied the partition";
+}
+
+TEST_F(TrackedLag, TellsTransactionMarkersFromAFewRecords) {
+    for (const auto found : {LogTail::markers, LogTail::unreadable}) {
+        tail = found;
+        const auto lag = after(1h, reading(100, 102 + fetches));
+        EXPECT_EQ(lag.stalled + lag.age, 0s);
+    }
+    tail = LogTail::records;
+    EXPECT_LE(after(1min, reading(100, 104)).stalled, 1min) << "the quiet hours do not count";
+    EXPECT_GT(after(10min, reading(100, 104)).stalled, 10min);
+    EXPECT_EQ(fetches, 3);
+    EXPECT_FALSE(has_missed_records({.committed = 100, .start = 102}));
+    EXPECT_TRUE(has_missed_records({.committed = 100, .start = 200}));
+}
+
+TEST_F(TrackedLag, ShowsAStallBesideAnUnknownLag) {
+    auto group = reading(10, 500);
+    group.partitions.push_back({.topic = "removed", .problem = "the partition does not exist"});
+    EXPECT_THAT(lag_metrics({group}, {after(75s, group)}),
+                HasSubstr(R"(stalled_seconds{consumergroup="billing"} 60)"));
 }
 
 TEST_F(TrackedLag, MetricsAreBoundedEscapedAndWithoutUnknownValues) {

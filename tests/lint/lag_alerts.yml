@@ -1,0 +1,39 @@
+# For `promtool test rules`: each consumer lag alert fires when it should, and only then.
+rule_files: [../../charts/ballast/monitoring/alerts.yml]
+evaluation_interval: 1m
+tests:
+  - name: a stall of more than ten minutes
+    interval: 1m
+    input_series:
+      - {series: 'ballast_consumergroup_stalled_seconds{consumergroup="stuck"}', values: 0+60x14 0x5}
+      - {series: 'ballast_consumergroup_stalled_seconds{consumergroup="slow"}', values: 0+60x9 0+60x9}
+      - {series: 'ballast_consumergroup_stalled_seconds{consumergroup="markers"}', values: 0x20}
+      - {series: 'ballast_consumergroup_lag_records{consumergroup="markers"}', values: 2x20}
+    promql_expr_test:
+      - {expr: &stalled 'count by (consumergroup) (ALERTS{alertname="KafkaConsumerGroupStalled", alertstate="firing"})', eval_time: 10m}
+      - {expr: *stalled, eval_time: 13m, exp_samples: [{labels: '{consumergroup="stuck"}', value: 1}]}
+      - {expr: *stalled, eval_time: 16m}
+
+  - name: old unread records of a group that had members within the last hour
+    interval: 1m
+    input_series:
+      - {series: 'ballast_consumergroup_lag_seconds{consumergroup="crashed"}', values: 0+60x80}
+      - {series: 'kafka_consumergroup_members{consumergroup="crashed"}', values: 1 0x80}
+      - {series: 'ballast_consumergroup_lag_seconds{consumergroup="abandoned"}', values: 0+60x80}
+      - {series: 'kafka_consumergroup_members{consumergroup="abandoned"}', values: 0x80}
+      - {series: 'ballast_consumergroup_lag_seconds{consumergroup="busy"}', values: 300x80}
+      - {series: 'kafka_consumergroup_members{consumergroup="busy"}', values: 3x80}
+    promql_expr_test:
+      - {expr: &behind 'count by (consumergroup) (ALERTS{alertname="KafkaConsumerGroupBehind", alertstate="firing"})', eval_time: 19m}
+      - {expr: *behind, eval_time: 22m, exp_samples: [{labels: '{consumergroup="crashed"}', value: 1}]}
+      - {expr: *behind, eval_time: 70m}
+
+  - name: readings that stay incomplete
+    interval: 1m
+    input_series:
+      - {series: 'ballast_consumergroups_complete{job="denied"}', values: 0x20}
+      - {series: 'ballast_consumergroups_complete{job="rolling"}', values: 0x9 1 0x9}
+      - {series: 'ballast_consumergroups_complete{job="turned-off"}', values: 0x5 stale}
+    promql_expr_test:
+      - {expr: &unknown 'count by (job) (ALERTS{alertname="BallastConsumerLagUnknown", alertstate="firing"})', eval_time: 14m}
+      - {expr: *unknown, eval_time: 17m, exp_samples: [{labels: '{job="denied"}', value: 1}]}
