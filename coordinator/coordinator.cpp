@@ -170,7 +170,8 @@ RunnerParts Coordinator::runner_parts() {
         .executor = loop_.get_executor(),
         .clock = clock_,
         .view = [this]() -> const ClusterView& { return keeper_.view(); },
-        .catch_up = [this] { return keeper_.catch_up(kCatchUp); },
+        .catch_up =
+            [this] { return keeper_.view().agentless ? catch_up() : keeper_.catch_up(kCatchUp); },
         .agent = [this](const std::string& node) { return keeper_.agent(node); },
         .journal = *in_.journal.store,
         .disk = disk_,
@@ -222,6 +223,7 @@ void Coordinator::set_notices(NoticesOf task, std::vector<Notice> notices) {
 
 net::awaitable<void> Coordinator::catch_up() {
     co_await keeper_.catch_up(kCatchUp);
+    co_await in_.platform->catch_up();
     if (!keeper_.view().agentless) {
         co_await settings_.catch_up_on_strays();
     }

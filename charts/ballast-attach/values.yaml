@@ -1,7 +1,8 @@
 bootstrapServers: ""   # required, such as kafka-bootstrap.kafka.svc:9093
 clientSecret: ""       # a Secret with client.properties, and the files that it names by relative paths
 allowChanges: false    # permits topic changes, rebalances and rolling restarts
-restartCommand: ""     # restarts the broker {host} or {id}; its program must be in the image
+consumerLag: true      # false stops the periodic reading of all consumer groups
+restartCommand: ""     # restarts the broker {host}, {port} or {id}; its program must be in the image
 serviceAccountName: "" # for a restart command that calls the Kubernetes API
 
 image: ballast/coordinator:0.1.0

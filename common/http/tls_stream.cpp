@@ -26,7 +26,15 @@ class TlsStream final : public Stream {
     TlsStream(tcp::socket socket, tls::Context context, Side side, const std::string& host)
         : context_(std::move(context)), stream_(std::move(socket), *context_), side_(side) {
         if (side == Side::client) {
-            stream_.set_verify_callback(ssl::host_name_verification(host));
+            stream_.set_verify_callback([host](bool is_trusted, ssl::verify_context& chain) {
+                const bool is_valid = ssl::host_name_verification(host)(is_trusted, chain);
+                if (is_trusted && !is_valid) {
+                    X509_STORE_CTX_set_error(chain.native_handle(),
+                                             is_ip(host) ? X509_V_ERR_IP_ADDRESS_MISMATCH
+                                                         : X509_V_ERR_HOSTNAME_MISMATCH);
+                }
+                return is_valid;
+            });
             send_server_name(host);
         }
     }
@@ -82,7 +90,12 @@ class TlsStream final : public Stream {
         const auto [code] = co_await stream_.async_handshake(
             side_ == Side::server ? ssl::stream_base::server : ssl::stream_base::client, kAwait);
         if (code) {
-            co_return std::unexpected(tls_error(code));
+            auto error = tls_error(code);
+            if (const auto reason = SSL_get_verify_result(stream_.native_handle());
+                reason != X509_V_OK && error.message.contains("verify failed")) {
+                error.message.append(": ").append(X509_verify_cert_error_string(reason));
+            }
+            co_return std::unexpected(std::move(error));
         }
         co_return Result<void>{};
     }

@@ -6,27 +6,93 @@
 #include "common/base/marked_text.hpp"
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
+#include "common/base/utf8.hpp"
 
 namespace ballast::kafka {
 namespace {
 
-// Removes one value from the front. It is empty if its quote is not closed.
-std::optional<std::string> take_option_value(std::string_view& rest) {
-    if (!rest.starts_with('"') && !rest.starts_with('\'')) {
-        std::string word(rest.substr(0, rest.find_first_of(" \t\n;")));
-        rest.remove_prefix(word.size());
-        return word;
+struct LoginToken {
+    std::string text;
+    bool is_sign = false;  // It is an unquoted = or ;.
+};
+
+// Removes what follows a backslash, as java.io.StreamTokenizer reads it.
+void take_escape(std::string_view& rest, std::string& out) {
+    const auto most = std::min<std::size_t>(rest.front() <= '3' ? 3 : 2, rest.size());
+    const auto digits = std::min(rest.find_first_not_of("01234567"), most);
+    if (digits > 0) {
+        char32_t point = 0;
+        for (const char digit : rest.substr(0, digits)) {
+            point = point * 8 + static_cast<char32_t>(digit - '0');
+        }
+        append_utf8(out, point);
+    } else {
+        const auto letter = std::string_view("abfnrtv").find(rest.front());
+        out += letter == std::string_view::npos ? rest.front() : "\a\b\f\n\r\t\v"[letter];
     }
+    rest.remove_prefix(std::max<std::size_t>(digits, 1));
+}
+
+// The result is empty if the quote is not closed.
+std::optional<std::string> take_quoted(std::string_view& rest) {
+    const char quote = rest.front();
     std::string value;
-    for (std::size_t i = 1; i < rest.size(); ++i) {
-        if (rest[i] == rest.front()) {
-            rest.remove_prefix(i + 1);
+    for (rest.remove_prefix(1); !rest.empty();) {
+        const char c = rest.front();
+        rest.remove_prefix(1);
+        if (c == quote) {
             return value;
         }
-        i += rest[i] == '\\' && i + 1 < rest.size() ? 1 : 0;
-        value += rest[i];
+        if (c == '\\' && !rest.empty()) {
+            take_escape(rest, value);
+        } else {
+            value += c;
+        }
     }
     return std::nullopt;
+}
+
+// Splits a JAAS entry. Unlike in Java, an unquoted value may contain any punctuation.
+std::optional<std::vector<LoginToken>> login_tokens(std::string_view rest) {
+    std::vector<LoginToken> tokens;
+    while (!(rest = trim(rest)).empty()) {
+        const bool is_value = !tokens.empty() && tokens.back().is_sign && tokens.back().text == "=";
+        if (rest.starts_with("/*") || rest.starts_with("//")) {
+            const std::string_view close = rest[1] == '*' ? "*/" : "\n";
+            const auto end = rest.find(close, 2);
+            rest.remove_prefix(end == std::string_view::npos ? rest.size() : end + close.size());
+        } else if (rest.starts_with('"') || rest.starts_with('\'')) {
+            auto value = take_quoted(rest);
+            if (!value) {
+                return std::nullopt;
+            }
+            tokens.push_back({*std::move(value)});
+        } else {
+            const auto end = rest.find_first_of(is_value ? " \t\r\n;" : " \t\r\n;=");
+            tokens.push_back(
+                {std::string(rest.substr(0, std::max<std::size_t>(end, 1))), end == 0});
+            rest.remove_prefix(tokens.back().text.size());
+        }
+    }
+    return tokens;
+}
+
+// Ballast does what these classes of Kafka and Strimzi do.
+bool is_built_in_class(std::string_view name) {
+    static const std::set<std::string_view> kClasses{"ClientCredentialsJwtRetriever",
+                                                     "DefaultJwtRetriever",
+                                                     "DefaultLogin",
+                                                     "DefaultSslEngineFactory",
+                                                     "FileJwtRetriever",
+                                                     "KerberosClientCallbackHandler",
+                                                     "KerberosLogin",
+                                                     "OAuthBearerLoginCallbackHandler",
+                                                     "OAuthBearerRefreshingLogin",
+                                                     "OAuthBearerSaslClientCallbackHandler",
+                                                     "SaslClientCallbackHandler"};
+    return name == "io.strimzi.kafka.oauth.client.JaasClientOauthLoginCallbackHandler" ||
+           (name.starts_with("org.apache.kafka.") &&
+            kClasses.contains(name.substr(name.rfind('.') + 1)));
 }
 
 }  // namespace
@@ -51,6 +117,10 @@ Result<ClientProperties> ClientProperties::parse(std::string_view text, std::str
     for (const auto& [key, value] : parse_properties(plain)) {
         out.values_.try_emplace(key, trim(value));
     }
+    // A byte-order mark names the encoding, and Java could not read such a file.
+    if (plain == text && out.is_java_style()) {
+        out.decode_as_java(text);
+    }
     if (!out.text({"config.providers"}).empty()) {
         return out.wrong(
             "config.providers",
@@ -64,31 +134,78 @@ Result<ClientProperties> ClientProperties::parse(std::string_view text, std::str
     if (out.protocol_.starts_with("SASL")) {
         TRY_VOID(out.read_login_options("sasl.jaas.config"));
         TRY_VOID(out.read_login_options("sasl.oauthbearer.config"));
-        TRY_VOID(out.check_login());
+        out.mechanism_ =
+            to_upper(out.find({"sasl.mechanism", "sasl.mechanisms"}).value_or("GSSAPI"));
     }
+    TRY_VOID(out.check_supported());
+    TRY_VOID(out.check_login());
     return out;
 }
 
-Result<void> ClientProperties::read_login_options(const char* key) {
-    const auto options = text({key});
-    for (std::string_view rest = options; rest.contains('=');) {
-        const auto words = trim(rest.substr(0, rest.find('=')));
-        const auto name = words.substr(words.find_last_of(" \t\n") + 1);
-        rest = trim(rest.substr(rest.find('=') + 1));
-        const auto value = take_option_value(rest);
-        if (!value) {
-            return wrong(key,
-                         "has a quote that is not closed; continue a long value with \\ at the end "
-                         "of the line");
+bool ClientProperties::is_java_style() const {
+    return find({"sasl.jaas.config"}) ||
+           !find({"metadata.broker.list", "sasl.mechanisms", "sasl.username", "sasl.password",
+                  "sasl.kerberos.keytab", "sasl.oauthbearer.client.id", "ssl.ca.location",
+                  "ssl.ca.pem", "ssl.key.location", "ssl.key.pem"});
+}
+
+// Java reads the file as ISO-8859-1. A path in UTF-8 stays, because it would name no file
+// otherwise.
+void ClientProperties::decode_as_java(std::string_view text) {
+    std::string decoded;
+    for (const char byte : text) {
+        append_utf8(decoded, static_cast<unsigned char>(byte));
+    }
+    for (const auto& [key, value] : parse_properties(decoded)) {
+        if (key != "sasl.password" &&
+            !(key.ends_with(".location") && is_valid_utf8(values_[key]))) {
+            values_[key] = trim(value);
         }
-        values_[fmt::format("login:{}", name)] = *value;
+    }
+}
+
+Result<void> ClientProperties::check_supported() const {
+    for (const auto* const key :
+         {"ssl.engine.factory.class", "sasl.login.class", "sasl.login.callback.handler.class",
+          "sasl.client.callback.handler.class", "sasl.oauthbearer.jwt.retriever.class"}) {
+        const bool applies =
+            std::string_view(key).starts_with("ssl.") ? uses_tls() : !mechanism_.empty();
+        if (const auto name = text({key}); applies && !name.empty() && !is_built_in_class(name)) {
+            return wrong(key, "is not supported, because Ballast cannot run Java classes");
+        }
+    }
+    for (const std::string prefix :
+         {"login:unsecuredLogin", "login:oauth.access.token", "login:oauth.refresh.token",
+          "login:oauth.password.grant.", "login:oauth.client.assertion",
+          "sasl.oauthbearer.assertion."}) {
+        auto keys = with_prefix(prefix);
+        keys.erase(".is.jwt");  // Strimzi's oauth.access.token.is.jwt does not choose a grant.
+        if (mechanism_ == "OAUTHBEARER" && !keys.empty()) {
+            return wrong(prefix + keys.begin()->first,
+                         "is not supported; use a client ID and secret, or a file:// URL with the "
+                         "token in sasl.oauthbearer.token.endpoint.url");
+        }
+    }
+    return {};
+}
+
+Result<void> ClientProperties::read_login_options(const char* key) {
+    const auto tokens = login_tokens(text({key}));
+    if (!tokens) {
+        return wrong(
+            key,
+            "has a quote that is not closed; continue a long value with \\ at the end of the line");
+    }
+    for (std::span rest(*tokens); rest.size() >= 3; rest = rest.subspan(1)) {
+        if (rest[1].is_sign && rest[1].text == "=" && !rest[2].is_sign) {
+            values_["login:" + rest[0].text] = rest[2].text;
+        }
     }
     return {};
 }
 
 Result<void> ClientProperties::check_login() {
-    mechanism_ = to_upper(find({"sasl.mechanism", "sasl.mechanisms"}).value_or("GSSAPI"));
-    if (mechanism_ == "GSSAPI" || mechanism_ == "OAUTHBEARER") {
+    if (!protocol_.starts_with("SASL") || mechanism_ == "GSSAPI" || mechanism_ == "OAUTHBEARER") {
         return {};
     }
     if (mechanism_ != "PLAIN" && mechanism_ != "SCRAM-SHA-256" && mechanism_ != "SCRAM-SHA-512") {
@@ -117,12 +234,40 @@ std::filesystem::path ClientProperties::path(std::initializer_list<const char*> 
     return value.empty() ? std::filesystem::path() : directory_ / value;
 }
 
+std::map<std::string, std::string> ClientProperties::with_prefix(const std::string& prefix) const {
+    std::map<std::string, std::string> found;
+    for (auto at = values_.lower_bound(prefix);
+         at != values_.end() && at->first.starts_with(prefix); ++at) {
+        found[at->first.substr(prefix.size())] = at->second;
+    }
+    return found;
+}
+
+ClientProperties ClientProperties::for_token_endpoint() const {
+    auto out = *this;
+    std::erase_if(out.values_,
+                  [](const auto& entry) { return !entry.first.starts_with("ballast."); });
+    // These are the forms of Kafka, Strimzi and librdkafka.
+    for (const std::string prefix : {"login:ssl.", "login:oauth.ssl.", "https."}) {
+        for (const auto& [rest, value] : with_prefix(prefix)) {
+            out.values_["ssl." + rest] = value;
+            out.original_keys_["ssl." + rest] = prefix + rest;
+        }
+    }
+    return out;
+}
+
 std::unexpected<Error> ClientProperties::wrong(const std::string& key, std::string_view why) const {
-    const auto line = lines_.find(key);
+    const auto& written = original_keys_.contains(key) ? original_keys_.at(key) : key;
+    if (constexpr std::string_view kOption = "login:"; written.starts_with(kOption)) {
+        return wrong("sasl.jaas.config",
+                     fmt::format("{}: {}", written.substr(kOption.size()), why));
+    }
+    const auto line = lines_.find(written);
     return fail(
         ErrorKind::invalid,
         fmt::format("{}{}: {}: {}", file_,
-                    line == lines_.end() ? "" : fmt::format(":{}", line->second), key, why));
+                    line == lines_.end() ? "" : fmt::format(":{}", line->second), written, why));
 }
 
 }  // namespace ballast::kafka

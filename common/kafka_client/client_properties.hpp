@@ -24,6 +24,13 @@ class ClientProperties {
     // Empty if no key is set.
     std::filesystem::path path(std::initializer_list<const char*> keys) const;
 
+    // The values whose keys start with the prefix, by the rest of their keys.
+    std::map<std::string, std::string> with_prefix(const std::string& prefix) const;
+    // The TLS settings of the OAuth token endpoint, under the keys that are usual for brokers.
+    ClientProperties for_token_endpoint() const;
+
+    // False if the file has a key that only librdkafka knows.
+    bool is_java_style() const;
     bool uses_tls() const { return protocol_.ends_with("SSL"); }
     // In upper case; empty without SASL.
     const std::string& mechanism() const { return mechanism_; }
@@ -36,11 +43,14 @@ class ClientProperties {
     std::filesystem::path directory_;
     std::map<std::string, std::string> values_;
     std::map<std::string, int, std::less<>> lines_;
+    std::map<std::string, std::string> original_keys_;  // for errors of for_token_endpoint()
     std::string protocol_;
     std::string mechanism_;
 
     Result<void> read_login_options(const char* key);
     Result<void> check_login();
+    Result<void> check_supported() const;
+    void decode_as_java(std::string_view text);
 };
 
 }  // namespace ballast::kafka

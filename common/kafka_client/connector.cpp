@@ -67,11 +67,7 @@ boost::asio::awaitable<Result<Connection>> Connector::connect(http::Endpoint bro
         }
         co_return tls_.context
             ? failed_step("TLS_FAILED", "the TLS handshake with", broker, error,
-                          error.message.contains("verify failed")
-                              ? "; the broker's certificate must be issued by a CA in the "
-                                "truststore, be unexpired and name this host"
-                              : "; check whether the listener uses TLS, and whether it requires a "
-                                "client certificate")
+                          tls_advice(error.message))
             : failed_step("PROTOCOL_FAILED", "the first Kafka request to", broker, error,
                           "; if the listener uses TLS, set security.protocol to SSL or SASL_SSL");
     }

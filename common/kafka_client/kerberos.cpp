@@ -67,15 +67,18 @@ struct KerberosLogin::State {
                         host),
             BALLAST_GSS(GSS_C_NT_HOSTBASED_SERVICE), service));
         const auto keytab = properties.path({"login:keyTab", "sasl.kerberos.keytab"});
-        if (keytab.empty()) {
+        const auto cache = properties.path({"login:ticketCache"});
+        if (keytab.empty() && cache.empty()) {
             return {};
         }
         if (auto principal = properties.find({"login:principal", "sasl.kerberos.principal"})) {
             TRY_VOID(import_name(*principal, BALLAST_GSS(GSS_C_NT_USER_NAME), client));
         }
         std::array<gss_key_value_element_desc, 2> places{
-            {{"client_keytab", keytab.c_str()}, {"ccache", "MEMORY:ballast"}}};
-        const gss_key_value_set_desc store{.count = places.size(), .elements = places.data()};
+            {{"ccache", keytab.empty() ? cache.c_str() : "MEMORY:ballast"},
+             {"client_keytab", keytab.c_str()}}};
+        const gss_key_value_set_desc store{.count = keytab.empty() ? 1U : 2U,
+                                           .elements = places.data()};
         return check(BALLAST_GSS(gss_acquire_cred_from)(&minor, client, 0, nullptr, GSS_C_INITIATE,
                                                         &store, &credentials, nullptr, nullptr));
     }

@@ -30,23 +30,35 @@ Result<http::Response> request_token(const ClientProperties& properties, const s
         uses_tls ? make_client_tls(properties, TlsPeer::token_issuer) : ClientTls());
     std::map<std::string, std::string> form{{"grant_type", "client_credentials"}};
     if (const auto scope =
-            properties.find({"login:scope", "login:oauth.scope", "sasl.oauthbearer.scope"})) {
+            properties.find({"sasl.oauthbearer.scope", "login:scope", "login:oauth.scope"})) {
         form["scope"] = *scope;
     }
+    const auto credential = [&](std::initializer_list<const char*> keys) {
+        const auto value = properties.text(keys);
+        return to_lower(properties.text({"sasl.oauthbearer.header.urlencode"})) == "true" &&
+                       !value.empty()
+                   ? http::make_target("/", {{"v", value}}).substr(std::string_view("/?v=").size())
+                   : value;
+    };
     const auto client = fmt::format(
         "{}:{}",
-        properties.text({"login:clientId", "login:oauth.client.id", "sasl.oauthbearer.client.id",
-                         "sasl.oauthbearer.client.credentials.client.id"}),
-        properties.text({"login:clientSecret", "login:oauth.client.secret",
-                         "sasl.oauthbearer.client.secret",
-                         "sasl.oauthbearer.client.credentials.client.secret"}));
-    return run_here(http::request(*endpoint, tls.context,
-                                  {.method = "POST",
-                                   .target = http::make_target(target->path, target->query),
-                                   .body = http::make_target("/", form).substr(2),
-                                   .content_type = "application/x-www-form-urlencoded",
-                                   .headers = {{"Authorization", "Basic " + to_base64(client)}}},
-                                  std::chrono::seconds{10}));
+        credential({"sasl.oauthbearer.client.credentials.client.id", "login:clientId",
+                    "login:oauth.client.id", "sasl.oauthbearer.client.id"}),
+        credential({"sasl.oauthbearer.client.credentials.client.secret", "login:clientSecret",
+                    "login:oauth.client.secret", "sasl.oauthbearer.client.secret"}));
+    if (const auto audience = properties.find({"login:oauth.audience"})) {
+        form["audience"] = *audience;
+    }
+    auto response =
+        run_here(http::request(*endpoint, tls.context,
+                               {.method = "POST",
+                                .target = http::make_target(target->path, target->query),
+                                .body = http::make_target("/", form).substr(2),
+                                .content_type = "application/x-www-form-urlencoded",
+                                .headers = {{"Authorization", "Basic " + to_base64(client)}}},
+                               std::chrono::seconds{10}));
+    return response ? response
+                    : std::unexpected(in_context(response.error(), "the token endpoint"));
 }
 
 }  // namespace
@@ -77,6 +89,11 @@ std::string bearer_message(const ClientProperties& properties, const std::string
     const auto extensions = properties.text({"sasl.oauthbearer.extensions"});
     for (const auto extension : split(extensions, ',')) {
         message += extension.empty() ? "" : fmt::format("{}\001", trim(extension));
+    }
+    for (const auto* const prefix : {"login:extension_", "login:oauth.sasl.extension."}) {
+        for (const auto& [name, value] : properties.with_prefix(prefix)) {
+            message += fmt::format("{}={}\001", name, value);
+        }
     }
     return message + "\001";
 }

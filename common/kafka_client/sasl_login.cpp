@@ -47,11 +47,12 @@ awaitable<Result<void>> SaslLogin::log_in(Exchange& exchange, std::string host, 
 }
 
 awaitable<Result<void>> SaslLogin::use_password(Exchange& exchange, CallLimit limit) {
-    const ScramLogin login{.is_sha512 = properties_.mechanism().ends_with("512"),
-                           .user = properties_.text({"login:username", "sasl.username"}),
-                           .password = properties_.text({"login:password", "sasl.password"}),
-                           .nonce = random_hex(16),
-                           .is_delegation_token = properties_.text({"login:tokenauth"}) == "true"};
+    const ScramLogin login{
+        .is_sha512 = properties_.mechanism().ends_with("512"),
+        .user = properties_.text({"login:username", "sasl.username"}),
+        .password = properties_.text({"login:password", "sasl.password"}),
+        .nonce = random_hex(16),
+        .is_delegation_token = to_lower(properties_.text({"login:tokenauth"})) == "true"};
     if (properties_.mechanism() == "PLAIN") {
         CO_TRY_VOID(
             co_await send_token(exchange, '\0' + login.user + '\0' + login.password, limit));

@@ -9,9 +9,9 @@
 namespace ballast::kafka {
 namespace {
 
-// These are Kafka's own limits.
+// Kafka's client has this minimum and no maximum. Ours limits a login to about a second of CPU.
 constexpr std::int64_t kLeastIterations = 4096;
-constexpr std::int64_t kMostIterations = 16384;
+constexpr std::int64_t kMostIterations = 1'000'000;
 
 unsigned char* octets(std::string& text) {
     return reinterpret_cast<unsigned char*>(text.data());
@@ -41,8 +41,15 @@ Result<ScramProof> answer_scram_challenge(const ScramLogin& login, std::string_v
                           parts[1].starts_with("s=") && parts[2].starts_with("i=");
     auto salt = has_form ? from_base64(parts[1].substr(2)) : std::nullopt;
     const auto iterations = has_form ? parse_integer(parts[2].substr(2)).value_or(0) : 0;
-    if (!salt || iterations < kLeastIterations || iterations > kMostIterations) {
+    if (!salt) {
         return fail(ErrorKind::invalid, "the broker sent an invalid SCRAM challenge");
+    }
+    if (iterations < kLeastIterations || iterations > kMostIterations) {
+        return fail(
+            ErrorKind::invalid,
+            fmt::format(
+                "the user's SCRAM credential has {} iterations, but only {} to {} are supported",
+                iterations, kLeastIterations, kMostIterations));
     }
     const auto* const hash = login.is_sha512 ? EVP_sha512() : EVP_sha256();
     std::string salted(static_cast<std::size_t>(EVP_MD_get_size(hash)), '\0');

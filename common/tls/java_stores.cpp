@@ -1,11 +1,14 @@
 #include "common/tls/java_stores.hpp"
 
 #include <openssl/crypto.h>
+#include <openssl/err.h>
 #include <openssl/pkcs12.h>
 #include <openssl/provider.h>
 #include <openssl/sha.h>
 
+#include <algorithm>
 #include <cstdint>
+#include <set>
 
 namespace ballast::tls {
 namespace {
@@ -100,7 +103,7 @@ Result<Key> recover_jks_key(std::string_view der, const std::string& password) {
                : bad_store("has a private key that the password does not open");
 }
 
-Result<JavaStore> read_jks(std::string_view content, const StorePasswords& passwords) {
+Result<StoreEntries> read_jks(std::string_view content, const StorePasswords& passwords) {
     constexpr std::uint32_t kKeyEntry = 1;
     constexpr std::size_t kDateBytes = 8;
     const auto body = content.substr(0, content.size() - std::min(content.size(), kSha1Bytes));
@@ -111,17 +114,16 @@ Result<JavaStore> read_jks(std::string_view content, const StorePasswords& passw
     JksFields fields(body);
     fields.take(kJksMagic.size());
     const bool names_types = fields.number(4) == 2;
-    JavaStore store;
+    StoreEntries store;
     for (auto entries = fields.number(4); entries > 0 && !fields.is_truncated(); --entries) {
         const bool has_key = fields.number(4) == kKeyEntry;
         fields.sized(2);  // the alias
         fields.take(kDateBytes);
-        if (has_key && store.key) {
-            return bad_store("has more than one private key: keep only the broker's");
-        }
-        if (has_key) {
+        const auto encrypted = has_key ? fields.sized(4) : std::string_view();
+        const bool takes_key = has_key && passwords.opens_keys;
+        if (takes_key) {
             const auto password = passwords.key.value_or(passwords.store.value_or(""));
-            TRY(store.key, recover_jks_key(fields.sized(4), jks_password(password)));
+            TRY(store.keys.emplace_back().key, recover_jks_key(encrypted, jks_password(password)));
         }
         for (auto left = has_key ? fields.number(4) : 1; left > 0; --left) {
             if (names_types) {
@@ -131,53 +133,157 @@ Result<JavaStore> read_jks(std::string_view content, const StorePasswords& passw
             if (!certificate) {
                 return bad_store("has a damaged certificate");
             }
-            (has_key ? store.chain : store.trusted).push_back(std::move(certificate));
+            (takes_key ? store.keys.back().chain : store.trusted).push_back(std::move(certificate));
         }
     }
-    return fields.is_truncated() ? bad_store("is truncated") : Result<JavaStore>(std::move(store));
+    return fields.is_truncated() ? bad_store("is truncated")
+                                 : Result<StoreEntries>(std::move(store));
 }
 
-Result<JavaStore> read_pkcs12(std::string_view content, const std::string& password) {
-    using Container = std::unique_ptr<PKCS12, Release<&PKCS12_free>>;
-    const auto container = from_der<Container>(content, d2i_PKCS12);
-    if (!container) {
-        return bad_store("is neither a JKS nor a PKCS#12 store");
+void free_safes(STACK_OF(PKCS7) * safes) {
+    sk_PKCS7_pop_free(safes, PKCS7_free);
+}
+
+void free_bags(STACK_OF(PKCS12_SAFEBAG) * bags) {
+    sk_PKCS12_SAFEBAG_pop_free(bags, PKCS12_SAFEBAG_free);
+}
+
+// PKCS12_parse() returns only one key, has only one password, and needs a MAC.
+class Pkcs12Reader {
+  public:
+    explicit Pkcs12Reader(const StorePasswords& passwords)
+        : passwords_(passwords), password_(passwords.store ? passwords.store->c_str() : "") {}
+
+    Result<StoreEntries> read(std::string_view content) {
+        using Container = std::unique_ptr<PKCS12, Release<&PKCS12_free>>;
+        const auto container = from_der<Container>(content, d2i_PKCS12);
+        if (!container) {
+            return bad_store("is neither a JKS nor a PKCS#12 store");
+        }
+        load_legacy_ciphers();
+        const std::unique_ptr<STACK_OF(PKCS7), Release<&free_safes>> safes(
+            PKCS12_unpack_authsafes(container.get()));
+        if (!safes || (!has_valid_mac(container.get()) && passwords_.store)) {
+            return bad_store("is damaged, or the password is wrong");
+        }
+        for (int i = 0; i < sk_PKCS7_num(safes.get()); ++i) {
+            TRY_VOID(read_safe(sk_PKCS7_value(safes.get(), i)));
+        }
+        std::set<const X509*> used;
+        for (auto& entry : store_.keys) {
+            used.merge(build_chain(entry));
+        }
+        std::erase_if(store_.trusted,
+                      [&](const Certificate& one) { return used.contains(one.get()); });
+        return std::move(store_);
     }
-    // Java 8 and older versions of OpenSSL encrypt certificates with RC2.
-    [[maybe_unused]] static const auto* const kLegacy =
-        OSSL_PROVIDER_try_load(nullptr, "legacy", 1);
-    EVP_PKEY* key = nullptr;
-    X509* own = nullptr;
-    STACK_OF(X509)* others = nullptr;
-    if (PKCS12_parse(container.get(), password.c_str(), &key, &own, &others) != 1) {
-        return bad_store("is damaged, or the password is wrong");
+
+  private:
+    const StorePasswords& passwords_;
+    const char* password_;
+    StoreEntries store_;
+
+    bool has_valid_mac(PKCS12* container) {
+        if (PKCS12_mac_present(container) == 0) {
+            return true;
+        }
+        // An empty password has two encodings.
+        if (*password_ == '\0' && PKCS12_verify_mac(container, nullptr, 0) == 1) {
+            password_ = nullptr;
+            return true;
+        }
+        return PKCS12_verify_mac(container, password_, -1) == 1;
     }
-    JavaStore store{.key = Key(key), .chain = {}, .trusted = {}};
-    if (own != nullptr) {
-        store.chain.emplace_back(own);
+
+    Result<void> read_safe(PKCS7* safe) {
+        ERR_clear_error();
+        const std::unique_ptr<STACK_OF(PKCS12_SAFEBAG), Release<&free_bags>> bags(
+            OBJ_obj2nid(safe->type) == NID_pkcs7_encrypted
+                ? PKCS12_unpack_p7encdata(safe, password_, -1)
+                : PKCS12_unpack_p7data(safe));
+        if (!bags) {
+            return bad_store(ERR_GET_REASON(ERR_peek_error()) == ERR_R_UNSUPPORTED
+                                 ? "uses a cipher that needs OpenSSL's legacy provider; install "
+                                   "that, or convert the store with a current keytool"
+                                 : "is damaged, or the password is wrong");
+        }
+        for (int i = 0; i < sk_PKCS12_SAFEBAG_num(bags.get()); ++i) {
+            const auto* const bag = sk_PKCS12_SAFEBAG_value(bags.get(), i);
+            const int type = PKCS12_SAFEBAG_get_nid(bag);
+            if (passwords_.opens_keys && (type == NID_keyBag || type == NID_pkcs8ShroudedKeyBag)) {
+                TRY(store_.keys.emplace_back().key, read_key(bag));
+            } else if (Certificate certificate{PKCS12_SAFEBAG_get1_cert(bag)}) {
+                store_.trusted.push_back(std::move(certificate));
+            }
+        }
+        return {};
     }
-    while (sk_X509_num(others) > 0) {
-        store.trusted.emplace_back(sk_X509_shift(others));
+
+    Result<Key> read_key(const PKCS12_SAFEBAG* bag) const {
+        const auto* const plain = PKCS12_SAFEBAG_get0_p8inf(bag);
+        for (const auto* const password :
+             {password_, passwords_.key ? passwords_.key->c_str() : ""}) {
+            const std::unique_ptr<PKCS8_PRIV_KEY_INFO, Release<&PKCS8_PRIV_KEY_INFO_free>> opened(
+                plain != nullptr ? nullptr : PKCS12_decrypt_skey(bag, password, -1));
+            const auto* const info = opened ? opened.get() : plain;
+            if (Key key{info == nullptr ? nullptr : EVP_PKCS82PKEY(info)}) {
+                return key;
+            }
+        }
+        return bad_store("has a private key that the password does not open");
     }
-    sk_X509_free(others);
-    // The format does not order the chain, so each issuer is looked up.
-    for (std::size_t i = 0; !store.chain.empty() && i < store.trusted.size();) {
-        const auto at = store.trusted.begin() + static_cast<std::ptrdiff_t>(i++);
-        if (X509_NAME_cmp(X509_get_issuer_name(store.chain.back().get()),
-                          X509_get_subject_name(at->get())) == 0) {
-            store.chain.push_back(std::move(*at));
-            store.trusted.erase(at);
-            i = 0;
+
+    // The format does not order the chain, so each issuer is looked up. Returns those it took.
+    std::set<const X509*> build_chain(KeyEntry& entry) const {
+        std::set<const X509*> used;
+        const auto is_next = [&](const Certificate& one) {
+            if (entry.chain.empty()) {
+                return X509_check_private_key(one.get(), entry.key.get()) == 1;
+            }
+            return X509_NAME_cmp(X509_get_issuer_name(entry.chain.back().get()),
+                                 X509_get_subject_name(one.get())) == 0 &&
+                   std::ranges::none_of(
+                       used, [&](const X509* other) { return X509_cmp(one.get(), other) == 0; });
+        };
+        for (;;) {
+            const auto next = std::ranges::find_if(store_.trusted, is_next);
+            if (next == store_.trusted.end()) {
+                return used;
+            }
+            used.insert(next->get());
+            X509_up_ref(next->get());
+            entry.chain.emplace_back(next->get());
         }
     }
-    return store;
-}
+};
 
 }  // namespace
 
+void load_legacy_ciphers() {
+    [[maybe_unused]] static const auto* const kLegacy =
+        OSSL_PROVIDER_try_load(nullptr, "legacy", 1);
+}
+
+Result<StoreEntries> read_store_entries(std::string_view content, const StorePasswords& passwords) {
+    auto store = content.starts_with(kJksMagic) ? read_jks(content, passwords)
+                                                : Pkcs12Reader(passwords).read(content);
+    ERR_clear_error();
+    return store;
+}
+
 Result<JavaStore> read_java_store(std::string_view content, const StorePasswords& passwords) {
-    return content.starts_with(kJksMagic) ? read_jks(content, passwords)
-                                          : read_pkcs12(content, passwords.store.value_or(""));
+    TRY(auto entries, read_store_entries(content, passwords));
+    if (entries.keys.size() > 1 && content.starts_with(kJksMagic)) {
+        return bad_store("has more than one private key: keep only the broker's");
+    }
+    JavaStore store{.key = {}, .chain = {}, .trusted = std::move(entries.trusted)};
+    for (auto& entry : entries.keys) {
+        std::ranges::move(entry.chain, std::back_inserter(store.key ? store.trusted : store.chain));
+        if (!store.key) {
+            store.key = std::move(entry.key);
+        }
+    }
+    return store;
 }
 
 }  // namespace ballast::tls

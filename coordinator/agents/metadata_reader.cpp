@@ -18,6 +18,7 @@ using std::chrono::milliseconds;
 namespace {
 
 constexpr std::chrono::seconds kLongestSilence{60};
+constexpr const char* kMigrationKey = "zookeeper.metadata.migration.enable";
 
 const NodeView* find_broker(std::span<const NodeView> nodes, std::int32_t id) {
     const auto found = std::ranges::find_if(
@@ -121,7 +122,8 @@ std::vector<std::int32_t> MetadataReader::shunned_now() {
 net::awaitable<void> MetadataReader::take(std::span<const NodeView> nodes, KafkaView& view) {
     auto order = brokers_to_ask(nodes, view.controller, shunned_now());
     order.resize(std::min(order.size(), limits_.tries));
-    std::string failure = "no agent reports a running broker";
+    std::string failure =
+        is_agentless_ ? "no broker is responding" : "no agent reports a running broker";
     for (auto broker : order) {
         auto taken = co_await take_from(broker, nodes, view);
         if (taken && taken->controller && taken->controller != view.controller &&
@@ -132,7 +134,13 @@ net::awaitable<void> MetadataReader::take(std::span<const NodeView> nodes, Kafka
             taken = co_await take_from(broker, nodes, *taken);
         }
         if (taken) {
-            if (!is_of_quorum(*taken) && !controllers_have_taken_over(nodes)) {
+            // The controllers cannot take over before every broker has enabled the migration.
+            const bool may_have_migrated =
+                is_agentless_ && std::ranges::all_of(taken->brokers, [&](const auto& one) {
+                    return migrates_[one.id];
+                });
+            if (!is_of_quorum(*taken) && !controllers_have_taken_over(nodes) &&
+                !may_have_migrated) {
                 co_await confirm_controller(broker, order, nodes, *taken);
             }
             view = *std::move(taken);
@@ -241,11 +249,18 @@ net::awaitable<Result<KafkaView>> MetadataReader::take_from(std::int32_t broker,
                                 .host = std::move(known.host),
                                 .port = known.port,
                                 .rack = std::move(known.rack),
-                                .min_isr = broker_min_isr_.find(known.id, clock_.steady())});
+                                .min_isr = broker_min_isr_.find(known.id, clock_.steady()),
+                                .caps_min_isr = caps_min_isr(known.id)});
+    }
+    TableFiller filler(builder, min_isr_, moves, clock_.steady());
+    if (is_agentless_) {
+        filler.find_unlisted(metadata.brokers);
+    }
+    CO_TRY(auto again, kafka::decode_metadata_topics(version, body, filler));
+    for (const auto id : filler.unlisted()) {
+        view.brokers.push_back({.id = id});
     }
     std::ranges::sort(view.brokers, {}, &KafkaView::Broker::id);
-    TableFiller filler(builder, min_isr_, moves, clock_.steady());
-    CO_TRY(auto again, kafka::decode_metadata_topics(version, body, filler));
     view.cluster_id = std::move(again.cluster_id);
     view.partitions = std::move(builder).build();
     const auto cost = asking + passed(went_on, clock_.steady());
@@ -254,6 +269,16 @@ net::awaitable<Result<KafkaView>> MetadataReader::take_from(std::int32_t broker,
     }
     costs_.at(snapshots_ % costs_.size()) = cost;
     co_return view;
+}
+
+// Version 16 of Fetch came with Kafka 3.7, as did Partition.effectiveMinIsr.
+bool MetadataReader::caps_min_isr(std::int32_t broker) const {
+    const auto access = accesses_.find(broker);
+    return !is_agentless_ || access == accesses_.end() ||
+           std::ranges::none_of(
+               access->second->exchange.api_versions().ranges, [](const auto& range) {
+                   return range.key == std::to_underlying(ApiKey::fetch) && range.max < 16;
+               });
 }
 
 net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t broker,
@@ -401,10 +426,19 @@ net::awaitable<void> MetadataReader::read_min_isr_of_brokers(
 net::awaitable<Result<std::int16_t>> MetadataReader::min_isr_of_broker(
     std::int32_t broker, std::span<const NodeView> nodes) {
     CO_TRY(auto* const asked, co_await access(broker, nodes));
-    CO_TRY(const auto answer,
-           co_await asked->exchange.ask(ApiKey::describe_configs,
-                                        kafka::encode_describe_configs(request_for(broker)),
-                                        kafka::decode_describe_configs, {.time = limits_.call}));
+    auto request = request_for(broker);
+    if (is_agentless_) {
+        request.resources.front().keys->emplace_back(kMigrationKey);
+    }
+    CO_TRY(const auto answer, co_await asked->exchange.ask(
+                                  ApiKey::describe_configs, kafka::encode_describe_configs(request),
+                                  kafka::decode_describe_configs, {.time = limits_.call}));
+    // A broker that already runs in KRaft mode has migrated.
+    migrates_[broker] =
+        asked->exchange.version(ApiKey::describe_quorum) ||
+        (!answer.empty() && std::ranges::any_of(answer.front().entries, [](const auto& entry) {
+            return entry.name == kMigrationKey && entry.value == "true";
+        }));
     const auto value = answer.empty() ? std::nullopt : min_isr_in(answer.front());
     if (!value) {
         co_return fail(ErrorKind::invalid,

@@ -57,6 +57,9 @@ class MetadataReader {
     // Replaces those agents. Not during take().
     void set_agents(std::map<std::int32_t, agent_api::Agent*> agents);
 
+    // The brokers are asked through a client listener, and their versions and phase are unknown.
+    void set_agentless() { is_agentless_ = true; }
+
     // Puts a new snapshot in the place of `view`; without one only its `failure` changes. `nodes`
     // is what the agents tell of themselves. Both outlive the call.
     boost::asio::awaitable<void> take(std::span<const NodeView> nodes, KafkaView& view);
@@ -79,6 +82,10 @@ class MetadataReader {
     std::map<std::int32_t, SteadyTime> shunned_;  // until then
     MinIsrCache min_isr_;
     BrokerMinIsr broker_min_isr_;
+    bool is_agentless_ = false;
+    std::map<std::int32_t, bool> migrates_;  // zookeeper.metadata.migration.enable of each broker
+
+    bool caps_min_isr(std::int32_t broker) const;
 
     // `last` is the snapshot before.
     boost::asio::awaitable<Result<KafkaView>> take_from(std::int32_t broker,

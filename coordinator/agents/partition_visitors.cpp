@@ -36,11 +36,32 @@ Result<void> TableFiller::begin_topic(const kafka::Topic& topic) {
     return {};
 }
 
+void TableFiller::find_unlisted(const std::vector<kafka::Broker>& listed) {
+    for (const auto& broker : listed) {
+        listed_.insert(broker.id);
+    }
+}
+
+void TableFiller::note_unlisted(std::int16_t error) {
+    constexpr std::int16_t kListenerNotFound = 72;
+    if (listed_.empty() || (partition_.leader < 0 && error != kListenerNotFound)) {
+        return;
+    }
+    for (const auto id : partition_.isr) {
+        if (!listed_.contains(id)) {
+            unlisted_.insert(id);
+            // Kafka does not name such a leader. Of several candidates, the first is likeliest.
+            partition_.leader = partition_.leader < 0 ? id : partition_.leader;
+        }
+    }
+}
+
 Result<void> TableFiller::add_partition(const kafka::Partition& partition) {
     partition_.partition = partition.index;
     partition_.replicas = partition.replicas;
     partition_.isr = those_in(partition.replicas, partition.isr);
     partition_.leader = partition.leader;
+    note_unlisted(partition.error);
     partition_.adding.clear();
     partition_.removing.clear();
     if (!moves_.empty()) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -39,6 +40,11 @@ class TableFiller final : public kafka::TopicVisitor {
     Result<void> begin_topic(const kafka::Topic& topic) override;
     Result<void> add_partition(const kafka::Partition& partition) override;
 
+    // Metadata omits a running broker that lacks the listener which was asked. From now on, such
+    // brokers are recognized by their place in the ISR of a partition that has a leader.
+    void find_unlisted(const std::vector<kafka::Broker>& listed);
+    const std::set<std::int32_t>& unlisted() const { return unlisted_; }
+
   private:
     PartitionTableBuilder& builder_;
     const MinIsrCache& cache_;
@@ -46,6 +52,10 @@ class TableFiller final : public kafka::TopicVisitor {
     SteadyTime now_;
     std::string topic_;
     PartitionTable::NewPartition partition_;  // its memory is used again for the next
+    std::set<std::int32_t> listed_;
+    std::set<std::int32_t> unlisted_;
+
+    void note_unlisted(std::int16_t error);
 };
 
 }  // namespace ballast::coordinator

@@ -319,6 +319,7 @@ agent_api::Agent* ViewKeeper::agent(std::string_view node) {
 }
 
 void ViewKeeper::set_agentless(std::shared_ptr<const Agentless> state) {
+    state_->metadata.set_agentless();
     state_->view.agentless = std::move(state);
 }
 

@@ -127,6 +127,19 @@ awaitable<Result<kafka::Connection>> DirectCluster::connect(std::int32_t id, mil
         co_return fail(ErrorKind::unreachable, broker_name(id) + " is not registered in Kafka",
                        "BROKER_DOWN");
     }
+    // Any of them could answer there, and its answers would be taken for this broker's.
+    for (const auto& [other_id, other] : brokers()) {
+        if (other_id != id && other.is_registered && other.address.port == address.port &&
+            to_lower(other.address.host) == to_lower(address.host)) {
+            co_return fail(
+                ErrorKind::unreachable,
+                fmt::format(
+                    "{} and {} advertise the same address {}, so clients cannot reach each of them",
+                    broker_name(std::min(id, other_id)), broker_name(std::max(id, other_id)),
+                    with_port(address.host, static_cast<std::uint16_t>(address.port))),
+                "SHARED_ADDRESS");
+        }
+    }
     auto connection =
         co_await greet({address.host, static_cast<std::uint16_t>(address.port)}, limit);
     if (!connection) {

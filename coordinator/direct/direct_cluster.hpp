@@ -19,6 +19,8 @@ std::string broker_name(std::int32_t id);
 inline constexpr const char* kNotListed = "Kafka does not list it";
 inline constexpr const char* kStartBroker =
     "start the broker; if it is running, check that it has the listener that Ballast connects to";
+inline constexpr const char* kLacksListener =
+    "it is in sync, but lacks the listener that Ballast connects to";
 
 // Any thread may use it.
 class DirectCluster {

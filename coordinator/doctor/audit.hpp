@@ -22,12 +22,14 @@ struct Settings {
     bool is_set(std::string_view key) const { return changed.contains(key) && !text(key).empty(); }
 };
 
-struct GroupLag {
+struct AuditedGroup {
     std::string name;
     std::string state;
     std::size_t members = 0;
     std::optional<std::int64_t> lag;
     bool has_missed_records = false;  // Retention has deleted records that it had not read.
+    bool is_lag_unknown = false;
+    bool is_lag_partial = false;  // A member has not committed yet in a partition with records.
 };
 
 struct AuditFacts {
@@ -38,7 +40,9 @@ struct AuditFacts {
     std::vector<kafka::FeatureLevel> features;
     std::vector<kafka::Acl> acls;
     std::map<std::string, WallTime> certificates;  // when each expires, by its owner
-    std::vector<GroupLag> groups;
+    std::vector<AuditedGroup> groups;
+    bool has_all_groups = false;
+    std::string listener;           // the name of the one that was used; empty if it is unknown
     bool is_remote = false;         // The bootstrap address is not on this host.
     std::vector<std::string> gaps;  // what could not be read, and why
 };

@@ -4,6 +4,7 @@
 #include "common/base/text.hpp"
 #include "common/net/address.hpp"
 #include "coordinator/doctor/audit.hpp"
+#include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -26,7 +27,7 @@ AuditCheck addresses_where(bool (*is_broken)(const KafkaView::Broker&)) {
     return [is_broken](const AuditFacts& facts) {
         Subjects found;
         for (const auto& broker : facts.view.kafka.brokers) {
-            if (is_broken(broker)) {
+            if (!broker.host.empty() && is_broken(broker)) {
                 found.push_back(fmt::format("kafka-{}", broker.id));
             }
         }
@@ -56,6 +57,56 @@ Subjects differing_settings(const AuditFacts& facts) {
     return found;
 }
 
+Subjects shared_addresses(const AuditFacts& facts) {
+    std::map<std::string, std::vector<std::string>> by_address;
+    for (const auto& broker : facts.view.kafka.brokers) {
+        if (!broker.host.empty()) {
+            by_address[fmt::format("{}:{}", to_lower(broker.host), broker.port)].push_back(
+                fmt::format("kafka-{}", broker.id));
+        }
+    }
+    Subjects found;
+    for (const auto& [address, names] : by_address) {
+        if (names.size() > 1) {
+            found.push_back(fmt::format("{} ({})", address, join(names, ", ")));
+        }
+    }
+    return found;
+}
+
+Subjects missing_listeners(const AuditFacts& facts) {
+    Subjects found;
+    for (const auto& broker : facts.view.kafka.brokers) {
+        if (lacks_listener(facts.view.kafka, broker.id)) {
+            found.push_back(
+                fmt::format("kafka-{}{}", broker.id,
+                            facts.listener.empty() ? "" : " (listener " + facts.listener + ")"));
+        }
+    }
+    return found;
+}
+
+// `topics` names the topic that each setting is for. A setting has no effect once its topic exists.
+AuditCheck factors_above_brokers(std::map<std::string_view, std::string_view> topics) {
+    return [topics = std::move(topics)](const AuditFacts& facts) {
+        const auto& kafka = facts.view.kafka;
+        const bool sees_all = facts.view.agentless->blind_spot.empty();
+        std::set<std::string> found;
+        for (const auto& [key, topic] : topics) {
+            if (!sees_all ||
+                std::ranges::count(kafka.partitions.topics(), topic, &TopicEntry::name) > 0) {
+                continue;
+            }
+            for (const auto& [id, settings] : facts.brokers) {
+                if (settings.number(key, 0) > std::ssize(kafka.brokers)) {
+                    found.insert(fmt::format("{}={}", key, settings.text(key)));
+                }
+            }
+        }
+        return Subjects(found.begin(), found.end());
+    };
+}
+
 Subjects crowded_brokers(const AuditFacts& facts) {
     constexpr std::size_t kMostReplicas = 10'000;
     const auto& table = facts.view.kafka.partitions;
@@ -76,6 +127,27 @@ Subjects crowded_brokers(const AuditFacts& facts) {
 std::vector<AuditRule> broker_rules() {
     using enum Severity;
     return {
+        {"SHARED_ADDRESS", critical,
+         "Several brokers advertise one address, so requests reach the wrong broker.",
+         "Give each broker its own host or port in advertised.listeners.", shared_addresses},
+        {"LISTENER_MISSING", critical,
+         "A running broker lacks this listener, so the listener's clients cannot use the "
+         "partitions that the broker leads.",
+         "Add the listener to listeners and advertised.listeners of that broker.",
+         missing_listeners},
+        {"OFFSETS_TOPIC_IMPOSSIBLE", critical,
+         "No consumer group can work, because __consumer_offsets needs more replicas than there "
+         "are running brokers.",
+         "Start more brokers, or lower offsets.topic.replication.factor.",
+         factors_above_brokers({{"offsets.topic.replication.factor", "__consumer_offsets"}})},
+        {"FACTOR_ABOVE_BROKERS", warning,
+         "The replication factor exceeds the number of running brokers, so the new topics, "
+         "transactions or share groups that depend on it fail.",
+         "Start more brokers, or lower the setting.",
+         factors_above_brokers(
+             {{"default.replication.factor", ""},
+              {"transaction.state.log.replication.factor", "__transaction_state"},
+              {"share.coordinator.state.topic.replication.factor", "__share_group_state"}})},
         {"LOG_DIR_OFFLINE", critical, "A log directory has failed, and its replicas are offline.",
          "Repair or replace the disk, then restart the broker.",
          directories_where([](auto& directory) { return directory.error != 0; })},
@@ -127,7 +199,8 @@ std::vector<AuditRule> broker_rules() {
          "Add brokers, or delete unused topics.", crowded_brokers},
         {"DEFAULT_ONE_REPLICA", warning,
          "New topics get one replica unless their creator asks for more.",
-         "Set default.replication.factor=3.", brokers_where([](const Settings& broker) {
+         "Set default.replication.factor=3 on the brokers and on dedicated controllers.",
+         brokers_where([](const Settings& broker) {
              return broker.number("default.replication.factor", 3) == 1;
          })},
         {"INTERNAL_DEFAULT_ONE_REPLICA", warning,

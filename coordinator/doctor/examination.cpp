@@ -1,6 +1,7 @@
 #include "coordinator/doctor/examination.hpp"
 
 #include <fmt/format.h>
+#include "common/base/text.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/net/address.hpp"
 #include "common/net/run_here.hpp"
@@ -9,6 +10,7 @@
 #include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/agents/metadata_reader.hpp"
 #include "coordinator/direct/topic_rights.hpp"
+#include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -47,6 +49,12 @@ class Examination {
         auto& view = facts_.view;
         view = {.cluster = cluster_->cluster_id(), .agentless = agentless_};
         ask(brokers_.all(), &Examination::greet, "");
+        if (reached_.empty() && shared_address_) {
+            return fail(ErrorKind::unreachable,
+                        shared_address_->message +
+                            "; give each broker its own host or port in advertised.listeners",
+                        shared_address_->code);
+        }
         if (reached_.empty()) {
             return fail(
                 ErrorKind::unreachable,
@@ -59,17 +67,17 @@ class Examination {
             return fail(ErrorKind::unreachable,
                         "cannot read Kafka's metadata: " + view.kafka.failure);
         }
-        add_stopped_brokers();
+        add_unlisted_brokers();
         ask(reached_, &Examination::read_disks, "the log directories");
-        ask(reached_, &Examination::read_broker_settings,
-            "the broker settings (ACL DescribeConfigs on the cluster)");
-        ask({reached_.front()}, &Examination::read_topic_settings,
-            "the topic settings (ACL DescribeConfigs on all topics)");
-        ask({reached_.front()}, &Examination::read_acls, "the ACLs (ACL Describe on the cluster)");
+        ask(reached_, &Examination::read_broker_settings, "the broker settings",
+            "DescribeConfigs on the cluster");
+        ask({reached_.front()}, &Examination::read_topic_settings, "the topic settings",
+            "DescribeConfigs on all topics");
+        ask({reached_.front()}, &Examination::read_acls, "the ACLs", "Describe on the cluster");
         if (const auto& tls = cluster_->connector().tls(); tls.context) {
             ask(reached_, &Examination::read_certificate, "a broker's certificate");
-            if (tls.expires) {
-                facts_.certificates["this client"] = *tls.expires;
+            if (const auto expires = tls.expires()) {
+                facts_.certificates["this client"] = *expires;
             }
         }
         read_groups();
@@ -91,18 +99,27 @@ class Examination {
     std::set<std::string> visible_;
     std::shared_ptr<Agentless> agentless_ = std::make_shared<Agentless>();
     AuditFacts facts_;
+    std::optional<Error> shared_address_;
 
     // Asks all of them at once. The first failure is reported as a gap in `subject`.
     void ask(const AskedBrokers::List& brokers,
-             awaitable<Result<void>> (Examination::*step)(AskedBroker&), std::string_view subject) {
+             awaitable<Result<void>> (Examination::*step)(AskedBroker&), std::string_view subject,
+             std::string_view acl = {}) {
         for (const auto& done : brokers_.ask_each<void>(
                  brokers, [&](AskedBroker& broker, auto) { return (this->*step)(broker); })) {
             if (!done && !subject.empty()) {
-                facts_.gaps.push_back(
-                    fmt::format("cannot read {}: {}", subject, done.error().message));
+                const bool is_denied = !acl.empty() && done.error().code.contains("AUTHORIZATION");
+                facts_.gaps.push_back(fmt::format("cannot read {}{}: {}", subject,
+                                                  is_denied ? fmt::format(" (ACL {})", acl) : "",
+                                                  done.error().message));
                 return;
             }
         }
+    }
+
+    void note_unreachable(const NodeView& node) {
+        agentless_->blind_spot = fmt::format(
+            "{} cannot be asked, so it may have topics that this login does not see", node.name);
     }
 
     awaitable<Result<void>> greet(AskedBroker& broker) {
@@ -119,10 +136,11 @@ class Examination {
             node.incarnation = "running";
             reached_.push_back(&broker);
         } else {
+            if (greeted.error().code == "SHARED_ADDRESS") {
+                shared_address_ = greeted.error();
+            }
             node.silence = greeted.error().message;
-            agentless_->blind_spot = fmt::format(
-                "{} cannot be asked, so it may have topics that this login does not see",
-                node.name);
+            note_unreachable(node);
         }
         facts_.view.nodes.push_back(std::move(node));
         co_return greeted;
@@ -136,6 +154,7 @@ class Examination {
         MetadataReader reader(
             clock_, std::move(agents),
             {.call = limit_, .longest = limit_, .brokers = kMaxBrokers, .brokers_time = limit_});
+        reader.set_agentless();
         co_await reader.take(facts_.view.nodes, facts_.view.kafka);
         for (const auto& topic : facts_.view.kafka.partitions.topics()) {
             visible_.insert(topic.name);
@@ -143,10 +162,20 @@ class Examination {
         co_return Result<void>();
     }
 
-    void add_stopped_brokers() {
+    void add_unlisted_brokers() {
         auto& nodes = facts_.view.nodes;
         for (const auto id : facts_.view.kafka.partitions.brokers()) {
-            if (brokers_.find(id) == nullptr) {
+            if (brokers_.find(id) != nullptr) {
+                continue;
+            }
+            if (is_registered(facts_.view.kafka, id)) {
+                nodes.push_back({.name = broker_name(id),
+                                 .id = id,
+                                 .silence = lacks_listener(facts_.view.kafka, id)
+                                                ? kLacksListener
+                                                : "it has only just started"});
+                note_unreachable(nodes.back());
+            } else {
                 nodes.push_back({.name = broker_name(id),
                                  .id = id,
                                  .heard = clock_.steady(),
@@ -168,6 +197,18 @@ class Examination {
         co_return Result<void>();
     }
 
+    void note_listener(std::int32_t id) {
+        const auto& settings = facts_.brokers[id];
+        const auto port = fmt::format(":{}", cluster_->broker(id).address.port);
+        const auto* const key =
+            settings.is_set("advertised.listeners") ? "advertised.listeners" : "listeners";
+        auto listeners = split(settings.text(key), ',');
+        std::erase_if(listeners, [&](std::string_view one) { return !trim(one).ends_with(port); });
+        if (listeners.size() == 1) {
+            facts_.listener = trim(split(listeners.front(), ':').front());
+        }
+    }
+
     awaitable<Result<void>> read_broker_settings(AskedBroker& broker) {
         CO_TRY(const auto configs,
                co_await kafka::ask_configs(
@@ -178,6 +219,7 @@ class Examination {
         for (const auto& config : configs) {
             CO_TRY_VOID(kafka::check_error(config.error, config.message));
             facts_.brokers[broker.agent.id] = to_settings(config);
+            note_listener(broker.agent.id);
         }
         co_return Result<void>();
     }
@@ -229,17 +271,20 @@ class Examination {
         }
         std::copy_n(reader.gaps().begin(), std::min(reader.gaps().size(), kMostGaps),
                     std::back_inserter(facts_.gaps));
+        // Kafka silently omits the groups that a login with too few rights may not describe.
+        facts_.has_all_groups = reader.gaps().empty() && agentless_->blind_spot.empty();
         for (const auto& group : *groups) {
-            facts_.groups.push_back({.name = group.name,
-                                     .state = group.state,
-                                     .members = group.members.size(),
-                                     .lag = lag_of(group).records,
-                                     .has_missed_records = std::ranges::any_of(
-                                         group.partitions, [](const GroupPartition& one) {
-                                             return one.committed && one.committed < one.start;
-                                         })});
+            const auto lag = lag_of(group);
+            facts_.groups.push_back(
+                {.name = group.name,
+                 .state = group.state,
+                 .members = group.members.size(),
+                 .lag = lag.records,
+                 .has_missed_records = std::ranges::any_of(group.partitions, has_missed_records),
+                 .is_lag_unknown = lag.unknown,
+                 .is_lag_partial = lag.more});
         }
-        std::ranges::sort(facts_.groups, [](const GroupLag& one, const GroupLag& other) {
+        std::ranges::sort(facts_.groups, [](const AuditedGroup& one, const AuditedGroup& other) {
             return std::tie(other.lag, one.name) < std::tie(one.lag, other.name);
         });
     }

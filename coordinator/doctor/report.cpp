@@ -47,13 +47,24 @@ Json::Value broker_rows(const AuditFacts& facts) {
         entry["rack"] = node.rack;
         entry["state"] = node.heard ? node.state : "UNREACHABLE";
         entry["replicas"] = count_value(replicas[node.id]);
-        entry["leaders"] = count_value(leaders[node.id]);
+        entry["leaders"] =
+            lacks_listener(view.kafka, node.id) ? Json::Value() : count_value(leaders[node.id]);
         entry["bytes"] =
             disks == facts.disks.end() ? Json::Value() : Json::Int64{disks->second.bytes};
         entry["may_stop"] = std::string(to_string(may.answer));
         entry["blockers"] = blockers_value(may.blockers);
     }
     return out;
+}
+
+// The active controller applies its own values, and a broker reports only the broker's.
+std::string unread_controller_settings(const ClusterView& view) {
+    const bool has_dedicated = std::ranges::any_of(
+        view.kafka.quorum.voters,
+        [&](const auto& voter) { return find_broker(view, voter.id) == nullptr; });
+    return has_dedicated ? "; also unclean.leader.election.enable and default.replication.factor "
+                           "on the dedicated controllers, which apply their own values"
+                         : "";
 }
 
 // Null if no plan is possible now.
@@ -91,7 +102,13 @@ Json::Value doctor_report(const AuditFacts& facts) {
         entry["state"] = group.state;
         entry["members"] = count_value(group.members);
         entry["lag"] = group.lag ? Json::Int64{*group.lag} : Json::Value();
+        entry["lag_known"] = !group.is_lag_unknown && !group.is_lag_partial;
+        entry["lag_unavailable"] = group.is_lag_unknown;
     }
+    out["complete"]["groups"] = facts.has_all_groups;
+    out["complete"]["topics"] = view.agentless->blind_spot.empty();
+    out["complete"]["settings"] = facts.brokers.size() >= view.nodes.size() &&
+                                  facts.topics.size() >= view.kafka.partitions.topics().size();
     out["certificates"] = Json::objectValue;
     for (const auto& [owner, expires] : facts.certificates) {
         out["certificates"][owner] = to_rfc3339(expires);
@@ -101,7 +118,7 @@ Json::Value doctor_report(const AuditFacts& facts) {
     out["findings"] = broken_rules(rules, facts);
     out["upgrade_blockers"] = broken_rules(upgrade_rules(), facts);
     out["unreadable"] = text_array(facts.gaps);
-    out["not_checked"] = not_checked(*view.agentless);
+    out["not_checked"] = not_checked(*view.agentless) + unread_controller_settings(view);
     return out;
 }
 

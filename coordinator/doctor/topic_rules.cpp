@@ -1,12 +1,30 @@
 // Audit rules for topics, partitions and consumer groups.
 #include <fmt/format.h>
 #include <algorithm>
+#include <bit>
 #include "common/base/text.hpp"
 #include "coordinator/doctor/audit.hpp"
 #include "coordinator/plan/min_isr.hpp"
 
 namespace ballast::coordinator {
 namespace {
+
+// During a reassignment, Kafka lists the old and the new replicas together.
+int target_replicas(const PartitionView& partition) {
+    return static_cast<int>(partition.replicas.size()) - std::popcount(partition.removing);
+}
+
+Subjects topics_with_too_few_replicas(const AuditFacts& facts) {
+    const auto& table = facts.view.kafka.partitions;
+    const MinIsr min_isr(facts.view.kafka);
+    std::set<std::string> found;
+    for (std::size_t place = 0; place < table.partitions(); ++place) {
+        if (const auto partition = table.at(place); min_isr.exceeds_replicas(partition)) {
+            found.insert(table.topics()[partition.topic].name);
+        }
+    }
+    return {found.begin(), found.end()};
+}
 
 AuditCheck partitions_where(bool (*is_broken)(const TopicEntry&, const PartitionView&,
                                               std::optional<int> min_isr)) {
@@ -56,41 +74,48 @@ std::vector<AuditRule> topic_rules() {
          "Reassign the topic to 3 replicas. The broker setting applies only when the topic is "
          "created.",
          partitions_where([](auto& topic, auto& partition, auto) {
-             return topic.internal && partition.replicas.size() == 1;
+             return topic.internal && target_replicas(partition) == 1;
          })},
+        {"MIN_ISR_ABOVE_REPLICAS", critical,
+         "min.insync.replicas exceeds the replication factor, so Kafka before 3.7 rejects every "
+         "write with acks=all.",
+         "Add replicas, or lower the topic's min.insync.replicas.", topics_with_too_few_replicas},
         {"SINGLE_REPLICA", warning,
          "With one replica, every restart is an outage and a lost disk loses the records.",
          "Reassign the topic to 3 replicas.",
          partitions_where([](auto& topic, auto& partition, auto) {
-             return !topic.internal && partition.replicas.size() == 1;
+             return !topic.internal && target_replicas(partition) == 1;
          })},
         {"TWO_REPLICAS", info, "With two replicas, a restart leaves only one copy of new records.",
          "Reassign the topic to 3 replicas.", partitions_where([](auto&, auto& partition, auto) {
-             return partition.replicas.size() == 2;
+             return target_replicas(partition) == 2;
          })},
         {"MIN_ISR_TOO_HIGH", warning,
          "min.insync.replicas is not below the replication factor, so acks=all writes fail during "
          "every restart.",
          "Add a replica, or lower min.insync.replicas.",
          partitions_where([](auto&, auto& partition, auto min_isr) {
-             return partition.replicas.size() > 1 &&
-                    min_isr.value_or(0) >= std::ssize(partition.replicas);
+             return target_replicas(partition) > 1 &&
+                    min_isr.value_or(0) >= target_replicas(partition);
          })},
         {"MIN_ISR_ONE", warning,
          "With min.insync.replicas=1, a write with acks=all can be acknowledged by one broker and "
          "then lost.",
          "Set min.insync.replicas=2.", partitions_where([](auto&, auto& partition, auto min_isr) {
-             return partition.replicas.size() >= 3 && min_isr == 1;
+             return target_replicas(partition) >= 3 && min_isr == 1;
          })},
         {"LEADERS_NOT_PREFERRED", info,
          "The preferred leader is in sync but does not lead, which loads other brokers more.",
          "Run kafka-leader-election with --election-type preferred.",
          partitions_where([](auto&, auto& partition, auto) {
-             return partition.leader > 0 && (partition.isr & 1U) != 0;
+             return partition.leader > 0 && (partition.isr & 1U) != 0 &&
+                    (partition.adding | partition.removing) == 0;
          })},
         {"UNCLEAN_ELECTION", warning,
          "An out-of-sync replica may become the leader, which loses acknowledged records.",
-         "Set unclean.leader.election.enable=false.", topics_where([](const Settings& topic) {
+         "Set unclean.leader.election.enable=false on the topic, or on the brokers and on "
+         "dedicated controllers.",
+         topics_where([](const Settings& topic) {
              return topic.text("unclean.leader.election.enable") == "true";
          })},
         {"TINY_SEGMENTS", warning,

@@ -104,11 +104,13 @@ struct KafkaView {
     std::optional<std::int32_t> controller;
     struct Broker {
         std::int32_t id = 0;
-        std::string host;
+        std::string host;  // empty if it lacks the listener through which Kafka was asked
         std::int32_t port = 0;
         std::string rack;
         // What it applies to topics that have none of their own, by its own word; empty: not known.
         std::optional<std::int16_t> min_isr;
+        // From Kafka 3.7 on, a leader never requires more in-sync replicas than there are replicas.
+        bool caps_min_isr = true;
     };
     std::vector<Broker> brokers;  // registered ones, ascending by id
     PartitionTable partitions;
@@ -165,7 +167,11 @@ struct Agentless {
     bool uses_zookeeper = false;
     bool allows_changes = false;
     std::string blind_spot = {};  // why the login may not see every topic; empty if it does
-    std::map<std::string, std::string> failed_restarts = {};  // the reasons, by command ID
+    std::map<std::string, std::string> failed_restarts = {};    // the reasons, by command ID
+    std::map<std::string, std::int64_t> running_restarts = {};  // the process IDs, by command ID
+    // Why the restart command could hit another broker, by node name.
+    std::map<std::string, std::string> ambiguous_restarts = {};
+    bool reads_lag = true;
 };
 
 struct ClusterView {

@@ -55,10 +55,12 @@ void claim_agents(const Attention& attention, const Situation& now, Step& step) 
         const auto refused = attention.claims_refused.find(node.name);
         step.waits.push_back(
             {.code = "TAKING_OVER",
-             .message = fmt::format("this coordinator is taking control of {}{}", node.name,
-                                    refused == attention.claims_refused.end()
-                                        ? ""
-                                        : ", but the agent refuses: " + refused->second),
+             .message =
+                 fmt::format("this coordinator is taking control of {}{}", node.name,
+                             refused == attention.claims_refused.end()
+                                 ? ""
+                                 : (now.view.agentless ? ", but " : ", but the agent refuses: ") +
+                                       refused->second),
              .node = node.name});
     }
 }

@@ -22,10 +22,14 @@ boost::asio::awaitable<bool> Aftercare::send(Order order, std::uint64_t epoch,
 }
 
 boost::asio::awaitable<void> Aftercare::tend_leaders(std::uint64_t epoch) {
-    if (parts_.view().agentless) {
-        co_return;  // An attached cluster gets no change that nobody asked for.
+    // An attached cluster gets no change that nobody asked for.
+    const auto attached = parts_.view().agentless;
+    if (attached && (!attached->allows_changes || book_.all().empty())) {
+        co_return;
     }
-    const auto next = look_after_leaders(leaders_, situation(epoch));
+    const auto next =
+        attached ? return_leaders_after_cancel(leaders_, book_.all().back(), situation(epoch))
+                 : look_after_leaders(leaders_, situation(epoch));
     for (const auto& event : next.events) {
         parts_.log(event);
     }

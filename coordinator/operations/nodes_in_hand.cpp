@@ -88,7 +88,8 @@ class Follower {
         const auto* const seen = find_node(now_.view, node.name);
         if (seen == nullptr || !is_fresh(now_.view, seen->heard)) {
             wait("NODE_SILENT", node, describe_silence(now_.view, {.name = node.name}));
-            give_up(node, attention, "its agent is not responding");
+            give_up(node, attention,
+                    now_.view.agentless ? "it is not responding" : "its agent is not responding");
             return NodePhase::stopping;
         }
         notice(attention, *seen);
@@ -173,7 +174,23 @@ class Follower {
 
     void give_up(const OperationNode& node, const Attention::Node& attention,
                  const std::string& words) {
-        if (now_.now - attention.moved >= operation_.progress_deadline && lost_.empty()) {
+        if (now_.now - attention.moved < operation_.progress_deadline || !lost_.empty()) {
+            return;
+        }
+        const auto& cluster = now_.view.agentless;
+        if (cluster && cluster->running_restarts.contains(node.command_id)) {
+            lose(kNoProgress, fmt::format("the restart command of {} (process {}) has not ended "
+                                          "after {}; cancelling the operation ends it",
+                                          node.name, cluster->running_restarts.at(node.command_id),
+                                          format_duration(operation_.progress_deadline)));
+        } else if (const auto* const seen = find_node(now_.view, node.name);
+                   cluster && seen != nullptr && seen->state == "DRAINING") {
+            lose(
+                kNoProgress,
+                fmt::format(
+                    "the restart command of {} has ended, but the broker has not stopped within {}",
+                    node.name, format_duration(operation_.progress_deadline)));
+        } else {
             lose(kNoProgress,
                  fmt::format("{} did not come back and made no progress for {}: {}", node.name,
                              format_duration(operation_.progress_deadline), words));
@@ -258,7 +275,7 @@ class Follower {
                 continue;
             }
             if (!is_fresh(now_.view, seen->heard)) {
-                return fmt::format("the agent of {} is not responding", node.name);
+                return describe_silence(now_.view, {.name = node.name});
             }
             if (std::ranges::find(kInTrouble, seen->state) != kInTrouble.end()) {
                 return fmt::format("{} is {}", node.name, seen->state);

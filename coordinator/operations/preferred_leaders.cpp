@@ -62,6 +62,43 @@ std::vector<const NodeView*> brokers_due(LeaderWatch& watch, const Situation& no
 
 }  // namespace
 
+LeaderStep return_leaders_after_cancel(LeaderWatch& watch, const Operation& last,
+                                       const Situation& now) {
+    if (last.work.kind != OperationKind::roll || last.state != OperationState::cancelled ||
+        last.id == watch.settled_roll || now.wall - last.ended.value_or(last.created) > kLongAgo ||
+        !last.handover.reordered.empty() || !missing_facts(now.view).empty() ||
+        std::exchange(watch.looked, now.view.kafka.taken) == now.view.kafka.taken) {
+        return {};
+    }
+    std::vector<std::size_t> away;
+    bool are_all_back = true;
+    for (const auto& node : last.nodes) {
+        const auto* const seen = find_node(now.view, node.name);
+        if (node.tries == 0 || seen == nullptr) {
+            continue;
+        }
+        if (is_fresh(now.view, seen->heard) && seen->ready && can_lead(now.view, *seen)) {
+            std::ranges::copy(led_by_others(now.view.kafka, seen->id), std::back_inserter(away));
+        } else {
+            are_all_back = false;
+        }
+    }
+    Step step;
+    const auto result = return_leaders(away, watch.attention, now, step);
+    LeaderStep out{.orders = std::move(step.orders), .events = {}};
+    if (result != LeadersReturn::under_way && are_all_back) {
+        if (watch.attention.elections > 0) {
+            out.events.push_back(
+                last.id + (away.empty() ? ": preferred leaders are restored"
+                                        : fmt::format(": {} did not return to the preferred leader",
+                                                      counted(away.size(), "partition"))));
+        }
+        watch.settled_roll = last.id;
+        watch.attention = {};
+    }
+    return out;
+}
+
 LeaderStep look_after_leaders(LeaderWatch& watch, const Situation& now) {
     LeaderStep out;
     const auto& kafka = now.view.kafka;

@@ -25,6 +25,7 @@ struct LeaderWatch {
     std::optional<SteadyTime> looked;  // at metadata of that time
     Attention attention;               // while leaders return
     std::string returning;             // to whom, as was told; empty: nobody
+    std::string settled_roll;          // the cancelled roll whose leaders have returned
 };
 
 struct LeaderStep {
@@ -36,5 +37,10 @@ struct LeaderStep {
 // are moved, as Kafka's own balancer does; each broker once in each spell, so that who moves
 // leaders on purpose later is left alone.
 LeaderStep look_after_leaders(LeaderWatch& watch, const Situation& now);
+
+// Takes the place of look_after_leaders() for an attached cluster. If `last` is a roll that was
+// just cancelled, it returns leadership to the brokers that the roll has touched.
+LeaderStep return_leaders_after_cancel(LeaderWatch& watch, const Operation& last,
+                                       const Situation& now);
 
 }  // namespace ballast::coordinator

@@ -32,13 +32,7 @@ Blocker doubt_of(const ClusterView& view, std::int32_t id, const NodeView* node,
     if (serving == registered) {
         return {};
     }
-    doubt.message =
-        serving
-            ? fmt::format(
-                  "the agent reports {} as serving, but the broker is not registered in Kafka",
-                  node->name)
-            : fmt::format("the agent reports {} as {}, but the broker is still registered in Kafka",
-                          node->name, node->state);
+    doubt.message = describe_disagreement(view, *node);
     return doubt;
 }
 
@@ -149,6 +143,20 @@ Blocker not_heard(const NodeView& node) {
 std::string describe_silence(const ClusterView& view, const NodeView& node) {
     return fmt::format("{}{} is not responding{}{}", view.agentless ? "" : "the agent of ",
                        node.name, node.silence.empty() ? "" : ": ", node.silence);
+}
+
+std::string describe_disagreement(const ClusterView& view, const NodeView& node) {
+    const bool registered = is_registered(view.kafka, node.id);
+    const std::string state = registered ? node.state : "serving";
+    return fmt::format("{}, but the broker is {} registered in Kafka",
+                       view.agentless ? fmt::format("{} is {}", node.name, state)
+                                      : fmt::format("the agent reports {} as {}", node.name, state),
+                       registered ? "still" : "not");
+}
+
+bool lacks_listener(const KafkaView& kafka, std::int32_t id) {
+    const auto found = std::ranges::lower_bound(kafka.brokers, id, {}, &KafkaView::Broker::id);
+    return found != kafka.brokers.end() && found->id == id && found->host.empty();
 }
 
 std::string not_checked(const Agentless& cluster) {

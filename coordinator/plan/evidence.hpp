@@ -37,5 +37,9 @@ std::vector<Blocker> missing_facts(const ClusterView& view);
 std::string describe_silence(const ClusterView& view, const NodeView& node);
 // What every answer leaves out if the cluster has no agents.
 std::string not_checked(const Agentless& cluster);
+// Says that the broker's state and its registration in Kafka disagree.
+std::string describe_disagreement(const ClusterView& view, const NodeView& node);
+// Whether the broker runs, but not with the listener through which Kafka was asked.
+bool lacks_listener(const KafkaView& kafka, std::int32_t id);
 
 }  // namespace ballast::coordinator

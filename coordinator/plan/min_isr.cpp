@@ -60,6 +60,18 @@ std::optional<int> MinIsr::under(const PartitionView& partition, std::size_t rep
     return value > 0 ? std::optional<int>(value) : std::nullopt;
 }
 
+bool MinIsr::exceeds_replicas(const PartitionView& partition) const {
+    const auto leader = static_cast<std::size_t>(partition.leader);
+    if (partition.leader < 0 ||
+        under(partition, leader).value_or(0) <= std::ssize(partition.replicas)) {
+        return false;
+    }
+    const auto broker =
+        std::ranges::find(kafka_.brokers, kafka_.partitions.brokers()[partition.replicas[leader]],
+                          &KafkaView::Broker::id);
+    return broker != kafka_.brokers.end() && !broker->caps_min_isr;
+}
+
 std::string MinIsr::differences() const {
     std::map<std::int16_t, std::vector<std::int32_t>> by_value;
     for (const auto& broker : kafka_.brokers) {

@@ -24,6 +24,9 @@ class MinIsr {
     std::optional<int> least(const PartitionView& partition) const;
     // What holds while this one of its replicas leads.
     std::optional<int> under(const PartitionView& partition, std::size_t replica) const;
+    // Whether its leader requires more in-sync replicas than it has replicas, as Kafka before 3.7
+    // can. Every write with acks=all then fails.
+    bool exceeds_replicas(const PartitionView& partition) const;
     // Where brokers differ, or do not tell, what each has; else empty. Goes behind a sentence.
     std::string differences() const;
 

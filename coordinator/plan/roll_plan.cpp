@@ -67,6 +67,7 @@ class Roll {
         select();
         add_servers();
         add_brokers();
+        refuse_ambiguous_commands();
         for (const auto& batch : plan_.batches) {
             plan_.expected += batch.expected;
         }
@@ -108,6 +109,16 @@ class Roll {
                 std::ranges::find(options_.nodes, node.name) != options_.nodes.end();
             if (wanted && is_of(node.role, options_.role)) {
                 (node.role == Role::kafka ? brokers_ : servers_).push_back(&node);
+            }
+        }
+    }
+
+    // The batches stay, because they do not depend on the command.
+    void refuse_ambiguous_commands() {
+        for (const auto* const node : brokers_) {
+            if (view_.agentless && view_.agentless->ambiguous_restarts.contains(node->name)) {
+                refuse(*node, {{.code = "RESTART_COMMAND_AMBIGUOUS",
+                                .message = view_.agentless->ambiguous_restarts.at(node->name)}});
             }
         }
     }

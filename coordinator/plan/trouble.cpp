@@ -27,7 +27,8 @@ Troubles troubles_of(const PartitionView& partition, const MinIsr& min_isr,
         set(Trouble::min_isr_unknown);
         return troubles;
     }
-    set(Trouble::under_min_isr, spare_of(partition, *now, registered).slack() < 0);
+    set(Trouble::under_min_isr,
+        spare_of(partition, *now, registered).slack() < 0 || min_isr.exceeds_replicas(partition));
     if (never_spares(partition, *most)) {
         set(partition.replicas.size() == 1 ? Trouble::rf_one : Trouble::rf_at_min_isr);
     } else {

@@ -63,10 +63,13 @@ constexpr std::array<TroubleRow, kTroubleKinds> kTroubles{{
      "raise the replication factor, or accept the downtime with --allow-unavailable"},
 }};
 
+constexpr const char* kLacksReplicas =
+    "lower min.insync.replicas of topics that have fewer replicas than that; for the others, ";
+
 // Kafka counts the in-sync replicas that a reassignment is removing, and Ballast does not.
 bool kafka_accepts_writes(const PartitionView& partition, const Troubles& troubles,
                           const MinIsr& min_isr, const BrokerSet& alive) {
-    if (has(troubles, Trouble::offline)) {
+    if (has(troubles, Trouble::offline) || min_isr.exceeds_replicas(partition)) {
         return false;
     }
     const auto needed = min_isr.under(partition, static_cast<std::size_t>(partition.leader));
@@ -103,6 +106,7 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
     std::bitset<kTroubles.size()>
         with_leaving;  // some have an in-sync replica that is being removed
     NamedPartitions failing;
+    bool lacks_replicas = false;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
         const auto partition = table.at(place);
         const auto troubles = troubles_of(partition, min_isr, alive);
@@ -114,6 +118,7 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
         if (has(troubles, Trouble::under_min_isr) &&
             !kafka_accepts_writes(partition, troubles, min_isr, alive)) {
             failing.add(table.name(place));
+            lacks_replicas = lacks_replicas || min_isr.exceeds_replicas(partition);
         }
         if (table.topics()[partition.topic].min_isr == kOfTheLeader) {
             by_brokers |= troubles;
@@ -136,13 +141,17 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
             const auto message = row.trouble == Trouble::under_min_isr
                                      ? under_min_isr_message(row, partitions, failing)
                                      : fmt::format(fmt::runtime(row.words), words(partitions));
-            findings.push_back({.code = std::string(row.code),
-                                .severity = row.severity,
-                                .message = message + (differs ? min_isr.differences() : "") + note,
-                                .next_step = std::string(row.next_step),
-                                .blocks_restart = row.blocks_restart,
-                                .nodes = {},
-                                .partitions = std::move(partitions)});
+            findings.push_back(
+                {.code = std::string(row.code),
+                 .severity = row.severity,
+                 .message = message + (differs ? min_isr.differences() : "") + note,
+                 .next_step =
+                     (lacks_replicas && row.trouble == Trouble::under_min_isr ? kLacksReplicas
+                                                                              : "") +
+                     std::string(row.next_step),
+                 .blocks_restart = row.blocks_restart,
+                 .nodes = {},
+                 .partitions = std::move(partitions)});
         }
     }
 }
@@ -192,20 +201,19 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
     }
     const bool registered = is_registered(view.kafka, node.id);
     if (node.role == Role::kafka && has_fresh_metadata(view) && node.ready && !registered) {
-        add("BROKER_NOT_REGISTERED", Severity::warning, true,
-            fmt::format(
-                "the agent reports {} as serving, but the broker is not registered in Kafka",
-                node.name),
-            fmt::format("if this persists, check its session with {} in `ballast logs {}`",
-                        has_controllers(view) ? "the controllers" : "ZooKeeper", node.name));
+        add("BROKER_NOT_REGISTERED", Severity::warning, true, describe_disagreement(view, node),
+            view.agentless
+                ? "if this persists, check the broker's log"
+                : fmt::format("if this persists, check its session with {} in `ballast logs {}`",
+                              has_controllers(view) ? "the controllers" : "ZooKeeper", node.name));
     }
     if (node.role == Role::kafka && has_fresh_metadata(view) && node.state != "SERVING" &&
         registered) {
-        add("EVIDENCE_DISAGREES", Severity::warning, true,
-            fmt::format("the agent reports {} as {}, but the broker is still registered in Kafka",
-                        node.name, node.state),
-            fmt::format("this clears when its session with {} expires",
-                        has_controllers(view) ? "the controllers" : "ZooKeeper"));
+        add("EVIDENCE_DISAGREES", Severity::warning, true, describe_disagreement(view, node),
+            view.agentless
+                ? "this clears when the broker has stopped, or its restart command has ended"
+                : fmt::format("this clears when its session with {} expires",
+                              has_controllers(view) ? "the controllers" : "ZooKeeper"));
     }
 }
 
@@ -224,7 +232,8 @@ void add_lost_votes(const ClusterView& view, std::vector<Finding>& findings) {
                                       ? " is an observer, not a voter, in the controller quorum"
                                       : " has a different metadata directory than the one "
                                         "registered for its voter in the controller quorum"),
-                 .next_step = "ballast node replace " + node.name,
+                 .next_step = view.agentless ? "replace the voter with kafka-metadata-quorum"
+                                             : "ballast node replace " + node.name,
                  .blocks_restart = !only_observes,
                  .nodes = {node.name},
                  .partitions = {}});
@@ -247,8 +256,10 @@ void add_snapshot(const ClusterView& view, std::vector<Finding>& findings) {
         findings.push_back({.code = "CONTROLLER_UNKNOWN",
                             .severity = Severity::warning,
                             .message = "Kafka has no active controller",
-                            .next_step = "this clears when a controller is elected; if it "
-                                         "persists, run `ballast logs --grep controller`",
+                            .next_step = view.agentless
+                                             ? "if this persists, check the logs of the controllers"
+                                             : "this clears when a controller is elected; if it "
+                                               "persists, run `ballast logs --grep controller`",
                             .blocks_restart = true,
                             .nodes = {},
                             .partitions = {}});
@@ -288,7 +299,9 @@ void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
         // Else told of the node: silent, or not ready.
         if (node != nullptr && is_fresh(view, node->heard) && node->state == "SERVING") {
             add(doubt.code, Severity::warning, doubt.message,
-                "run `ballast node show " + doubt.node + "` to see what the server itself reports");
+                view.agentless ? "check the log of " + doubt.node
+                               : "run `ballast node show " + doubt.node +
+                                     "` to see what the server itself reports");
         }
     }
     if (!ensemble.doubts.empty()) {

@@ -88,6 +88,8 @@ class Platform {
         agent_api::Agents relays;    // for other threads; they only pass on Kafka requests
     };
     virtual std::optional<StandIns> stand_ins() { return std::nullopt; }
+    // Reads again what a local command may just have changed, before a plan is made.
+    virtual boost::asio::awaitable<void> catch_up() { co_return; }
 
     // Starts, stops and removes nodes. It lives as long as this platform.
     virtual NodePlatform& nodes() = 0;

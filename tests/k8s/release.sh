@@ -155,6 +155,8 @@ install() { # [OPTION...] of Helm
   check "a record is written and read" in_node helm test demo
   check "a broker's pod has the public CAs" \
     kube exec demo-kafka-0 -- grep -q 'BEGIN CERTIFICATE' /etc/ssl/certs/ca-certificates.crt
+  check "OpenSSL finds them and its legacy ciphers in the coordinator's pod" \
+    kube exec deploy/demo-coordinator -- ls -L /usr/lib/ssl/cert.pem /usr/lib/x86_64-linux-gnu/ossl-modules/legacy.so
 }
 
 # The judge runs beside the pods, as a client that knows their names and the operator's certificate.

@@ -54,6 +54,9 @@ spec:
           env:
             - {name: XDG_DATA_HOME, value: /data}
             - {name: XDG_CACHE_HOME, value: /data/cache}
+            {{- if eq (toString .Values.consumerLag) "false" }}
+            - {name: BALLAST_CONSUMER_LAG, value: "off"}
+            {{- end }}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
           ports:
             - {name: metrics, containerPort: 9404}

@@ -25,7 +25,7 @@ void print(const Json::Value& answer, OutputFormat format, Page page, Terminal& 
                    : format == OutputFormat::yaml ? to_answer(answer).yaml()
                                                   : terminal.suggested(page(answer, terminal)));
     if (!is_structured(format) && answer.isObject() && answer["not_checked"].isString()) {
-        terminal.write("\nnot checked without agents: " + answer["not_checked"].asString() + "\n");
+        terminal.write("\nnot checked: " + answer["not_checked"].asString() + "\n");
     }
 }
 

@@ -85,6 +85,9 @@ Result<coordinator::Attachment> wanted_attachment(const Reader& read, const Clus
     if (const auto command = read.text("restart-command")) {
         TRY(attachment.restart_command, coordinator::parse_restart_command(*command));
     }
+    if (const auto lag = read.text("consumer-lag")) {
+        attachment.reads_lag = *lag == "on";
+    }
     return attachment;
 }
 
@@ -261,6 +264,10 @@ std::vector<CommandSpec> attach_rows() {
                       .help = "Permit commands that change the cluster"},
                      {.name = "read-only", .value = flag(), .help = "Withdraw that permission"},
                      restart_command(),
+                     {.name = "consumer-lag",
+                      .value = choice("on|off", {"on", "off"}),
+                      .help = "Whether the coordinator keeps reading the lag of all consumer "
+                              "groups (default: on)"},
                      {.name = "foreground",
                       .value = value(ValueKind::text, "ADDRESS"),
                       .help = "Become the coordinator, as in a container, and serve its metrics on "

@@ -59,19 +59,48 @@ std::string broker_table(const Json::Value& report, const Terminal& terminal) {
         const auto cell = [](const std::string& text) { return Cell{text.empty() ? "-" : text}; };
         const auto member = [&](const char* name) { return cell(broker[name].asString()); };
         const auto& blockers = broker["blockers"];
-        table.add({member("name"),
-                   member("host"),
-                   member("rack"),
-                   member("state"),
-                   member("replicas"),
-                   member("leaders"),
-                   cell(broker["bytes"].isNull() ? "" : rounded_size(broker["bytes"].asInt64())),
-                   cell(report["certificates"][broker["name"].asString()].asString().substr(0, 10)),
-                   {broker["may_stop"].asString() +
-                        (blockers.empty() ? "" : " (" + blockers[0]["code"].asString() + ")"),
-                    blockers.empty() ? Colour::green : Colour::red}});
+        table.add(
+            {member("name"),
+             member("host"),
+             member("rack"),
+             member("state"),
+             member("replicas"),
+             cell(broker["leaders"].isNull() ? "unknown" : broker["leaders"].asString()),
+             cell(broker["bytes"].isNull() ? "unknown" : rounded_size(broker["bytes"].asInt64())),
+             cell(report["certificates"][broker["name"].asString()].asString().substr(0, 10)),
+             {broker["may_stop"].asString() +
+                  (blockers.empty() ? "" : " (" + blockers[0]["code"].asString() + ")"),
+              blockers.empty() ? Colour::green : Colour::red}});
     }
     return table.render(terminal);
+}
+
+std::string audited_lag(const Json::Value& group) {
+    if (group["lag_known"].asBool()) {
+        return group["lag"].isNull() ? "-" : group["lag"].asString();
+    }
+    return group["lag"].isNull() ? "unknown" : group["lag"].asString() + "+";
+}
+
+// What could not be read is never shown as 0.
+std::string counted_if(const Json::Value& is_complete, Json::ArrayIndex count, const char* noun) {
+    return is_complete.asBool() ? counted(count, noun)
+           : count == 0         ? fmt::format("an unknown number of {}s", noun)
+                                : "at least " + counted(count, noun);
+}
+
+// The verdict covers the partitions and the quorum, so the audit can know of worse.
+std::string health_summary(const Json::Value& report) {
+    std::vector<std::string> critical;
+    for (const auto& finding : report["findings"]) {
+        if (finding["severity"] == "critical") {
+            critical.push_back(text_member(finding, "code"));
+        }
+    }
+    const auto verdict = text_member(report["health"], "verdict");
+    return critical.empty() ? verdict
+                            : fmt::format("critical, see {} below (partitions and quorum: {})",
+                                          join(critical, ", "), verdict);
 }
 
 std::string lag_table(const Json::Value& groups, const Terminal& terminal) {
@@ -81,18 +110,19 @@ std::string lag_table(const Json::Value& groups, const Terminal& terminal) {
         table.add({{group["name"].asString()},
                    {group["state"].asString()},
                    {group["members"].asString()},
-                   {group["lag"].isNull() ? "-" : group["lag"].asString()}});
+                   {audited_lag(group)}});
     }
     return groups.empty() ? "" : table.render(terminal);
 }
 
 std::string doctor_page(const Json::Value& report, const Terminal& terminal) {
+    const auto& complete = report["complete"];
     auto out = fmt::format(
         "Cluster {} ({}): {}, {}, {}\n\n{}\nHealth: {}\n", text_member(report, "cluster_id"),
         text_member(report, "quorum"), counted(report["brokers"].size(), "broker"),
-        counted(report["topics"].asUInt(), "topic"),
-        counted(report["partitions"].asUInt(), "partition"), broker_table(report, terminal),
-        text_member(report["health"], "verdict"));
+        counted_if(complete["topics"], report["topics"].asUInt(), "topic"),
+        counted_if(complete["topics"], report["partitions"].asUInt(), "partition"),
+        broker_table(report, terminal), health_summary(report));
     for (const auto& finding : report["health"]["findings"]) {
         out += fmt::format(
             "  {}: {}\n",
@@ -105,7 +135,8 @@ std::string doctor_page(const Json::Value& report, const Terminal& terminal) {
                            printable(gap.asString()));
     }
     out +=
-        fmt::format("\nAudit: {} from {} rules\n{}", counted(report["findings"].size(), "finding"),
+        fmt::format("\nAudit: {} from {} rules\n{}",
+                    counted_if(complete["settings"], report["findings"].size(), "finding"),
                     report["rules_checked"].asUInt(), finding_lines(report["findings"], terminal));
     out += "\nRolling restart:\n" + plan_page(report["roll_plan"], terminal);
     const auto& balance = report["balance"];
@@ -118,13 +149,14 @@ std::string doctor_page(const Json::Value& report, const Terminal& terminal) {
                      counted(balance["partitions_to_move"].asUInt(), "partition"),
                      rounded_size(balance["bytes_to_copy"].asInt64()));
     out += fmt::format(
-        "\nConsumer lag: {}{}\n{}", counted(report["groups"].size(), "group"),
+        "\nConsumer lag: {}{}\n{}",
+        counted_if(complete["groups"], report["groups"].size(), "group"),
         report["groups"].size() > kShownEntries ? ", of which these are furthest behind" : "",
         lag_table(report["groups"], terminal));
     return out +
            fmt::format(
                "\nKRaft and Kafka 4: {}; Kafka 4 also needs Java 17 and clients from 2.1 on\n{}",
-               counted(report["upgrade_blockers"].size(), "blocker"),
+               counted_if(complete["settings"], report["upgrade_blockers"].size(), "blocker"),
                finding_lines(report["upgrade_blockers"], terminal));
 }
 

@@ -120,7 +120,8 @@ OptionSpec restart_command() {
     return {.name = "restart-command",
             .value = value(ValueKind::text, "COMMAND"),
             .help =
-                "For an attached cluster, the command that restarts the broker {host} or {id}; it "
+                "For an attached cluster, the command that restarts the broker {host}, {port} or "
+                "{id}; it "
                 "is stored for later rolls"};
 }
 

@@ -86,7 +86,7 @@ std::string felt(const Json::Value& operation) {
 std::string next_step(const std::string& id, const std::string& state) {
     return state == "HALTED"
                ? fmt::format(
-                     "next: fix the failed node (see `ballast node show NODE`), then run `ballast "
+                     "next: fix the failed node (see `ballast health`), then run `ballast "
                      "operations resume {0}`; or run `ballast operations cancel {0}`\n",
                      id)
            : state == "PAUSED"

@@ -22,6 +22,7 @@ namespace ballast::cli {
 namespace {
 
 constexpr std::int64_t kMaxSpare = 30;
+constexpr const char* kAmbiguousCommand = "RESTART_COMMAND_AMBIGUOUS";
 
 Json::Value operation_request(const RollOptions& options) {
     auto request = plan_request(options.plan);
@@ -43,13 +44,18 @@ int begin(const RollOptions& options, const Coordinator& coordinator, Terminal& 
 
 int run_plan_roll(const PlanRollOptions& options, const ClusterChoice& choice, Terminal& terminal) {
     const auto nodes = find_nodes_of(choice, options.nodes, options.role);
-    const auto plan = nodes ? ask(choice, {.method = "POST",
-                                           .target = "/v1/plan",
-                                           .body = to_json(plan_request(options)),
-                                           .only_reads = true})
-                            : std::unexpected(nodes.error());
+    auto plan = nodes ? ask(choice, {.method = "POST",
+                                     .target = "/v1/plan",
+                                     .body = to_json(plan_request(options)),
+                                     .only_reads = true})
+                      : std::unexpected(nodes.error());
     if (!plan) {
         return report_error(terminal, plan.error());
+    }
+    for (const auto& blocker : std::exchange((*plan)["refused"], Json::arrayValue)) {
+        if (!options.replaces_restart_command || blocker["code"] != kAmbiguousCommand) {
+            (*plan)["refused"].append(blocker);
+        }
     }
     print(*plan, options.output, plan_page, terminal);
     const auto& refused = (*plan)["refused"];
@@ -71,10 +77,26 @@ int run_plan_roll_command(const Reader& read, const ClusterChoice& choice, Termi
     return run_plan_roll(read_plan(read), choice, terminal);
 }
 
+// The coordinator checks the stored command. This checks a new one before it replaces that.
+Result<void> check_restart_command(const ClusterFolder& folder, const std::string& text,
+                                   const std::vector<std::string>& chosen) {
+    TRY(const auto command, coordinator::parse_restart_command(text));
+    TRY(const auto members, read_nodes(folder));
+    for (const auto& [name, reason] : coordinator::ambiguous_restarts(command, members)) {
+        if (chosen.empty() || std::ranges::count(chosen, name) > 0) {
+            return fail(ErrorKind::refused, reason, kAmbiguousCommand);
+        }
+    }
+    return {};
+}
+
 // The command goes into a local file, because the API must not let anyone run programs.
 Result<void> settle_restart_command(const Reader& read, const ClusterChoice& choice) {
     const auto command = read.text("restart-command");
     const auto folder = find_cluster(choice.name, choice.dir);
+    if (folder && command && is_attached(*folder)) {
+        TRY_VOID(check_restart_command(*folder, *command, read.texts("node")));
+    }
     if (!folder || read.flag("dry-run")) {
         return {};
     }
@@ -98,7 +120,10 @@ int run_roll_command(const Reader& read, const ClusterChoice& choice, Terminal& 
     if (const auto settled = settle_restart_command(read, choice); !settled) {
         return report_error(terminal, settled.error());
     }
-    return run_roll({.plan = read_plan(read),
+    auto plan = read_plan(read);
+    plan.replaces_restart_command =
+        read.flag("restart-command") && find_cluster(choice.name, choice.dir);
+    return run_roll({.plan = std::move(plan),
                      .reason = read.text("reason").value_or(""),
                      .progress_deadline = read.duration("progress-deadline"),
                      .supersede = read.flag("supersede"),

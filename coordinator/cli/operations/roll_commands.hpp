@@ -22,6 +22,7 @@ struct PlanRollOptions {
     int spare = 0;
     bool allow_unavailable = false;
     OutputFormat output = OutputFormat::text;
+    bool replaces_restart_command = false;  // The stored one is then no reason to refuse.
 };
 
 struct RollOptions {

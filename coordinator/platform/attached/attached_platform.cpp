@@ -25,6 +25,17 @@ using boost::asio::awaitable;
 constexpr std::chrono::seconds kDirectLimit{5};
 constexpr std::chrono::seconds kSurveyPeriod{10};
 
+RestartOwner owner_of(const std::string& command, const OperationBook& book) {
+    for (const auto& operation : book.all()) {
+        if (!is_over(operation.state) &&
+            std::ranges::count(operation.nodes, command, &OperationNode::command_id) > 0) {
+            return operation.state == OperationState::cancelling ? RestartOwner::is_cancelling
+                                                                 : RestartOwner::waits;
+        }
+    }
+    return RestartOwner::has_ended;
+}
+
 class AttachedPlatform final : public Platform {
   public:
     AttachedPlatform(const ClusterFolder& folder, std::shared_ptr<DirectCluster> cluster)
@@ -33,8 +44,10 @@ class AttachedPlatform final : public Platform {
                                      make_external_nodes(NodeControl::bundles))) {}
 
     Result<void> prepare() override {
+        TRY(const auto attachment, read_attachment(all_.folder));
         *all_.state = {.allows_changes = all_.cluster->allows_changes(),
-                       .blind_spot = all_.connection_problem};
+                       .blind_spot = all_.connection_problem,
+                       .reads_lag = attachment.reads_lag};
         TRY(identity_, read_file(all_.folder.coordinator_identity()));
         TRY(const auto root, parse_json(identity_));
         TRY(address_, JsonView(root).string("address"));
@@ -59,9 +72,19 @@ class AttachedPlatform final : public Platform {
                             }};
     }
 
+    awaitable<void> catch_up() override {
+        const auto attachment =
+            co_await run_blocking(all_.disk, [&] { return read_attachment(all_.folder); });
+        if (attachment) {  // Otherwise the launch of the command fails.
+            all_.state->ambiguous_restarts =
+                ambiguous_restarts(attachment->restart_command, attached_members(*all_.cluster));
+        }
+    }
+
     awaitable<void> attend(Coordinator coordinator) override {
         boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
         for (;;) {
+            co_await abandon_restarts(coordinator);
             if (!has_fresh_metadata(coordinator.view())) {
                 co_await reconnect();
             }
@@ -110,6 +133,19 @@ class AttachedPlatform final : public Platform {
     std::string address_;
     std::map<std::int32_t, Survey> surveys_;
 
+    awaitable<void> abandon_restarts(const Coordinator& coordinator) {
+        for (const auto& [id, broker] : all_.brokers) {
+            if (!broker.restart.is_active) {
+                continue;
+            }
+            const auto event = co_await abandon_restart(
+                all_, id, owner_of(broker.restart.command_id, coordinator.book()));
+            if (!event.empty()) {
+                coordinator.tell(event);
+            }
+        }
+    }
+
     awaitable<void> reconnect() {
         const auto reached = co_await all_.cluster->bootstrap(kDirectLimit);
         all_.has_connected = all_.has_connected || reached;
@@ -123,6 +159,7 @@ class AttachedPlatform final : public Platform {
         const auto& view = coordinator.view();
         for (const auto id : view.kafka.partitions.brokers()) {
             all_.cluster->remember({.id = id});
+            all_.brokers[id].lacks_listener = lacks_listener(view.kafka, id);
         }
         if (!has_fresh_metadata(view)) {
             co_return;
@@ -147,6 +184,11 @@ class AttachedPlatform final : public Platform {
         for (const auto& [id, broker] : all_.cluster->brokers()) {
             auto& survey = surveys_[id];
             if (!broker.is_registered) {
+                // A broker that is restarting can be in the ISR for a moment after it has left.
+                if (const auto& own = all_.brokers[id];
+                    own.lacks_listener && !own.restart.is_active) {
+                    blind_spot = broker_name(id) + " cannot be asked: " + kLacksListener;
+                }
                 continue;
             }
             if (SystemClock().steady() >= survey.due) {

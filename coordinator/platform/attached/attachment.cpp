@@ -4,11 +4,14 @@
 #include <json/value.h>
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/base/text.hpp"
 #include "common/jvm_options/shell_words.hpp"
 #include "common/net/address.hpp"
 
 namespace ballast::coordinator {
 namespace {
+
+constexpr const char* kUnknownHost = "unknown.invalid";
 
 Result<Attachment> parse_attachment(std::string_view text) {
     TRY(const auto root, parse_json(text));
@@ -21,6 +24,7 @@ Result<Attachment> parse_attachment(std::string_view text) {
     TRY(connection.cluster_id, view.string("cluster_id"));
     TRY(connection.allows_changes, view.boolean_or("allow_changes", false));
     TRY(attachment.restart_command, view.strings("restart_command"));
+    TRY(attachment.reads_lag, view.boolean_or("consumer_lag", true));
     return attachment;
 }
 
@@ -52,6 +56,7 @@ Result<void> write_attachment(const ClusterFolder& folder, const Attachment& att
     root["cluster_id"] = connection.cluster_id;
     root["allow_changes"] = connection.allows_changes;
     root["restart_command"] = text_array(attachment.restart_command);
+    root["consumer_lag"] = attachment.reads_lag;
     return write_file_durably(folder.attachment(), to_json(root, true), kPrivateFile);
 }
 
@@ -74,9 +79,10 @@ Result<std::vector<std::string>> parse_restart_command(std::string_view text) {
     if (!words) {
         return wrong(words.error().message);
     }
-    if (!text.contains("{host}") && !text.contains("{id}")) {
+    if (!text.contains("{host}") && !text.contains("{port}") && !text.contains("{id}")) {
         return wrong(
-            "name the broker with {host} or {id}, as in 'ssh {host} sudo systemctl restart kafka'");
+            "name the broker with {host}, {port} or {id}, as in 'ssh {host} sudo systemctl restart "
+            "kafka'");
     }
     if (words->front().contains("{host}")) {
         return wrong("the program's name must not depend on {host}");
@@ -105,6 +111,7 @@ Result<std::vector<std::string>> restart_arguments(std::vector<std::string> comm
     for (auto& word : command) {
         for (const auto& [mark, value] :
              {std::pair<std::string_view, std::string>{"{host}", broker.host},
+              {"{port}", std::to_string(broker.port)},
               {"{id}", std::to_string(broker.id)}}) {
             for (auto at = word.find(mark); at != std::string::npos;
                  at = word.find(mark, at + value.size())) {
@@ -115,6 +122,31 @@ Result<std::vector<std::string>> restart_arguments(std::vector<std::string> comm
     return command;
 }
 
+std::map<std::string, std::string> ambiguous_restarts(const std::vector<std::string>& command,
+                                                      const std::vector<NodeIdentity>& members) {
+    std::map<std::vector<std::string>, std::vector<std::string>> by_command;
+    for (const auto& node : members) {
+        // Neither letter case nor a trailing dot makes another host.
+        const auto arguments =
+            restart_arguments(command, {.id = node.id,
+                                        .host = to_lower(certificate_name(node.address)),
+                                        .port = node.ports.control});
+        if (arguments && node.address != kUnknownHost) {
+            by_command[*arguments].push_back(node.name);
+        }
+    }
+    std::map<std::string, std::string> reasons;
+    for (const auto& [arguments, names] : by_command) {
+        for (std::size_t i = 0; names.size() > 1 && i < names.size(); ++i) {
+            reasons[names[i]] = fmt::format(
+                "{} gets the same restart command as {}, so the command could restart the wrong "
+                "broker; tell them apart with {{id}}, or with {{host}} and {{port}}",
+                names[i], names[i == 0 ? 1 : 0]);
+        }
+    }
+    return reasons;
+}
+
 std::vector<NodeIdentity> attached_members(const DirectCluster& cluster) {
     std::vector<NodeIdentity> members;
     for (const auto& [id, broker] : cluster.brokers()) {
@@ -122,8 +154,7 @@ std::vector<NodeIdentity> attached_members(const DirectCluster& cluster) {
             {.role = Role::kafka,
              .id = id,
              .name = broker_name(id),
-             .address =
-                 is_plain_host(broker.address.host) ? broker.address.host : "unknown.invalid",
+             .address = is_plain_host(broker.address.host) ? broker.address.host : kUnknownHost,
              .ports = {.control = broker.address.port > 0 && broker.address.port <= UINT16_MAX
                                       ? static_cast<std::uint16_t>(broker.address.port)
                                       : ports::kBroker}});

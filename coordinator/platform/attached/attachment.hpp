@@ -9,6 +9,7 @@ namespace ballast::coordinator {
 struct Attachment {
     DirectCluster::Options connection;
     std::vector<std::string> restart_command = {};
+    bool reads_lag = true;
 };
 
 // These block. Errors: not_found, invalid, io.
@@ -19,9 +20,14 @@ Result<void> set_restart_command(const ClusterFolder& folder, std::string_view t
 
 // Splits the text into arguments by the shell's quoting rules. Errors: invalid.
 Result<std::vector<std::string>> parse_restart_command(std::string_view text);
-// Fills in {host} and {id}. Errors: refused, if the host name from Kafka is not a plain one.
+// Fills in {host}, {port} and {id}. Errors: refused, if the host name from Kafka is not a plain
+// one.
 Result<std::vector<std::string>> restart_arguments(std::vector<std::string> command,
                                                    const kafka::Broker& broker);
+
+// Explains, for each broker that gets the same command as another one, why it must not run.
+std::map<std::string, std::string> ambiguous_restarts(const std::vector<std::string>& command,
+                                                      const std::vector<NodeIdentity>& members);
 
 // The brokers as members for coordinator.json, with Kafka's port in place of an agent's.
 std::vector<NodeIdentity> attached_members(const DirectCluster& cluster);

@@ -26,6 +26,19 @@ BrokerRestart follow_restart(BrokerRestart restart, const RestartObservation& se
     return restart;
 }
 
+bool should_abandon(const BrokerRestart& restart, RestartOwner owner, bool is_running,
+                    SteadyTime::duration serving) {
+    if (!restart.is_active || owner == RestartOwner::waits) {
+        return false;
+    }
+    if (owner == RestartOwner::is_cancelling) {
+        // While the broker is down, the command may be about to start it.
+        return is_running && serving >= std::chrono::minutes{1};
+    }
+    // A command that has succeeded may still make the broker stop.
+    return is_running || restart.has_left();
+}
+
 std::string restart_to_json(const BrokerRestart& restart) {
     Json::Value root;
     root["command_id"] = restart.command_id;

@@ -31,6 +31,14 @@ struct RestartObservation {
 
 BrokerRestart follow_restart(BrokerRestart restart, const RestartObservation& seen);
 
+// The state of the operation that started the command.
+enum class RestartOwner : std::uint8_t { waits, is_cancelling, has_ended };
+
+// Whether to end the command, if it still runs, and to stop following the restart. `serving` is how
+// long the broker has served without a break since the cancel.
+bool should_abandon(const BrokerRestart& restart, RestartOwner owner, bool is_running,
+                    SteadyTime::duration serving);
+
 std::string restart_to_json(const BrokerRestart& restart);
 // Errors: invalid.
 Result<BrokerRestart> parse_restart(std::string_view text);

@@ -2,6 +2,10 @@
 
 #include <fmt/format.h>
 #include <json/value.h>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/asio/use_awaitable.hpp>
+#include <csignal>
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/kafka/broker_questions.hpp"
@@ -9,6 +13,7 @@
 #include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
+#include "coordinator/platform/attached/command_processes.hpp"
 #include "coordinator/platform/local/processes.hpp"
 
 namespace ballast::coordinator {
@@ -22,19 +27,60 @@ std::filesystem::path restart_file(const ClusterFolder& folder, std::int32_t id,
 }
 
 void take_restart(AttachedBrokers& all, std::int32_t id, const BrokerRestart& restart) {
+    all.state->running_restarts.erase(all.brokers[id].restart.command_id);
     all.state->failed_restarts.erase(std::exchange(all.brokers[id].restart, restart).command_id);
     if (!restart.failure.empty()) {
         all.state->failed_restarts[restart.command_id] =
-            fmt::format("{} was not restarted: {}{}", broker_name(id), restart.failure,
+            fmt::format("{} {}: {}{}", broker_name(id),
+                        restart.has_left() ? "was stopped, but its restart did not complete"
+                                           : "was not restarted",
+                        restart.failure,
                         restart.process.pid == 0
                             ? ""
                             : "; its output is in " + restart_file(all.folder, id, "log").string());
     }
 }
 
+awaitable<Result<void>> record_restart(AttachedBrokers& all, std::int32_t id,
+                                       BrokerRestart restart) {
+    take_restart(all, id, restart);
+    co_return co_await run_blocking(all.disk, [&] {
+        return write_file_durably(restart_file(all.folder, id, "json"), restart_to_json(restart),
+                                  kPrivateFile);
+    });
+}
+
+// Returns whether the command has ended.
+awaitable<bool> end_command(AttachedBrokers& all, ProcessIdentity command) {
+    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
+    std::vector<ProcessIdentity> processes;
+    for (const int signal : {SIGTERM, SIGKILL}) {
+        const auto found = co_await run_blocking(all.disk, [&] {
+            return Result<std::vector<ProcessIdentity>>(processes_of_command(command));
+        });
+        std::ranges::copy(found.value_or(std::vector<ProcessIdentity>()),
+                          std::back_inserter(processes));
+        signal_processes(processes, signal);
+        for (int i = 0; i < 50 && signal_processes(processes, 0); ++i) {
+            pause.expires_after(std::chrono::milliseconds{100});
+            co_await pause.async_wait(boost::asio::use_awaitable);
+        }
+    }
+    co_return SystemProcesses().ended(command).has_value() ||
+        identify_process(command.pid) != command;
+}
+
 // The command outlives a killed coordinator, because stopping it could leave the broker down.
-Result<ProcessIdentity> launch_restart(const ClusterFolder& folder, const kafka::Broker& broker) {
+Result<ProcessIdentity> launch_restart(const ClusterFolder& folder, const DirectCluster& cluster,
+                                       std::int32_t id) {
     TRY(const auto attachment, read_attachment(folder));
+    // The command or an advertised address may have changed since the roll was planned.
+    if (const auto reasons =
+            ambiguous_restarts(attachment.restart_command, attached_members(cluster));
+        reasons.contains(broker_name(id))) {
+        return fail(ErrorKind::refused, reasons.at(broker_name(id)));
+    }
+    const auto broker = cluster.broker(id).address;
     TRY(auto arguments, restart_arguments(attachment.restart_command, broker));
     arguments.insert(arguments.begin(),
                      {"/usr/bin/env", "--chdir", attachment.connection.directory, "--"});
@@ -86,11 +132,7 @@ class WatchedBroker final : public agent_api::Agent {
     SystemClock clock_;
 
     awaitable<Result<void>> record(BrokerRestart restart) {
-        take_restart(all_, id_, restart);
-        co_return co_await run_blocking(all_.disk, [&] {
-            return write_file_durably(restart_file(all_.folder, id_, "json"),
-                                      restart_to_json(restart), kPrivateFile);
-        });
+        return record_restart(all_, id_, std::move(restart));
     }
 
     // It is recorded before it runs, so that no command runs twice.
@@ -101,19 +143,20 @@ class WatchedBroker final : public agent_api::Agent {
         if (own_.restart.is_active) {
             co_return fail(ErrorKind::refused, "its previous restart has not finished");
         }
-        own_.is_launching = true;
+        own_.is_busy = true;
         own_.command_ended.reset();
+        own_.serving_since_cancel.reset();
         const auto recorded = co_await record(
             {.command_id = command, .incarnation = own_.restart.incarnation, .is_active = true});
         const auto process = co_await run_blocking(all_.disk, [&]() -> Result<ProcessIdentity> {
             TRY_VOID(recorded);
-            return launch_restart(all_.folder, all_.cluster->broker(id_).address);
+            return launch_restart(all_.folder, *all_.cluster, id_);
         });
         auto launched = own_.restart;
         launched.process = process.value_or(ProcessIdentity());
         launched.is_active = process.has_value();
         launched.failure = process ? "" : process.error().message;
-        own_.is_launching = false;
+        own_.is_busy = false;
         co_return co_await record(std::move(launched));
     }
 
@@ -127,8 +170,11 @@ class WatchedBroker final : public agent_api::Agent {
     }
 
     awaitable<void> follow(Presence presence) {
-        if (!own_.restart.is_active || own_.is_launching) {
+        if (!own_.restart.is_active || own_.is_busy) {
             co_return;
+        }
+        if (presence != Presence::serves) {
+            own_.serving_since_cancel.reset();
         }
         const auto& process = own_.restart.process;
         RestartObservation seen{.presence = presence};
@@ -140,6 +186,9 @@ class WatchedBroker final : public agent_api::Agent {
         }
         if (own_.command_ended) {
             seen.since_exit = clock_.steady() - *own_.command_ended;
+            all_.state->running_restarts.erase(own_.restart.command_id);
+        } else {
+            all_.state->running_restarts[own_.restart.command_id] = process.pid;
         }
         if (auto next = follow_restart(own_.restart, seen); next != own_.restart) {
             (void)co_await record(std::move(next));  // If this is lost, the roll halts at worst.
@@ -172,9 +221,13 @@ class WatchedBroker final : public agent_api::Agent {
             .canary = all_.canary.figures(id_)};
         if (restart.is_active) {
             node.state = restart.has_left() ? "STARTING" : "DRAINING";
-            node.reason = own_.command_ended ? "the restart command has ended"
-                                             : "the restart command is running";
+            node.reason = own_.command_ended
+                              ? "the restart command has ended"
+                              : fmt::format("the restart command is running as process {}",
+                                            restart.process.pid);
             node.next_step = "see " + restart_file(all_.folder, id_, "log").string();
+        } else if (!broker.is_registered && own_.lacks_listener) {
+            co_return fail(ErrorKind::unreachable, kLacksListener);
         } else if (!broker.is_registered) {
             node.state = "STOPPED";
             node.reason = kNotListed;
@@ -202,6 +255,31 @@ Result<void> load_restart(AttachedBrokers& all, std::int32_t id) {
         take_restart(all, id, restart);
     }
     return {};
+}
+
+awaitable<std::string> abandon_restart(AttachedBrokers& all, std::int32_t id, RestartOwner owner) {
+    auto& broker = all.brokers[id];
+    auto restart = broker.restart;
+    const auto now = SystemClock().steady();
+    const auto since = broker.serving_since_cancel.value_or(now);
+    broker.serving_since_cancel =
+        owner == RestartOwner::waits ? std::nullopt : std::optional(since);
+    const bool is_running = identify_process(restart.process.pid) == restart.process;
+    if (broker.is_busy || !should_abandon(restart, owner, is_running, now - since)) {
+        co_return "";
+    }
+    restart.failure = "the roll was cancelled";
+    if (is_running) {
+        broker.is_busy = true;
+        const bool has_ended = co_await end_command(all, restart.process);
+        broker.is_busy = false;
+        restart.failure += fmt::format(
+            ", and the restart command (process {}) {}", restart.process.pid,
+            has_ended ? "was ended" : "still runs; end it yourself unless it is the broker");
+    }
+    restart.is_active = false;
+    (void)co_await record_restart(all, id, restart);  // The next coordinator would do this again.
+    co_return fmt::format("{}: {}", broker_name(id), restart.failure);
 }
 
 std::unique_ptr<agent_api::Agent> watch_broker(AttachedBrokers& all, std::string cluster,

@@ -11,8 +11,10 @@ namespace ballast::coordinator {
 struct AttachedBrokers {
     struct Broker {
         BrokerRestart restart;
-        bool is_launching = false;
+        bool is_busy = false;  // The command is being launched or ended.
+        std::optional<SteadyTime> serving_since_cancel;
         std::optional<SteadyTime> command_ended;
+        bool lacks_listener = false;
         std::uint64_t epoch = 0;
         std::string state;
         WallTime since;
@@ -31,6 +33,11 @@ struct AttachedBrokers {
 
 // Continues the restart that an earlier coordinator has recorded. Blocks. Errors: invalid, io.
 Result<void> load_restart(AttachedBrokers& all, std::int32_t id);
+
+// Ends the broker's restart command if should_abandon() says so. Returns the event to record, or an
+// empty string. It takes at most ten seconds.
+boost::asio::awaitable<std::string> abandon_restart(AttachedBrokers& all, std::int32_t id,
+                                                    RestartOwner owner);
 
 // `all` outlives the agent.
 std::unique_ptr<agent_api::Agent> watch_broker(AttachedBrokers& all, std::string cluster,

@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
 """Logins with too few rights, and a failing restart command, on Kafka 4 with a dynamic quorum."""
 
-import json
+import pathlib
 import unittest
-import urllib.request
 
 from bare_kafka import wait_for
 from fixture import AUTHORIZER, INNER_LISTENERS, PLAIN, ExistingCluster, codes
@@ -45,7 +44,7 @@ class WithAcls(ExistingCluster):
 
     def check_roll(self):
         self.ballast("attach", "prod", *self.connection(login("admin")), "--read-only")
-        self.ballast("may-stop", 8, says="not checked without agents")
+        self.ballast("may-stop", 8, says="not checked: ")
         self.ballast("roll", "--restart-command", "false {id}", code=4, says="--allow-changes")
         self.ballast("attach", "prod", "--allow-changes")
         before = self.ask("topic", "describe", "orders")["partitions"]
@@ -59,6 +58,46 @@ class WithAcls(ExistingCluster):
         self.assertEqual(
             *([(one["replicas"], one["leader"]) for one in partitions] for partitions in (before, after))
         )
+
+    def check_ambiguous_command(self):
+        """All three brokers advertise localhost."""
+        refusal = {"code": 4, "says": "same restart command as kafka-7"}
+        roll = ["roll", "--node", "kafka-8"]
+        self.ballast(*roll, "--restart-command", "touch {host}", "--dry-run", **refusal)
+        self.ballast(*roll, "--restart-command", "touch {host}", **refusal)
+        self.ballast(*roll, "--dry-run")  # The refused command was not stored.
+        self.ballast("attach", "prod", "--restart-command", "touch {host}")
+        self.ballast(*roll, "--dry-run", **refusal)
+        self.ballast(*roll, **refusal)
+        self.ballast(*roll, "--restart-command", "touch {host}:{port}", "--dry-run")
+        self.assertFalse((self.folder / "localhost").exists())
+
+    def leaders(self):
+        partitions = self.ask("topic", "describe", "orders")["partitions"]
+        return [(one["replicas"], one["leader"]) for one in partitions]
+
+    def check_hanging_command(self):
+        before = self.leaders()
+        (self.folder / "hang").write_text('trap "" TERM\nsleep 600 &\necho $! >"hung-$1"\nwait\n')
+        hung = self.folder / "hung-19001"
+        roll = ["roll", "--node", "kafka-8", "--restart-command", "sh hang {port}"]
+        for has_halted in (True, False):
+            if has_halted:
+                self.ballast(*roll, "--progress-deadline", "30s", "--wait", code=1, says="has not ended")
+            else:
+                self.ballast(*roll)
+            child = pathlib.Path(
+                "/proc", wait_for("it runs", lambda: hung.exists() and hung.read_text()).strip()
+            )
+            self.ballast("health", code=None)
+            self.assertNotEqual(self.leaders(), before)
+            self.ballast("operations", "cancel")
+            wait_for("the roll ends", lambda: self.ask("operations", "show")["state"] == "CANCELLED")
+            wait_for("its child ends", lambda child=child: not (child / "cwd").exists())
+            wait_for("the leaders return", lambda: self.leaders() == before, 30)
+            self.wait_until_healthy()
+            hung.unlink()
+        self.ballast("events", says="preferred leaders are restored")
 
     def test_rights_and_roll(self):
         self.prepare("4.4.0", 7)
@@ -80,11 +119,12 @@ class WithAcls(ExistingCluster):
         self.attach_and_fill(login("admin"))
         self.check_rights()
         self.check_roll()
-        address = json.loads((self.folder / "ballast/prod/coordinator/coordinator.json").read_text())[
-            "address"
-        ]
-        with urllib.request.urlopen(f"http://{address}:9404/metrics", timeout=10) as metrics:
-            self.assertIn(b"kafka-8", metrics.read())
+        self.check_ambiguous_command()
+        self.check_hanging_command()
+        self.assertIn("kafka-8", self.metrics())
+        self.assertIn("ballast_consumergroups_complete", self.metrics())
+        self.ballast("attach", "prod", "--consumer-lag", "off")
+        self.assertNotIn("consumergroup", self.metrics())
         self.ballast("token", "create", "grafana", "--role", "viewer")
         self.ballast("detach", "prod")
         self.assertFalse((self.folder / "ballast/prod").exists())

@@ -19,6 +19,12 @@ LOG4J = (
     "log4j.rootLogger=WARN, out\nlog4j.appender.out=org.apache.log4j.ConsoleAppender\n"
     "log4j.appender.out.layout=org.apache.log4j.SimpleLayout\n"
 )
+CLUSTER_ID = "bmV2ZXItYS1mYWxzZS15ZQ"
+DEDICATED = {
+    "controller.quorum.voters": "50@localhost:19150",
+    "controller.listener.names": "RAFT",
+    "listener.security.protocol.map": "RAFT:PLAINTEXT,PLAINTEXT:PLAINTEXT,SOME:PLAINTEXT,SAME:PLAINTEXT",
+}
 SOUND = {
     "default.replication.factor": 3,
     "min.insync.replicas": 2,
@@ -75,13 +81,13 @@ def stop(folder, name, how=signal.SIGTERM):
 
 
 class BareKafka:
-    """Three brokers. The n-th listens on port 19000 + n, and its controller on 19100 + n."""
+    """The n-th broker listens on port 19000 + n, and its controller on 19100 + n."""
 
     bootstrap = "localhost:19000"
 
-    def __init__(self, folder, version, first_id=1, heap="256m"):
+    def __init__(self, folder, version, first_id=1, heap="256m", count=3):
         self.folder, self.version, self.heap = folder, version, heap
-        self.ids = range(first_id, first_id + 3)
+        self.ids = range(first_id, first_id + count)
         (folder / "log4j.properties").write_text(LOG4J)
 
     def java(self, *words, version=None):
@@ -91,7 +97,7 @@ class BareKafka:
             f"-Xmx{self.heap}",
             "-XX:TieredStopAtLevel=1",
             "-cp",
-            f"{home}/libs/*:{home}/tools-libs/*",
+            f"{home}/libs/*:{home}/tools-libs/*:{self.folder}/classes",
             f"-Dlog4j.configuration=file:{self.folder}/log4j.properties",
             f"-Djava.security.krb5.conf={self.folder}/krb5.conf",
             *map(str, words),
@@ -101,7 +107,7 @@ class BareKafka:
         """The command line of one of the tools of Kafka 3.9, which work with all versions."""
         return self.java(name, "--bootstrap-server", self.bootstrap, *words, version="3.9.2")
 
-    def start(self, settings, format_options=None):
+    def start(self, settings, format_options=None, by_broker=None):
         """In `settings`, {n} is the broker's position. Without `format_options`, ZooKeeper is used."""
         if format_options is None:
             config = write_properties(
@@ -129,24 +135,29 @@ class BareKafka:
                 }
             )
             own |= {key: str(value).replace("{n}", str(n)) for key, value in settings.items()}
+            own |= (by_broker or {}).get(broker, {})
             files[broker] = write_properties(self.folder / f"{broker}.properties", SOUND | own)
             if format_options is not None:
-                subprocess.run(
-                    self.java(
-                        "kafka.tools.StorageTool",
-                        "format",
-                        "-t",
-                        "bmV2ZXItYS1mYWxzZS15ZQ",
-                        "-c",
-                        files[broker],
-                        *format_options,
-                    ),
-                    check=True,
-                    stdout=subprocess.DEVNULL,
-                )
+                self.format(files[broker], *format_options)
         for broker, file in files.items():
             start(self.folder, broker, self.java("kafka.Kafka", file))
-        wait_for("the brokers listen", lambda: all(is_listening(19000 + n) for n in range(3)))
+        wait_for("the brokers listen", lambda: all(is_listening(19000 + n) for n in range(len(files))))
+
+    def format(self, file, *options, cluster=CLUSTER_ID):
+        command = self.java("kafka.tools.StorageTool", "format", f"--cluster-id={cluster}", "-c", file)
+        subprocess.run([*command, *options], check=True, stdout=subprocess.DEVNULL)
+
+    def start_controller(self, settings, cluster=CLUSTER_ID):
+        """Starts the dedicated controller that DEDICATED names."""
+        own = {
+            "node.id": 50,
+            "process.roles": "controller",
+            "listeners": "RAFT://localhost:19150",
+            "log.dirs": self.folder / "data-50",
+        }
+        file = write_properties(self.folder / "50.properties", DEDICATED | own | settings)
+        self.format(file, cluster=cluster)
+        start(self.folder, 50, self.java("kafka.Kafka", file))
 
     def stop(self):
         for file in self.folder.glob("*.pid"):

@@ -6,6 +6,7 @@ import pathlib
 import subprocess
 import tempfile
 import unittest
+import urllib.request
 import warnings
 
 import bare_kafka
@@ -26,14 +27,14 @@ def codes(findings):
 
 
 class ExistingCluster(unittest.TestCase):
-    def prepare(self, version, first_id):
+    def prepare(self, version, first_id, count=3):
         warnings.simplefilter("ignore", ResourceWarning)  # Brokers are stopped by their pid files.
         # A rule objects to log directories below /tmp.
         self.folder = pathlib.Path(
             self.enterContext(tempfile.TemporaryDirectory(prefix="ballast-", dir="/var/tmp"))
         )
         os.environ["XDG_DATA_HOME"] = str(self.folder)
-        self.kafka = bare_kafka.BareKafka(self.folder, version, first_id)
+        self.kafka = bare_kafka.BareKafka(self.folder, version, first_id, count=count)
         self.restart = f"{bare_kafka.__file__} {self.folder} {{id}} {{host}}"
         self.addCleanup(self.kafka.stop)
         self.addCleanup(self.ballast, "detach", "prod", "--force", code=None)
@@ -53,6 +54,7 @@ class ExistingCluster(unittest.TestCase):
             self.assertIn(code, (None, done.returncode), said)
             self.assertIn(says, said)
             self.assertNotIn("s3cret", said)
+            self.assertNotRegex(said, r"\bagents?\b|node show")
         return done.stdout
 
     def ask(self, *words, code=None):
@@ -65,6 +67,11 @@ class ExistingCluster(unittest.TestCase):
     def doctor(self, properties=None, code=None):
         """The state of the test host's disk is no part of these tests."""
         return self.ask("doctor", *self.connection(properties), "--ignore", "DISK_NEARLY_FULL", code=code)
+
+    def metrics(self):
+        identity = json.loads((self.folder / "ballast/prod/coordinator/coordinator.json").read_text())
+        with urllib.request.urlopen(f"http://{identity['address']}:9404/metrics", timeout=10) as answer:
+            return answer.read().decode()
 
     def wait_until_healthy(self):
         wait_for(

@@ -132,6 +132,8 @@ class Logins(ExistingCluster):
         self.fails(SASL, "Kerberos")
         subprocess.run(["kinit", "-kt", self.folder / "keytab", "admin"], check=True)
         self.connects(SASL)
+        (self.folder / "tickets").rename(self.folder / "moved")
+        self.connects(SASL | {"sasl.jaas.config": f'{KERBEROS} useTicketCache=true ticketCache="moved";'})
         oauth = SASL | {
             "sasl.mechanism": "OAUTHBEARER",
             "sasl.oauthbearer.token.endpoint.url": "http://127.0.0.1:18080/token",

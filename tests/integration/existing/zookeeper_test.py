@@ -6,6 +6,7 @@ import contextlib
 import itertools
 import json
 import os
+import re
 import signal
 import subprocess
 import unittest
@@ -110,6 +111,50 @@ class WithZooKeeper(ExistingCluster):
         wait_for("a broker may stop", lambda: self.ask("may-stop", 3)["answer"] == "yes")
         return before
 
+    def find_rejected_writes(self):
+        """The topic inherits min.insync.replicas=2, which this version does not cap."""
+        self.ballast("topic", "create", "lone", *FAULTS["SINGLE_REPLICA"])
+        change = ["--alter", "--topic", "lone", "--delete-config", "min.insync.replicas"]
+        subprocess.run(self.kafka.tool("kafka.admin.ConfigCommand", *change), check=True)
+        producer = self.kcat("-P", "-t", "lone", "-X", "retries=0")
+        self.assertIn(b"Not enough in-sync replicas", producer.communicate(b"x\n", 30)[1])
+        report = self.doctor(code=1)
+        self.assertIn("MIN_ISR_ABOVE_REPLICAS", codes(report["findings"]))
+        self.assertIn("UNDER_MIN_ISR", codes(report["health"]["findings"]))
+        self.ballast("topic", "delete", "lone", "--yes")
+
+    def kcat(self, *words):
+        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+        process = subprocess.Popen(["kcat", "-b", self.kafka.bootstrap, *words], **pipes)
+        self.addCleanup(process.kill)
+        return process
+
+    def series(self, name):
+        found = re.findall(rf'ballast_consumergroup_{name}{{consumergroup="(.*)"}} (\d+)', self.metrics())
+        return collections.Counter({group: int(value) for group, value in found})
+
+    def check_lag(self):
+        """Two overlapping transactions write two records, and then two markers."""
+        write = ["-P", "-t", "topic-2", "-p", "0", "-X"]
+        producers = [self.kcat(*write, f"transactional.id={name}") for name in "ab"]
+        for producer in producers:
+            producer.stdin.write(b"x\n" + b"\n" * 20_000)  # kcat reads blocks, and skips empty lines.
+            producer.stdin.flush()
+        self.kcat("-C", "-t", "topic-2", "-c", "2", "-X", "isolation.level=read_uncommitted").wait(60)
+        for producer in producers:
+            producer.communicate(timeout=60)
+        for group, offset in (("finished", 2), ("behind", 1)):
+            self.ballast(
+                "group", "reset", group, "--topic", "topic-2:0", "--to-offset", offset, "--create", "--yes"
+            )
+        stuck = self.kcat("-G", "stuck", "-X", "enable.auto.offset.store=false", "topic-0")
+        wait_for("the group without a commit is stalled", lambda: self.series("stalled_seconds")["stuck"])
+        wait_for("the unread record ages", lambda: self.series("lag_seconds")["behind"])
+        self.assertEqual(self.series("lag_records")["finished"], 2)
+        self.assertEqual(self.series("lag_seconds")["finished"], 0)
+        self.assertEqual([one["name"] for one in self.doctor()["groups"] if not one["lag_known"]], ["stuck"])
+        stuck.terminate()
+
     def roll_and_rebalance(self):
         self.ballast("roll")
         wait_for("a restart is running", (self.folder / "restarts").exists)
@@ -130,10 +175,14 @@ class WithZooKeeper(ExistingCluster):
 
     def test_doctor_and_attach(self):
         self.prepare("2.8.2", 1)
-        self.kafka.start({"listeners": "PLAINTEXT://localhost:1900{n}"})
+        self.kafka.start(
+            {"listeners": "PLAINTEXT://localhost:1900{n}", "transaction.state.log.num.partitions": 1}
+        )
         self.attach_and_fill()
         self.ballast("roll", code=2, says="--restart-command")
         before = self.find_planted_faults()
+        self.find_rejected_writes()
+        self.check_lag()
         for command in (
             ["up"],
             ["down", "--purge", "--yes"],
@@ -164,7 +213,7 @@ class WithZooKeeper(ExistingCluster):
                 wait_for("the broker listens", lambda n=n: bare_kafka.is_listening(19000 + n))
         self.ballast("detach", "prod")
         self.assertFalse((self.folder / "ballast/prod").exists())
-        wait_for("the canary topic is gone", lambda: self.doctor()["topics"] == 26)
+        wait_for("the canary topic is gone", lambda: self.doctor()["topics"] == 27)
         self.assertEqual(codes(self.doctor()["findings"]) - {"LEADERS_NOT_PREFERRED"}, before)
         bare_kafka.stop(self.folder, 3)
         wait_for(

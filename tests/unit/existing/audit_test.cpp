@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <cstdlib>
 #include "common/base/files.hpp"
+#include "coordinator/plan/verdict.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator::test {
@@ -38,6 +39,9 @@ std::set<std::string> rules_broken_by(const Fault& fault, bool uses_zookeeper = 
     AuditFacts facts{.view = cluster_of(3, 0, {}, {"a", "b", "c"}),
                      .features = {{"metadata.version", 21}}};
     facts.view.agentless = std::make_shared<Agentless>(uses_zookeeper);
+    for (auto& broker : facts.view.kafka.brokers) {
+        broker.port += broker.id;
+    }
     for (const auto& step :
          {partition_is(2, {0, 1, 2}, {0, 1, 2}),
           broker_has("listeners", "APPS://:9093,LOCAL://127.0.0.1:9092"),
@@ -66,6 +70,10 @@ const std::map<std::string, Fault> kFaults{
          facts.view.kafka.partitions = std::move(table).build();
      }},
     {"SINGLE_REPLICA", partition_is(1, {0}, {0})},
+    {"SHARED_ADDRESS", [](AuditFacts& facts) { facts.view.kafka.brokers[2].port = 9092; }},
+    {"LISTENER_MISSING", [](AuditFacts& facts) { facts.view.kafka.brokers[2] = {.id = 2}; }},
+    {"OFFSETS_TOPIC_IMPOSSIBLE", broker_has("offsets.topic.replication.factor", "4")},
+    {"FACTOR_ABOVE_BROKERS", broker_has("transaction.state.log.replication.factor", "4")},
     {"TWO_REPLICAS", partition_is(1, {0, 1}, {0, 1})},
     {"MIN_ISR_TOO_HIGH", partition_is(3, {0, 1, 2}, {0, 1, 2})},
     {"MIN_ISR_ONE", partition_is(1, {0, 1, 2}, {0, 1, 2})},
@@ -91,7 +99,7 @@ const std::map<std::string, Fault> kFaults{
     {"FEW_BROKERS", [](AuditFacts& facts) { facts.view.nodes.pop_back(); }},
     {"QUORUM_SIZE", [](AuditFacts& facts) { facts.view.kafka.quorum.voters.resize(4); }},
     {"FEW_ZOOKEEPER_SERVERS", broker_has("zookeeper.connect", "a:2181,b:2181/kafka")},
-    {"NO_RACKS", [](AuditFacts& facts) { facts.view.kafka.brokers = {{.id = 0}}; }},
+    {"NO_RACKS", [](AuditFacts& facts) { facts.view.kafka.brokers = {{.id = 0, .host = "a"}}; }},
     {"RACK_MISSING", [](AuditFacts& facts) { facts.view.kafka.brokers[1].rack.clear(); }},
     {"ADVERTISES_LOOPBACK", [](AuditFacts& facts) { facts.is_remote = true; }},
     {"SETTINGS_DIFFER",
@@ -141,8 +149,59 @@ TEST(Audit, EachFaultBreaksItsRuleAndNoOther) {
     for (const auto& [code, fault] : kZooKeeperFaults) {
         EXPECT_EQ(rules_broken_by(fault, true), (std::set<std::string>{code, "USES_ZOOKEEPER"}));
     }
-    EXPECT_EQ(kFaults.size() + kZooKeeperFaults.size(),
+    // MIN_ISR_ABOVE_REPLICAS never comes alone, and has its own test.
+    EXPECT_EQ(kFaults.size() + kZooKeeperFaults.size() + 1,
               audit_rules().size() + upgrade_rules().size());
+}
+
+TEST(Audit, AMinimumAboveTheReplicasRejectsWritesOnlyBeforeKafka37) {
+    for (const bool is_old : {false, true}) {
+        const auto broken = rules_broken_by([&](AuditFacts& facts) {
+            partition_is(2, {0}, {0})(facts);
+            facts.view.kafka.brokers[0].caps_min_isr = !is_old;
+            EXPECT_EQ(judge(facts.view, {}).verdict == Verdict::unsafe, is_old);
+        });
+        EXPECT_EQ(broken.contains("MIN_ISR_ABOVE_REPLICAS"), is_old);
+    }
+}
+
+TEST(Audit, JudgesTheTargetReplicasOfAReassignment) {
+    const auto broken_by = [](const TopicOf& topic) {
+        return rules_broken_by([&](AuditFacts& facts) {
+            facts.view.kafka.partitions = cluster_of(3, 0, {topic}).kafka.partitions;
+        });
+    };
+    EXPECT_THAT(broken_by({"a", 1, {{{1, 0}, {0}}}, {1}, {0}}),
+                ::testing::ElementsAre("SINGLE_REPLICA"));
+    EXPECT_THAT(broken_by({"a", 1, {{{1, 2, 0}, {0, 1}}}, {2}, {0}}),
+                ::testing::ElementsAre("TWO_REPLICAS"));
+}
+
+TEST(Audit, TheFactorOfAnExistingOffsetsTopicIsNoFault) {
+    EXPECT_THAT(rules_broken_by([](AuditFacts& facts) {
+                    kFaults.at("OFFSETS_TOPIC_IMPOSSIBLE")(facts);
+                    facts.view.kafka.partitions =
+                        cluster_of(3, 0, {{"__consumer_offsets", 2, {{{0, 1, 2}, {0, 1, 2}}}}})
+                            .kafka.partitions;
+                }),
+                ::testing::IsEmpty());
+}
+
+TEST(AttachedHealth, NeverMentionsAgentsOrTheirCommands) {
+    auto view = quorum_of(3, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
+    view.agentless = std::make_shared<Agentless>();
+    view.nodes[0].state = "DRAINING";
+    view.nodes[1].heard.reset();
+    view.kafka.brokers.pop_back();
+    view.kafka.controller.reset();
+    view.kafka.quorum.leader.reset();
+    view.kafka.quorum.voters[0].has_left = true;
+    const auto findings = judge(view, {}).findings;
+    EXPECT_GE(findings.size(), 6U);
+    for (const auto& finding : findings) {
+        EXPECT_THAT(finding.message + finding.next_step,
+                    ::testing::Not(::testing::ContainsRegex("agent|ballast (node|logs)")));
+    }
 }
 
 TEST(Audit, AThrottleDuringAReassignmentIsNoFault) {

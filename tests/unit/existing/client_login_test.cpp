@@ -26,10 +26,42 @@ TEST(ClientProperties, ReadPasswordsAsEachClientDoes) {
     }
 }
 
+TEST(ClientProperties, AreDecodedAsTheirClientDoes) {
+    const auto password = [](const std::string& login) {
+        return ClientProperties::parse("security.protocol=SASL_SSL\n" + login, "file", {})
+            .value()
+            .text({"login:password", "sasl.password", "ssl.key.password"});
+    };
+    EXPECT_EQ(password("sasl.jaas.config=a.B required password='\xFC';"), "\u00fc");
+    EXPECT_EQ(password("ssl.key.password=\xFC"), "\u00fc");
+    EXPECT_EQ(password("ssl.key.location=a\nssl.key.password=\u00fc"), "\u00fc");
+    EXPECT_EQ(password(R"(sasl.jaas.config=a.B required "password"="\\t\\101"; // password=it's)"),
+              "\tA");
+}
+
+TEST(ClientProperties, GiveTheTokenEndpointItsOwnSettings) {
+    const auto read = [](const std::string& lines) {
+        return ClientProperties::parse(
+                   "security.protocol=SASL_SSL\nssl.endpoint.identification.algorithm=\n" + lines,
+                   "file", {})
+            .value();
+    };
+    const auto java =
+        read("sasl.jaas.config=a.B required extension_a='1' ssl.truststore.location='absent';");
+    EXPECT_EQ(bearer_message(java, "t"), "n,,\001auth=Bearer t\001a=1\001\001");
+    EXPECT_FALSE(java.for_token_endpoint().find({"ssl.endpoint.identification.algorithm"}));
+    EXPECT_THAT(make_client_tls(java, TlsPeer::token_issuer).error().message,
+                ::testing::StartsWith("file:3: sasl.jaas.config: ssl.truststore.location: "));
+    EXPECT_THAT(
+        make_client_tls(read("https.ca.location=absent"), TlsPeer::token_issuer).error().message,
+        ::testing::StartsWith("file:3: https.ca.location: "));
+}
+
 TEST(ClientProperties, ErrorsNameTheLineAndNoSecret) {
     const std::map<std::string, std::string> cases{
         {"security.protocol=TLS", "file:2: security.protocol: must be"},
         {"sasl.mechanism=AWS_MSK_IAM", "file:2: sasl.mechanism: must be"},
+        {"sasl.login.class=a.B", "file:2: sasl.login.class: is not supported"},
         {"sasl.mechanism=PLAIN", "file: sasl.jaas.config: must have username"},
         {"\nsasl.jaas.config=a.B required password=\"s3cret;",
          "file:3: sasl.jaas.config: has a quote"}};
@@ -60,7 +92,9 @@ TEST(Scram, MatchesTheExampleOfRfc7677) {
     EXPECT_THAT(proof.message,
                 ::testing::EndsWith("p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ="));
     EXPECT_EQ(proof.expected_answer, "v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=");
-    EXPECT_FALSE(answer_scram_challenge(login, challenge + "00000"));
+    EXPECT_TRUE(answer_scram_challenge(login, challenge + "0"));
+    EXPECT_THAT(answer_scram_challenge(login, challenge + "00000").error().message,
+                ::testing::HasSubstr("409600000 iterations"));
     EXPECT_FALSE(answer_scram_challenge({.nonce = "another"}, challenge));
 }
 

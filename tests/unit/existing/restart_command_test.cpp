@@ -1,7 +1,12 @@
 // The user's restart command of an attached cluster.
 #include <gmock/gmock.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <csignal>
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/platform/attached/broker_restart.hpp"
+#include "coordinator/platform/attached/command_processes.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -20,6 +25,52 @@ TEST(RestartCommand, GetsOnlyPlainHostNamesAsArguments) {
     for (const auto* const text :
          {"", "restart-all", "{host} now", "stop {id} && start {id}", "ssh '{host}"}) {
         EXPECT_FALSE(parse_restart_command(text)) << text;
+    }
+}
+
+TEST(RestartCommand, MustDifferForEachBroker) {
+    const std::vector<NodeIdentity> members{
+        {.id = 1, .name = "kafka-1", .address = "proxy", .ports = {.control = 9092}},
+        {.id = 2, .name = "kafka-2", .address = "PROXY.", .ports = {.control = 9093}},
+        {.id = 3, .name = "kafka-3", .address = "other", .ports = {.control = 9092}}};
+    const auto refused = [&](const char* text) {
+        return ambiguous_restarts(parse_restart_command(text).value(), members);
+    };
+    using ::testing::Key;
+    EXPECT_THAT(refused("restart {host}"), ::testing::ElementsAre(Key("kafka-1"), Key("kafka-2")));
+    EXPECT_THAT(refused("restart {port}"), ::testing::ElementsAre(Key("kafka-1"), Key("kafka-3")));
+    EXPECT_TRUE(refused("restart {host}:{port}").empty());
+    EXPECT_TRUE(refused("restart {id}").empty());
+}
+
+TEST(RestartCommand, IsEndedByACancelButNotInTheMiddleOfARestart) {
+    using enum RestartOwner;
+    using namespace std::chrono_literals;
+    BrokerRestart restart{.command_id = "roll-1", .is_active = true};
+    EXPECT_FALSE(should_abandon(restart, waits, true, 1h));
+    EXPECT_FALSE(should_abandon(restart, is_cancelling, true, 59s));
+    EXPECT_TRUE(should_abandon(restart, is_cancelling, true, 60s));
+    EXPECT_TRUE(should_abandon(restart, has_ended, true, 0s));
+    EXPECT_FALSE(should_abandon(restart, has_ended, false, 0s)) << "the broker may still stop";
+    restart.incarnation = restart.command_id;
+    EXPECT_TRUE(should_abandon(restart, has_ended, false, 0s));
+}
+
+TEST(RestartCommand, IsEndedWithoutAJvmThatItStarted) {
+    for (const std::string name : {"ssh", "java"}) {
+        const pid_t pid = ::fork();
+        ASSERT_GE(pid, 0);
+        if (pid == 0) {
+            ::setsid();
+            ::prctl(PR_SET_NAME, name.c_str());
+            ::_exit(::raise(SIGSTOP));
+        }
+        ::waitpid(pid, nullptr, WUNTRACED);
+        const auto process = identify_process(pid).value();
+        EXPECT_EQ(processes_of_command(process).size(), name == "java" ? 0U : 1U);
+        EXPECT_TRUE(processes_of_command({pid, process.start_ticks + 1}).empty()) << "a reused ID";
+        EXPECT_TRUE(signal_processes({process}, SIGKILL));
+        ::waitpid(pid, nullptr, 0);
     }
 }
 
