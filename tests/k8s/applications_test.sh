@@ -84,7 +84,7 @@ roll_back() {
   check "so it is gone" lacks audit ballast topic list
   deleting=$(in_node helm status demo | sed -n 's/^REVISION: //p')
   check "it is declared again" helm_waits upgrade --set 'topics[1].name=audit'
-  check "a rollback to the mark is refused" fails_with . in_node helm rollback demo "$deleting" --wait --timeout 120s
+  check "a rollback to the mark is refused" fails_with . in_node helm rollback demo "$deleting" --wait --timeout 45s
   check "with the line that would confirm it" says 'topic audit is not deleted.*confirm: \{delete: "audit@' ballast health
   check "and the topic stays" has_topic audit
   check "values with a refused configuration fail" fails_with . \
