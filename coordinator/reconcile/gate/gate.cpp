@@ -34,13 +34,16 @@ net::awaitable<Result<void>> await_right_to_act(GateParts& parts, OperationKind 
 }
 
 guard::OperationRisks risks_of(const Work& work, const std::string& body) {
-    return {.less_security = work.document.accepts_less_security,
-            .loss_of_node = work.kind == OperationKind::replace_node &&
-                            JsonView(parse_json(body).value_or(Json::objectValue))
-                                .boolean_or("accept_loss", false)
-                                .value_or(false),
-            .unavailable_partitions = work.options.allow_unavailable,
-            .runs_program = work.kind == OperationKind::agent_upgrade};
+    const auto root = parse_json(body, {.bytes = body.size()}).value_or(Json::objectValue);
+    const auto has = [&](const char* flag) {
+        return JsonView(root).boolean_or(flag, false).value_or(false);
+    };
+    return {
+        .less_security = work.document.accepts_less_security,
+        .loss_of_node = work.kind == OperationKind::replace_node && has("accept_loss"),
+        // A restart of named nodes allows them without the flag.
+        .unavailable_partitions = has("allow_unavailable") || work.kind == OperationKind::restart,
+        .runs_program = work.kind == OperationKind::agent_upgrade};
 }
 
 net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationRequest wanted,

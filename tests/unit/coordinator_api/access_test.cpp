@@ -308,6 +308,8 @@ TEST_F(Session, CannotAcceptWhatOnlyTheCliMay) {
         ask.body = body;
         EXPECT_EQ(code_of(api.call("POST", "/v1/operations", ask)), "SESSION_NOT_ALLOWED") << body;
     }
+    ask.body = R"({"kind":"drain","nodes":["kafka-0"]})";
+    EXPECT_NE(code_of(api.call("POST", "/v1/operations", ask)), "SESSION_NOT_ALLOWED");
 }
 
 TEST_F(Session, HasACookieForEachCluster) {
