@@ -117,8 +117,17 @@ Result<ClientProperties> ClientProperties::parse(std::string_view text, std::str
     for (const auto& [key, value] : parse_properties(plain)) {
         out.values_.try_emplace(key, trim(value));
     }
+    std::map<std::string, std::string> login_paths;
     // A byte-order mark names the encoding, and Java could not read such a file.
     if (plain == text && out.is_java_style()) {
+        auto undecoded = out;
+        (void)undecoded.read_login_options("sasl.jaas.config");  // A failure is reported below.
+        for (const auto* const key :
+             {"login:keyTab", "login:ticketCache", "login:ssl.truststore.location"}) {
+            if (const auto path = undecoded.find({key}); path && is_valid_utf8(*path)) {
+                login_paths[key] = *path;
+            }
+        }
         out.decode_as_java(text);
     }
     if (!out.text({"config.providers"}).empty()) {
@@ -134,6 +143,9 @@ Result<ClientProperties> ClientProperties::parse(std::string_view text, std::str
     if (out.protocol_.starts_with("SASL")) {
         TRY_VOID(out.read_login_options("sasl.jaas.config"));
         TRY_VOID(out.read_login_options("sasl.oauthbearer.config"));
+        for (const auto& [key, path] : login_paths) {
+            out.values_[key] = path;
+        }
         out.mechanism_ =
             to_upper(out.find({"sasl.mechanism", "sasl.mechanisms"}).value_or("GSSAPI"));
     }

@@ -80,12 +80,6 @@ Result<void> read_binary_store(const std::string& content, const tls::StorePassw
 // ssl.keystore or ssl.truststore.
 Result<tls::StoreEntries> read_stores(const ClientProperties& properties, const std::string& store,
                                       std::initializer_list<const char*> keys) {
-    if (const auto type = to_upper(properties.text({(store + ".type").c_str()}));
-        !type.empty() && type != "JKS" && type != "PKCS12" && type != "PEM") {
-        return properties.wrong(store + ".type",
-                                "only JKS, PKCS12 and PEM are supported; convert the store with "
-                                "keytool -importkeystore");
-    }
     const tls::StorePasswords passwords{.store = properties.find({(store + ".password").c_str()}),
                                         .key = properties.find({"ssl.key.password"}),
                                         .opens_keys = store == "ssl.keystore"};
@@ -108,6 +102,13 @@ Result<tls::StoreEntries> read_stores(const ClientProperties& properties, const 
                 : read_pem(content->contains("Proc-Type:") ? *content : with_pem_lines(*content),
                            passwords, pem);
         ERR_clear_error();
+        if (const auto type = to_upper(properties.text({(store + ".type").c_str()}));
+            !read && !type.empty() && type != "JKS" && type != "PKCS12" && type != "PEM") {
+            return properties.wrong(
+                store + ".type",
+                "only JKS, PKCS12 and PEM are supported; convert the store with "
+                "keytool -importkeystore");
+        }
         if (!read) {
             return properties.wrong(
                 key, fmt::format("{} {}", is_file ? value : "the value", read.error().message));

@@ -75,7 +75,13 @@ boost::asio::awaitable<Result<Connection>> Connector::connect(http::Endpoint bro
         if (const auto accepted =
                 co_await login_.log_in(connection.exchange(), broker.address, {.time = limit});
             !accepted) {
-            co_return failed_step("LOGIN_FAILED", "the login at", broker, accepted.error());
+            const bool is_ascii = std::ranges::all_of(properties_.text({"sasl.jaas.config"}),
+                                                      [](unsigned char c) { return c < 0x80; });
+            co_return failed_step("LOGIN_FAILED", "the login at", broker, accepted.error(),
+                                  is_ascii
+                                      ? ""
+                                      : "; like Java, Ballast reads sasl.jaas.config as "
+                                        "ISO-8859-1, so write its non-ASCII characters as \\uXXXX");
         }
     }
     co_return connection;

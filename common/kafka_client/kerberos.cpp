@@ -67,7 +67,10 @@ struct KerberosLogin::State {
                         host),
             BALLAST_GSS(GSS_C_NT_HOSTBASED_SERVICE), service));
         const auto keytab = properties.path({"login:keyTab", "sasl.kerberos.keytab"});
-        const auto cache = properties.path({"login:ticketCache"});
+        // A cache can begin with its type, such as FILE: or KEYRING:.
+        const auto named = properties.text({"login:ticketCache"});
+        const auto cache =
+            named.contains(':') ? named : properties.path({"login:ticketCache"}).string();
         if (keytab.empty() && cache.empty()) {
             return {};
         }

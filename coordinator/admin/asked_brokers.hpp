@@ -107,7 +107,7 @@ class AskedBrokers {
             }
             if (answers[i].error().kind == ErrorKind::timed_out) {  // by whom is not known here
                 answers[i].error().message =
-                    fmt::format("the broker did not respond through its agent within {} s",
+                    fmt::format("the broker did not respond within {} s",
                                 std::chrono::duration<double>(limit_).count());
             }
             brokers[i]->silence = answers[i].error();

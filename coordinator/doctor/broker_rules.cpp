@@ -133,7 +133,8 @@ std::vector<AuditRule> broker_rules() {
         {"LISTENER_MISSING", critical,
          "A running broker lacks this listener, so the listener's clients cannot use the "
          "partitions that the broker leads.",
-         "Add the listener to listeners and advertised.listeners of that broker.",
+         "Add the listener to listeners and advertised.listeners of that broker. If it is not "
+         "running, check why the controller keeps it in the ISR.",
          missing_listeners},
         {"OFFSETS_TOPIC_IMPOSSIBLE", critical,
          "No consumer group can work, because __consumer_offsets needs more replicas than there "

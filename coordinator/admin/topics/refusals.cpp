@@ -41,14 +41,14 @@ constexpr std::array kReasons{
            {},
            ErrorKind::refused,
            "the brokers' ACLs deny the request",
-           "authorizer.class.name is set, and requests are allowed if they go through the agents; "
-           "run `ballast status` to check the agents"},
+           "authorizer.class.name is set; an attached cluster needs ACLs for the user in its "
+           "client file, and otherwise `ballast status` shows which nodes are unreachable"},
     Reason{31,
            {},
            ErrorKind::refused,
            "the brokers' ACLs deny the request",
-           "authorizer.class.name is set, and requests are allowed if they go through the agents; "
-           "run `ballast status` to check the agents"},
+           "authorizer.class.name is set; an attached cluster needs ACLs for the user in its "
+           "client file, and otherwise `ballast status` shows which nodes are unreachable"},
     Reason{36,
            {},
            ErrorKind::refused,

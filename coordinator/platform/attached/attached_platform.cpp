@@ -25,17 +25,6 @@ using boost::asio::awaitable;
 constexpr std::chrono::seconds kDirectLimit{5};
 constexpr std::chrono::seconds kSurveyPeriod{10};
 
-RestartOwner owner_of(const std::string& command, const OperationBook& book) {
-    for (const auto& operation : book.all()) {
-        if (!is_over(operation.state) &&
-            std::ranges::count(operation.nodes, command, &OperationNode::command_id) > 0) {
-            return operation.state == OperationState::cancelling ? RestartOwner::is_cancelling
-                                                                 : RestartOwner::waits;
-        }
-    }
-    return RestartOwner::has_ended;
-}
-
 class AttachedPlatform final : public Platform {
   public:
     AttachedPlatform(const ClusterFolder& folder, std::shared_ptr<DirectCluster> cluster)
@@ -73,11 +62,14 @@ class AttachedPlatform final : public Platform {
     }
 
     awaitable<void> catch_up() override {
-        const auto attachment =
-            co_await run_blocking(all_.disk, [&] { return read_attachment(all_.folder); });
-        if (attachment) {  // Otherwise the launch of the command fails.
-            all_.state->ambiguous_restarts =
-                ambiguous_restarts(attachment->restart_command, attached_members(*all_.cluster));
+        const auto reasons =
+            co_await run_blocking(all_.disk, [&]() -> Result<std::map<std::string, std::string>> {
+                TRY(const auto attachment, read_attachment(all_.folder));
+                return ambiguous_restarts(attachment.restart_command,
+                                          present_members(all_.folder, *all_.cluster));
+            });
+        if (reasons) {  // Otherwise the launch of the command fails.
+            all_.state->ambiguous_restarts = *reasons;
         }
     }
 
@@ -139,7 +131,8 @@ class AttachedPlatform final : public Platform {
                 continue;
             }
             const auto event = co_await abandon_restart(
-                all_, id, owner_of(broker.restart.command_id, coordinator.book()));
+                all_, id,
+                owner_of(broker.restart.command_id, coordinator.book(), SystemClock().wall()));
             if (!event.empty()) {
                 coordinator.tell(event);
             }

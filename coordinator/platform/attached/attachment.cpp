@@ -162,4 +162,14 @@ std::vector<NodeIdentity> attached_members(const DirectCluster& cluster) {
     return members;
 }
 
+std::vector<NodeIdentity> present_members(const ClusterFolder& folder,
+                                          const DirectCluster& cluster) {
+    auto members = attached_members(cluster);
+    const auto stored = read_nodes(folder).value_or(members);
+    std::erase_if(members, [&](const NodeIdentity& node) {
+        return std::ranges::count(stored, node.id, &NodeIdentity::id) == 0;
+    });
+    return members;
+}
+
 }  // namespace ballast::coordinator

@@ -32,4 +32,8 @@ std::map<std::string, std::string> ambiguous_restarts(const std::vector<std::str
 // The brokers as members for coordinator.json, with Kafka's port in place of an agent's.
 std::vector<NodeIdentity> attached_members(const DirectCluster& cluster);
 
+// Leaves out the brokers that were removed from the cluster. Blocks.
+std::vector<NodeIdentity> present_members(const ClusterFolder& folder,
+                                          const DirectCluster& cluster);
+
 }  // namespace ballast::coordinator

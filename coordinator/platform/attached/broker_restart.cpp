@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <json/value.h>
 #include "common/base/json.hpp"
+#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/operations/stalls.hpp"
 
 namespace ballast::coordinator {
 
@@ -24,6 +26,25 @@ BrokerRestart follow_restart(BrokerRestart restart, const RestartObservation& se
     restart.is_active = restart.failure.empty() && !(restart.has_left() && seen.since_exit &&
                                                      seen.presence == Presence::serves);
     return restart;
+}
+
+// A cancel that gave up waiting, or a lost journal, does not show that the command hangs.
+RestartOwner owner_of(const std::string& command, const OperationBook& book, WallTime now) {
+    for (const auto& operation : book.all()) {
+        const auto node = std::ranges::find(operation.nodes, command, &OperationNode::command_id);
+        if (node == operation.nodes.end()) {
+            continue;
+        }
+        if (!is_over(operation.state)) {
+            return operation.state == OperationState::cancelling ? RestartOwner::is_cancelling
+                                                                 : RestartOwner::waits;
+        }
+        const bool has_time =
+            operation.code == kCancelIncomplete &&
+            now < node->began.value_or(operation.created) + operation.progress_deadline;
+        return has_time ? RestartOwner::is_cancelling : RestartOwner::has_ended;
+    }
+    return RestartOwner::is_cancelling;
 }
 
 bool should_abandon(const BrokerRestart& restart, RestartOwner owner, bool is_running,

@@ -33,6 +33,8 @@ BrokerRestart follow_restart(BrokerRestart restart, const RestartObservation& se
 
 // The state of the operation that started the command.
 enum class RestartOwner : std::uint8_t { waits, is_cancelling, has_ended };
+class OperationBook;
+RestartOwner owner_of(const std::string& command, const OperationBook& book, WallTime now);
 
 // Whether to end the command, if it still runs, and to stop following the restart. `serving` is how
 // long the broker has served without a break since the cancel.

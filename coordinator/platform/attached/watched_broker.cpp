@@ -76,7 +76,7 @@ Result<ProcessIdentity> launch_restart(const ClusterFolder& folder, const Direct
     TRY(const auto attachment, read_attachment(folder));
     // The command or an advertised address may have changed since the roll was planned.
     if (const auto reasons =
-            ambiguous_restarts(attachment.restart_command, attached_members(cluster));
+            ambiguous_restarts(attachment.restart_command, present_members(folder, cluster));
         reasons.contains(broker_name(id))) {
         return fail(ErrorKind::refused, reasons.at(broker_name(id)));
     }

@@ -134,6 +134,8 @@ class Logins(ExistingCluster):
         self.connects(SASL)
         (self.folder / "tickets").rename(self.folder / "moved")
         self.connects(SASL | {"sasl.jaas.config": f'{KERBEROS} useTicketCache=true ticketCache="moved";'})
+        cache = (self.folder / "moved").rename(self.folder / "verlegt-ü")
+        self.connects(SASL | {"sasl.jaas.config": f'{KERBEROS} ticketCache="FILE:{cache}";'})
         oauth = SASL | {
             "sasl.mechanism": "OAUTHBEARER",
             "sasl.oauthbearer.token.endpoint.url": "http://127.0.0.1:18080/token",

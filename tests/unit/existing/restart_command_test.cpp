@@ -4,6 +4,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 #include <csignal>
+#include "coordinator/operations/operation_book.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/platform/attached/broker_restart.hpp"
 #include "coordinator/platform/attached/command_processes.hpp"
@@ -54,6 +55,19 @@ TEST(RestartCommand, IsEndedByACancelButNotInTheMiddleOfARestart) {
     EXPECT_FALSE(should_abandon(restart, has_ended, false, 0s)) << "the broker may still stop";
     restart.incarnation = restart.command_id;
     EXPECT_TRUE(should_abandon(restart, has_ended, false, 0s));
+}
+
+TEST(RestartCommand, KeepsItsDeadlineWhenTheCancelGivesUpWaiting) {
+    Operation roll;
+    roll.state = OperationState::cancelled;
+    roll.code = "CANCEL_INCOMPLETE";
+    roll.nodes = {{.command_id = "slow", .began = WallTime{}}};
+    const OperationBook book({roll});
+    const auto deadline = WallTime{} + roll.progress_deadline;
+    EXPECT_EQ(owner_of("slow", book, deadline - std::chrono::seconds{1}),
+              RestartOwner::is_cancelling);
+    EXPECT_EQ(owner_of("slow", book, deadline), RestartOwner::has_ended);
+    EXPECT_EQ(owner_of("not in the journal", book, deadline), RestartOwner::is_cancelling);
 }
 
 TEST(RestartCommand, IsEndedWithoutAJvmThatItStarted) {

@@ -89,7 +89,7 @@ export function GroupTable({ topic }: { topic?: string }): VNode {
         ["Group", ({ name }) => <a href={link("groups", { name })}>{name || '""'}</a>, "text", "name"],
         ["State", (group) => group.state, "short"],
         ["Members", (group) => count(group.members), "number", "members"],
-        ["Lag", (group) => count(group.lag), "number", "lag"],
+        ["Lag", (group) => `${count(group.lag)}${group.uncommitted_partitions ? "+" : ""}`, "number", "lag"],
         ["Behind at least", (group) => duration(group.lag_seconds), "number", "lag_seconds"],
         ["Last 5 minutes", trendOf, "number"],
       ]}

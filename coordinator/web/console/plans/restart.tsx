@@ -18,7 +18,7 @@ async function previewRoll(request: PlanRequest, reason?: string): Promise<Previ
         <Steps of={batches.map((batch) => `${batch.nodes.join(", ")}: ${batch.why}`)} />
       </>
     ),
-    warnings: [...messagesOf(costs), not_checked && `Not checked without agents: ${not_checked}`],
+    warnings: [...messagesOf(costs), not_checked && `Not checked: ${not_checked}`],
     refusals: messagesOf(refused),
     run: starter({ ...request, reason }),
   };
