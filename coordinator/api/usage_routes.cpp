@@ -7,6 +7,7 @@
 #include <span>
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/gauges.hpp"
 #include "coordinator/api/json_parts.hpp"

@@ -155,7 +155,8 @@ class DeclarationPass {
     }
 
     template <class Change, class... Details>
-    void add(PlannedStep step, Change change, const guard::Consent& consent, Details... details) {
+    void add(PlannedStep step, Change change, const guard::Consent& consent,
+             const Details&... details) {
         std::ranges::move(guard::effects_of(change), std::back_inserter(step.effects));
         auto approved = guard::approve(std::move(change), consent);
         if (!approved) {
@@ -200,7 +201,7 @@ class DeclarationPass {
     // Returns false if the object stays.
     template <class Change, class... Details>
     bool plan_deletion(EntryMarks& marks, bool exists, std::set<std::string> spends, Change change,
-                       Details... details) {
+                       const Details&... details) {
         const auto effect = guard::effects_of(change).front();
         const auto& object = effect.object;
         const bool deletes = exists && marks.confirms(effect, record_.deleted.contains(object));
