@@ -29,16 +29,6 @@ namespace ballast::agent {
 
 namespace net = boost::asio;
 
-namespace {
-
-std::filesystem::path rules_file(const Agent::Inputs& inputs) {
-    return ByRole<std::string>{.kafka = inputs.metrics.kafka_rules,
-                               .zookeeper = inputs.metrics.server_rules,
-                               .controller = inputs.metrics.kafka_rules}[inputs.identity.role];
-}
-
-}  // namespace
-
 Agent::Agent(Inputs inputs)
     : in_(std::move(inputs)),
       own_life_(in_.folders.run() / "agent.mark", in_.folders.state() / "agent_deaths.json"),
@@ -47,7 +37,7 @@ Agent::Agent(Inputs inputs)
       logs_({.folder = in_.folders.log(),
              .name = std::string(to_string(in_.identity.role)),
              .node = in_.identity.name,
-             .format = in_.log_format}),
+             .format = in_.settings.log_format}),
       events_(event_store(in_.folders.log(), in_.identity.name)),
       intake_(loop_.get_executor(), clock_, logs_,
               [this](const LogEntry& entry) { on_entry(entry); }),
@@ -100,7 +90,7 @@ Agent::Agent(Inputs inputs)
                     [this](const std::string& binary) { init_.send(init::ReplaceAgent{binary}); }}),
       collector_(loop_.get_executor(), clock_,
                  {.role = in_.identity.role,
-                  .rules = rules_file(in_),
+                  .rules = in_.settings.rules,
                   .log = [this](const std::string& line) { log(line); }}),
       canary_(clock_, in_.folders, in_.identity),
       jvm_watch_({.loop = loop_.get_executor(),
@@ -132,7 +122,7 @@ Agent::Agent(Inputs inputs)
            [this](Peers peers) { return take_peers(std::move(peers)); }},
       servers_(loop_.get_executor(), api_,
                {.identity = in_.identity,
-                .web = in_.metrics.web,
+                .web = in_.settings.web,
                 .log = [this](const std::string& line) { log(line); },
                 .tell = [this](const std::string& what) { tell_action({}, what); }}) {}
 
@@ -303,6 +293,7 @@ void Agent::on_hello(const init::Hello& hello) {
 }
 
 void Agent::stop_for_init() {
+    api_.is_terminating = true;
     const auto stop = [this] {
         node_.stop({.leave = true, .reason = "ballast-init received a stop signal", .by = "init"});
         net::co_spawn(loop_, watch_controlled_shutdown(), net::detached);
@@ -326,7 +317,8 @@ void Agent::stop_for_init() {
 }
 
 net::awaitable<void> Agent::watch_controlled_shutdown() {
-    const auto identity = running_identity();
+    auto identity = running_identity();
+    identity.java_home = in_.settings.java_home;
     const auto jvm = identify_process(node_.report().pid);
     if (identity.role != Role::kafka || !identity.has_left_zookeeper() || !jvm ||
         !co_await wait_for_lost_quorum(identity.quorum, *jvm, clock_)) {
@@ -412,6 +404,7 @@ void Agent::prepare(std::uint64_t ticket) {
                 return taken != nullptr && taken->state != "failed";
             },
         .bring_secrets = [this] { return fetched_.bring(); },
+        .reload_settings = [this] { return reload_settings(); },
         .last_end_code = node_.journal().last_end_code,
         .disk = disk_,
         .clock = clock_,

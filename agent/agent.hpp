@@ -23,6 +23,7 @@
 #include "agent/secrets/fetched_secrets.hpp"
 #include "agent/secrets/kept_secrets.hpp"
 #include "agent/servers.hpp"
+#include "agent/start/agent_settings.hpp"
 #include "agent/watch/exit_inquiry.hpp"
 #include "agent/watch/health_watch.hpp"
 #include "agent/watch/jvm_watch.hpp"
@@ -44,8 +45,7 @@ class Agent {
         std::string accepted_revision;  // empty: none was accepted
         std::string rack;               // that a broker's JVM has; empty: none
         agent_api::Versions versions;
-        LogFormat log_format = LogFormat::text;
-        document::Metrics metrics;
+        AgentSettings settings;
         int init_fd = -1;
         std::string coordinator;      // its address; empty: it need not be asked before a stop
         bool asks_for_birth = false;  // by nodes.json
@@ -115,6 +115,7 @@ class Agent {
     boost::asio::awaitable<Result<void>> take_offer(std::string command,
                                                     document::Document document);
     boost::asio::awaitable<Result<void>> take_peers(Peers peers);
+    boost::asio::awaitable<void> reload_settings();
     // With the peers that its JVM uses.
     NodeIdentity running_identity() const { return using_only(in_.metadata_from, in_.identity); }
     // Explains the end off the loop, then goes on with `then`.

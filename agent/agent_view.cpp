@@ -14,6 +14,7 @@ NodeReport Agent::report() const {
     auto report = node_.report();
     report.rss_bytes = report.pid == 0 ? 0 : resident_bytes(report.pid);
     report.rack = in_.rack;
+    report.reloads_settings = true;
     report.born = !in_.identity.birth;
     report.never_served = in_.identity.never_served ? std::optional(true) : std::nullopt;
     for (const auto& dir : watch_.facts().dirs) {

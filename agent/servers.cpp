@@ -34,6 +34,17 @@ Result<void> Servers::listen() {
                           boost::asio::detached);
     probes_ = std::make_unique<ProbePort>(executor_, make_probe_routes(api_), in_.log);
     probes_->listen(in_.identity.address, in_.identity.ports.probes);
+    open_metrics_port();
+    return {};
+}
+
+void Servers::set_web_file(const std::filesystem::path& file) {
+    if (std::exchange(in_.web, file) != file && metrics_) {
+        open_metrics_port();
+    }
+}
+
+void Servers::open_metrics_port() {
     metrics_ = std::make_unique<web::GuardedServer>(
         executor_, api_.log_readers,  // passwords take long, and must not hold up the journal
         web::GuardedServer::Inputs{.file = in_.web,
@@ -41,7 +52,6 @@ Result<void> Servers::listen() {
                                    .options = open_port_options(),
                                    .log = in_.log});
     metrics_->listen(in_.identity.address, in_.identity.ports.metrics);
-    return {};
 }
 
 std::vector<Finding> Servers::warnings() const {

@@ -35,6 +35,9 @@ class Servers {
 
     // Errors: the port of the API is taken, a certificate cannot be used.
     Result<void> listen();
+    // If the file is another one, this closes the metrics port with its connections and opens it
+    // again.
+    void set_web_file(const std::filesystem::path& file);
 
   private:
     boost::asio::any_io_executor executor_;
@@ -45,6 +48,8 @@ class Servers {
     std::unique_ptr<web::GuardedServer> metrics_;
     std::unique_ptr<tls::Renewal> renewal_;
     std::vector<Finding> of_listeners_;
+
+    void open_metrics_port();
 };
 
 }  // namespace ballast::agent

@@ -5,7 +5,7 @@ ballast_library(base
     base/display_width.cpp base/sealed_text.cpp
     base/version.cpp cluster/cluster_nodes.cpp cluster/metadata_from.cpp cluster/node_identity.cpp
     cluster/partition_name.cpp cluster/plugins.cpp net/address.cpp net/listener.cpp
-    cluster/desired_state.cpp cluster/replication_password.cpp
+    cluster/deployment.cpp cluster/desired_state.cpp cluster/replication_password.cpp
   DEPS jsoncpp_lib OpenSSL::Crypto)
 set_source_files_properties(base/version.cpp PROPERTIES
   COMPILE_DEFINITIONS BALLAST_VERSION="${PROJECT_VERSION}")

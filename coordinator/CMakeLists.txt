@@ -1,5 +1,5 @@
 ballast_add_folders(model guard plan agents inventory operations reconcile store web api admin state pki cli
-  platform upkeep direct doctor usage)
+  platform upkeep direct doctor usage credentials)
 
 # The parts of the program that tests look at, too.
 ballast_library(coordinator_identity SOURCES coordinator_identity.cpp DEPS ballast_base)

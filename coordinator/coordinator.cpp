@@ -16,7 +16,9 @@
 #include "common/net/address.hpp"
 #include "common/net/blocking.hpp"
 #include "common/tls/renewal.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/api/operation_routes.hpp"
+#include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -56,17 +58,13 @@ AccessOptions access_options(const Coordinator::Inputs& inputs, net::thread_pool
 WallTime pods_needed_since(const OperationBook& book) {
     const auto* const roll = book.worker();
     const auto* const parent = roll == nullptr ? nullptr : book.find(roll->parent);
-    return parent != nullptr && (parent->work.kind == OperationKind::rotate_certificates ||
-                                 parent->work.kind == OperationKind::rotate_ca ||
-                                 parent->work.kind == OperationKind::rotate_password)
-               ? roll->created
-               : WallTime{};
+    return parent != nullptr && row_of(parent->work.kind).renews_secrets ? roll->created
+                                                                         : WallTime{};
 }
 
 const Operation* first_unfinished(const OperationBook& book) {
     const auto& all = book.all();
-    const auto found =
-        std::ranges::find_if(all, [](const Operation& one) { return !is_over(one.state); });
+    const auto found = std::ranges::find_if(all, is_in_foreground);
     return found == all.end() ? nullptr : &*found;
 }
 
@@ -178,8 +176,7 @@ RunnerParts Coordinator::runner_parts() {
         .log = [this](const std::string& line) { tell(line); },
         .replace =
             [this](const std::string& node, Platform::Preparing first) {
-                return in_.platform->replace(node, std::move(first),
-                                             pods_needed_since(operations_.book()));
+                return prepare_or_replace(node, std::move(first));
             },
         .accept_document = [this](const Operation& done, const std::string& text) -> Result<void> {
             auto document = document::read_accepted(text, "the new cluster configuration");
@@ -187,9 +184,9 @@ RunnerParts Coordinator::runner_parts() {
                 return fail(ErrorKind::invalid, document::to_lines(document.error()));
             }
             const auto present = in_.platform->document();
-            const auto next =
-                present ? document_to_store(done, *present, *document, in_.is_in_kubernetes)
-                        : *document;
+            const auto next = present ? document_to_store(done, *present, *document,
+                                                          in_.deployment == Deployment::kubernetes)
+                                      : *document;
             if (!next) {
                 return {};
             }
@@ -198,7 +195,27 @@ RunnerParts Coordinator::runner_parts() {
                         .by = done.by,
                         .reason = done.reason.empty() ? done.id : done.id + ": " + done.reason});
         },
-        .keep_inventory = [this](std::string id) { return keep_inventory(std::move(id)); }};
+        .keep_inventory = [this](std::string id) { return keep_inventory(std::move(id)); },
+        .publish_drains =
+            [this](std::set<std::int32_t> drained, std::vector<Notice> notices) {
+                keeper_.own().drained = std::move(drained);
+                set_notices(NoticesOf::drains, std::move(notices));
+            }};
+}
+
+net::awaitable<Result<bool>> Coordinator::prepare_or_replace(std::string node,
+                                                             Platform::Preparing first) {
+    const auto& book = std::as_const(operations_).book();
+    const auto text = book.worker() == nullptr ? "" : book.worker()->work.document.text;
+    const auto since = pods_needed_since(book);
+    // A pod is deleted without a deadline, so nothing may delay that after the safety check.
+    if (!text.empty() && in_.deployment != Deployment::kubernetes) {
+        CO_TRY_VOID(co_await run_blocking(disk_, [&] {
+            const auto next = document::read_accepted(text, "");
+            return next ? in_.platform->nodes().prepare_restart(node, *next) : Result<void>();
+        }));
+    }
+    co_return co_await in_.platform->replace(node, std::move(first), since);
 }
 
 UpkeepParts Coordinator::upkeep_parts(NoticesOf task) {
@@ -264,6 +281,7 @@ int Coordinator::run() {
             end(0, fmt::format("signal {}", number));
         }
     });
+    keeper_.own().deployment = in_.deployment;
     keeper_.start();
     operations_.start();
     log(fmt::format("coordinator {} is monitoring {} nodes and listening on {}:{}", in_.version,
@@ -293,13 +311,17 @@ int Coordinator::run() {
                                              [this](const std::string& line) { log(line); }));
     }
     loop_.run();
+    if (const auto done = in_.platform->shut_down(); !done) {
+        log(done.error().message);
+    }
     return exit_code_;
 }
 
 void Coordinator::start_upkeep() {
     const ClusterFolder folder{in_.tokens.parent_path().parent_path()};
-    if (!in_.is_in_kubernetes) {
-        keeper_.own() = {.placement = in_.placement.number, .doubt = state_not_compared()};
+    if (in_.deployment != Deployment::kubernetes) {
+        keeper_.own().placement = in_.placement.number;
+        keeper_.own().doubt = state_not_compared();
         net::co_spawn(loop_,
                       keep_state({.upkeep = upkeep_parts(NoticesOf::platform),
                                   .operations = operations_,
@@ -311,6 +333,7 @@ void Coordinator::start_upkeep() {
                       keep_backups({.upkeep = upkeep_parts(NoticesOf::backups),
                                     .workers = workers_,
                                     .folder = folder,
+                                    .book = std::as_const(operations_).book(),
                                     .journal = [this] { return export_journal(api_); }}),
                       rethrow_failure);
     }
@@ -370,7 +393,11 @@ void Coordinator::attend_to_platform() {
                  [this](std::set<std::string> nodes) {
                      departures_.set_released(std::move(nodes));
                  },
-             .features = [this] { return read_features(); }}),
+             .features = [this] { return read_features(); },
+             .store_declarations =
+                 [this](const document::Declarations& declared, ChartValues values) {
+                     return store_chart_declarations(stored_cluster(), declared, values);
+                 }}),
         rethrow_failure);
 }
 

@@ -39,7 +39,7 @@ class Coordinator {
         std::optional<int> init_fd;  // empty: no init started it
         std::string version;
         CoordinatorPlacement placement = {};
-        bool is_in_kubernetes = false;
+        Deployment deployment = Deployment::local;
     };
 
     explicit Coordinator(Inputs inputs);
@@ -56,6 +56,7 @@ class Coordinator {
         certificates,
         backups,
         healing,
+        drains,
         lag
     };
 
@@ -118,7 +119,11 @@ class Coordinator {
     void attend_to_platform();
     std::optional<http::Endpoint> agent_endpoint(const std::string& name) const;
     void reload_identity(const std::string& text);
+    // It has no nodes and no agents, so any thread may call this.
+    AdminCluster stored_cluster() const;
     boost::asio::awaitable<Result<void>> administer(AdminWork work);
+    boost::asio::awaitable<Result<bool>> prepare_or_replace(std::string node,
+                                                            Platform::Preparing first);
     void talk_to_init(int fd);
     void on_init_message(const init::Message& message);
     void log(const std::string& line) const;

@@ -7,8 +7,8 @@
 
 #include "common/base/json.hpp"
 #include "common/net/blocking.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/broker_settings.hpp"
-#include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/agents/replica_moves.hpp"
 #include "coordinator/agents/topic_traffic.hpp"
 #include "coordinator/coordinator.hpp"
@@ -48,7 +48,7 @@ net::awaitable<void> Coordinator::keep_inventory(std::string operation) {
 net::awaitable<Result<void>> Coordinator::keep_inventory_of(agent_api::Agent& agent,
                                                             std::string operation) {
     const kafka::CallLimit limit{.time = kSettings, .response_bytes = kafka::kMaxMetadataFrame};
-    RelayChannel channel(agent);
+    BrokerChannel channel(agent);
     kafka::Exchange exchange(channel, "ballast-coordinator");
     CO_TRY_VOID(co_await exchange.negotiate(limit));
     CO_TRY(auto inventory, co_await read_inventory(exchange, limit));
@@ -68,7 +68,7 @@ net::awaitable<Result<std::vector<kafka::FeatureLevel>>> Coordinator::read_featu
     if (broker == nullptr) {
         co_return fail(ErrorKind::unreachable, "no broker is serving", "BROKER_DOWN");
     }
-    RelayChannel channel(*keeper_.agent(broker->name));
+    BrokerChannel channel(*keeper_.agent(broker->name));
     kafka::Exchange exchange(channel, "ballast-coordinator");
     CO_TRY_VOID(co_await exchange.negotiate({.time = kSettings}));
     co_return exchange.api_versions().features;

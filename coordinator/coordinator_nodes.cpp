@@ -54,17 +54,23 @@ void Coordinator::reload_identity(const std::string& text) {
     log(fmt::format("the list of nodes has changed; monitoring {} nodes", own.nodes.size()));
 }
 
+AdminCluster Coordinator::stored_cluster() const {
+    const std::string record(kAppliedDeclarations);
+    return {
+        .name = in_.identity.cluster,
+        .folder = {in_.tokens.parent_path().parent_path()},
+        .document = [this] { return in_.platform->document(); },
+        .save_secrets = [this] { return in_.platform->save_secrets(); },
+        .applied_declarations = [this, record] { return in_.platform->inventory_before(record); },
+        .keep_applied_declarations =
+            [this, record](const std::string& text) {
+                return in_.platform->keep_inventory(record, text);
+            }};
+}
+
 boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
     const auto home = in_.tokens.parent_path();
-    AdminCluster cluster{.name = in_.identity.cluster,
-                         .folder = {home.parent_path()},
-                         .document = [this] { return in_.platform->document(); },
-                         .save_secrets = [this] { return in_.platform->save_secrets(); }};
-    const std::string record(kAppliedDeclarations);
-    cluster.applied_declarations = [&] { return in_.platform->inventory_before(record); };
-    cluster.keep_applied_declarations = [&](const std::string& text) {
-        return in_.platform->keep_inventory(record, text);
-    };
+    auto cluster = stored_cluster();
     if (const auto* const active = std::as_const(operations_).book().active()) {
         cluster.active_operation = active->id;
     }

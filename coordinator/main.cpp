@@ -41,15 +41,22 @@ int await_status(const std::string& cluster) {
     return status ? 0 : 1;
 }
 
+Deployment deployment_of(const RunVerb& verb) {
+    return verb.cluster.empty() ? site_of({verb.node_dir.parent_path()}).deployment
+                                : Deployment::kubernetes;
+}
+
 Result<std::unique_ptr<Platform>> platform_of(const RunVerb& verb) {
-    if (verb.cluster.empty()) {
-        const ClusterFolder folder{verb.node_dir.parent_path()};
-        if (is_attached(folder)) {
+    const ClusterFolder folder{verb.node_dir.parent_path()};
+    switch (deployment_of(verb)) {
+        case Deployment::local:
+            return make_local_platform(verb.node_dir, make_local_nodes(folder));
+        case Deployment::hosts:
+            return make_local_platform(verb.node_dir, make_host_nodes(folder));
+        case Deployment::attached:
             return make_attached_platform(folder);
-        }
-        return make_local_platform(verb.node_dir, is_host_installation(folder)
-                                                      ? make_host_nodes(folder)
-                                                      : make_local_nodes(folder));
+        case Deployment::kubernetes:
+            break;
     }
     TRY(auto api, KubernetesApi::place_of_pod());
     return make_kubernetes_platform({.cluster = verb.cluster,
@@ -74,7 +81,7 @@ Result<Coordinator::Inputs> load(const RunVerb& verb) {
     }
     inputs.identity = *std::move(identity);
     inputs.tokens = folder / "token";
-    inputs.is_in_kubernetes = !verb.cluster.empty();
+    inputs.deployment = deployment_of(verb);
     if (const auto placement = load_placement(folder.parent_path());
         placement.address == inputs.identity.address) {
         inputs.placement = placement;

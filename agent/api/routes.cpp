@@ -31,7 +31,16 @@ using http::Role;
 net::awaitable<Response> get_node(ApiParts& parts, Request /*request*/) {
     auto report = parts.report();
     parts.fence.describe(report);
+    parts.drains.describe(report);
     co_return http::json_response(to_json_value(std::move(report)));
+}
+
+// Agents that terminate while the coordinator is down ask each other.
+net::awaitable<Response> get_departure(ApiParts& parts, Request /*request*/) {
+    Json::Value out;
+    out["terminating"] = parts.is_terminating;
+    out["ready"] = parts.report().ready;
+    co_return http::json_response(out);
 }
 
 // Returns the serial numbers of the inter-broker password in the node's file and in its JVM.
@@ -90,6 +99,7 @@ http::StreamHandler stream(ApiParts& parts, LogStore& store) {
 std::vector<http::Route> make_routes(ApiParts& parts) {
     std::vector<http::Route> routes{
         {"GET", "/v1/node", Role::viewer, bind(parts, get_node)},
+        {"GET", "/v1/departure", Role::node, bind(parts, get_departure)},
         {"GET", "/v1/logs", Role::viewer, stream(parts, parts.logs)},
         {"GET", "/v1/events", Role::viewer, stream(parts, parts.events)},
         {"POST", "/v1/commands", Role::operator_, bind(parts, post_command)},
@@ -108,7 +118,8 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         stored_features_route(parts),
         metrics_route(parts, Role::viewer),
     };
-    for (auto& more : {make_relay_routes(parts.node.identity()), make_jvm_routes(parts)}) {
+    for (auto& more : {make_relay_routes(parts.node.identity()), make_jvm_routes(parts),
+                       parts.drains.routes()}) {
         routes.insert(routes.end(), more.begin(), more.end());
     }
     return parts.fence.guard(std::move(routes));

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "agent/api/coordinator_fence.hpp"
+#include "agent/api/drain_routes.hpp"
 #include "agent/health/probe_answers.hpp"
 #include "agent/logs/log_store.hpp"
 #include "agent/metrics/agent_metrics.hpp"
@@ -51,6 +52,8 @@ struct ApiParts {
     // Durable when it returns. Errors: as with_peers(), io.
     std::function<boost::asio::awaitable<Result<void>>(Peers)> take_peers = {};
     CoordinatorFence fence{folders, disk, clock};
+    DrainRoutes drains{folders.state(), disk};
+    bool is_terminating = false;  // Its pod or service has received a stop signal.
 };
 
 // Of the control API (7443, mutual TLS).

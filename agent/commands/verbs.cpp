@@ -18,9 +18,9 @@
 #include "agent/config/render_node.hpp"
 #include "agent/config/server_properties.hpp"
 #include "agent/facts/disk_reserve.hpp"
-#include "agent/facts/java_version.hpp"
 #include "agent/logs/log_reader.hpp"
 #include "agent/node/accepted_document.hpp"
+#include "agent/node/chosen_java.hpp"
 #include "agent/node/kept_variables.hpp"
 #include "agent/node/log_dir_record.hpp"
 #include "agent/node/preparation.hpp"
@@ -101,19 +101,19 @@ Result<Agent::Inputs> agent_inputs(const RunVerb& verb) {
     }
     TRY_VOID(make_folders(inputs.folders.log(), 0700));
     TRY_VOID(make_folders(inputs.folders.state(), 0700));
+    inputs.settings = agent_settings(inputs.folders, inputs.identity, {});
     // Without a document the node is HELD and says so; its log needs a format all the same.
     if (const auto document = load_accepted(inputs.folders)) {
         inputs.accepted_revision = document::revision(*document);
         inputs.rack = rack_of(*document, inputs.identity,
                               present_files(inputs.folders, inputs.identity).rack);
-        inputs.log_format = document->logging.format == "json" ? LogFormat::json : LogFormat::text;
-        inputs.metrics = document->metrics;
+        inputs.settings = agent_settings(inputs.folders, inputs.identity, *document);
         inputs.blind = blind_warning(role, inputs.environment, *document);
         inputs.versions.program = present_program(inputs.identity, *document);
     }
     inputs.versions = {.agent = std::string(version()),
                        .program = inputs.versions.program,
-                       .java = read_java_version(inputs.identity.java_home).text};
+                       .java = inputs.settings.java_version};
     TRY(inputs.journal, open_journal(inputs.folders, inputs.accepted_revision));
     if (const auto nodes = read_file(inputs.folders.nodes())) {
         TRY(const auto cluster, parse_cluster_nodes(*nodes));
@@ -180,6 +180,10 @@ int run(const AcceptVerb& verb) {
     const auto document = accept_document({verb.node_dir}, verb.document);
     if (!document) {
         return report(document.error());
+    }
+    // `ballast up` chooses a Java for each role, but a host bundle only one for the whole host.
+    if (read_identity({verb.node_dir}).value_or(NodeIdentity{}).deployment == Deployment::local) {
+        forget_java_change({verb.node_dir});
     }
     fmt::print("{}\n", document::revision(*document));
     return 0;

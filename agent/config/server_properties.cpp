@@ -144,6 +144,9 @@ bool applies_to(const document::BrokerDefault& setting, const NodeIdentity& iden
     if (setting.key == document::kHeartbeatIntervalKey) {
         return identity.role == Role::kafka;
     }
+    if (setting.needs_kraft) {
+        return identity.role == Role::kafka && identity.has_left_zookeeper();
+    }
     return !setting.needs_zookeeper || !identity.has_left_zookeeper();
 }
 

@@ -25,9 +25,10 @@ Readiness with_refusal(Readiness probed, const std::string& refusal) {
     if (probed.code == "NOT_REGISTERED" && !refusal.empty()) {
         probed.code = "BROKERS_REFUSED";
         probed.reason = fmt::format(
-            "{}, because the brokers reject each other's connections ('{}' in its log); run "
-            "`ballast down` and then `ballast up`, so that all brokers authenticate in the same "
-            "way",
+            "{}, because the brokers reject each other's connections ('{}' in its log); stop all "
+            "brokers and then start them (for a local cluster: `ballast down` and then `ballast "
+            "up`), so "
+            "that they authenticate in the same way",
             probed.reason, refusal);
     }
     return probed;

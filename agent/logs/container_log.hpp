@@ -23,6 +23,7 @@ class ContainerLog {
     ContainerLog(boost::asio::any_io_executor executor, int fd, LogFormat format, std::string node);
 
     void write(const LogEntry& entry);
+    void set_format(LogFormat format) { format_ = format; }
 
   private:
     boost::asio::posix::stream_descriptor out_;

@@ -42,6 +42,7 @@ class LogStore {
     LogStore& operator=(const LogStore&) = delete;
 
     void append(const LogEntry& entry);
+    void set_format(LogFormat format) { options_.format = format; }
     // New entries from now on, until the last copy of the pointer is gone. To read on without a
     // gap: follow first, then open a LogReader, in the same turn of the event loop.
     std::shared_ptr<LogFollower> follow(LogMatcher matcher);

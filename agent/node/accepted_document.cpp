@@ -35,7 +35,8 @@ Result<document::Document> load_accepted(const NodeFolder& folders) {
     auto document = read_document(folders.accepted());
     if (!document && document.error().kind == ErrorKind::not_found) {
         return fail(ErrorKind::refused,
-                    "this node has no cluster configuration yet; run `ballast up` to provide one",
+                    "this node has no cluster configuration yet; restart its unit or pod, or for a "
+                    "local cluster run `ballast up`",
                     "NO_DOCUMENT");
     }
     return document;

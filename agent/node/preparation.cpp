@@ -14,6 +14,7 @@
 #include "agent/config/zookeeper_config.hpp"
 #include "agent/config/zookeeper_security.hpp"
 #include "agent/node/accepted_document.hpp"
+#include "agent/node/chosen_java.hpp"
 #include "agent/node/controller_retirement.hpp"
 #include "agent/node/jvm_environment.hpp"
 #include "agent/node/kept_variables.hpp"
@@ -111,8 +112,9 @@ struct PlannedStart {
     std::string program;  // its version
 };
 
-Result<PlannedStart> plan_start(const PreparationInputs& inputs) {
+Result<PlannedStart> plan_start(PreparationInputs inputs) {
     TRY(auto document, document_of(inputs));
+    inputs.identity = with_java(inputs.folders, inputs.identity, document);
     if (!inputs.variables_unknown.empty()) {
         return fail(ErrorKind::refused, inputs.variables_unknown, "BAD_OPTIONS");
     }

@@ -14,9 +14,6 @@ namespace {
 
 constexpr std::string_view kCode = "CERTIFICATE_EXPIRING";
 constexpr std::chrono::days kEarly{60};
-constexpr std::string_view kNextStep =
-    "run `ballast up` to issue a new certificate; this also works on a running cluster and "
-    "restarts nothing. In Kubernetes, run `ballast roll`";
 
 std::optional<Finding> while_running(const RunningFacts& facts) {
     if (!facts.certificate_left || *facts.certificate_left >= kEarly) {
@@ -27,13 +24,13 @@ std::optional<Finding> while_running(const RunningFacts& facts) {
         return Finding{
             .code = std::string(kCode),
             .reason = fmt::format("the node's certificate expires in {}", format_duration(left)),
-            .next_step = std::string(kNextStep)};
+            .next_step = remedy(facts.deployment, Remedy::renew_certificate)};
     }
     return Finding{.code = "CERTIFICATE_EXPIRED",
                    .reason = fmt::format("the node's certificate expired {} ago, so the agent "
                                          "cannot be queried or controlled over mTLS",
                                          format_duration(-left)),
-                   .next_step = std::string(kNextStep)};
+                   .next_step = remedy(facts.deployment, Remedy::renew_certificate)};
 }
 
 }  // namespace

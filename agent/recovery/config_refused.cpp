@@ -69,8 +69,8 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
             .reason = fmt::format("{} rejected its configuration: {}", role, *sentence),
             .next_step = fmt::format(
                 "correct {}.config in the cluster configuration (`ballast config render` shows the "
-                "resulting files), then run `ballast down` and `ballast up --file FILE`",
-                role)}};
+                "resulting files), then {}",
+                role, remedy(facts.deployment, Remedy::apply_correction))}};
 }
 
 }  // namespace

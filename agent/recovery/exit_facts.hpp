@@ -37,6 +37,7 @@ struct ExitFacts {
     std::vector<std::filesystem::path> damaged_checkpoints;
     std::int64_t largest_data_file = 0;  // of a ZooKeeper server, in version-2
     std::deque<LogEntry> recent;         // the last entries of its log, oldest first
+    Deployment deployment = Deployment::local;
 };
 
 enum class AfterExit : std::uint8_t {

@@ -35,8 +35,8 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
                     .next_step = fmt::format(
                         "add -Djute.maxbuffer={} (or its previous value) to zookeeper.jvm.options "
                         "in the cluster configuration, using the same value for all servers, then "
-                        "run `ballast down` and `ballast up --file FILE`",
-                        *length)}};
+                        "{}",
+                        *length, remedy(facts.deployment, Remedy::apply_correction))}};
 }
 
 }  // namespace

@@ -27,12 +27,10 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (sentence.contains(" main class ")) {
         return ExitVerdict{
             .after = AfterExit::hold,
-            .finding = {
-                .code = "KAFKA_MISSING",
-                .reason = "the JVM cannot find the main class: " + sentence,
-                .next_step =
-                    "check that all of Kafka's jars exist and are readable, or select another "
-                    "installation with `ballast down` and `ballast up --kafka-home DIR`"}};
+            .finding = {.code = "KAFKA_MISSING",
+                        .reason = "the JVM cannot find the main class: " + sentence,
+                        .next_step = "check that all of Kafka's jars exist and are readable, or " +
+                                     remedy(facts.deployment, Remedy::choose_kafka)}};
     }
     return ExitVerdict{
         .after = AfterExit::hold,
@@ -40,8 +38,9 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
                     .reason = "the JVM refused to start: " + sentence,
                     .next_step = fmt::format(
                         "correct {}.jvm in the cluster configuration, or {} in the environment, "
-                        "then run `ballast down` and `ballast up --file FILE`",
-                        to_string(facts.role), kVariables[facts.role])}};
+                        "then {}",
+                        to_string(facts.role), kVariables[facts.role],
+                        remedy(facts.deployment, Remedy::apply_correction))}};
 }
 
 }  // namespace

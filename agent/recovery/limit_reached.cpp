@@ -54,7 +54,8 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         return verdict(facts, kFiles,
                        "the JVM reached its limit on open files; each log segment uses some",
                        "raise `nofile` in /etc/security/limits.conf or LimitNOFILE= in the "
-                       "service, then log in again and run `ballast down` and `ballast up`");
+                       "service, then log in again and " +
+                           remedy(facts.deployment, Remedy::restart_service));
     }
     return std::nullopt;
 }

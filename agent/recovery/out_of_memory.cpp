@@ -43,7 +43,7 @@ constexpr std::array kRemedies{
            "vm.overcommit_memory also limit the available memory"},
 };
 
-std::string remedy(Role role, std::string_view what) {
+std::string remedy(const ExitFacts& facts, std::string_view what) {
     for (const auto& row : kRemedies) {
         if (what.contains(row.what)) {
             return std::string(row.next_step);
@@ -51,8 +51,9 @@ std::string remedy(Role role, std::string_view what) {
     }
     return fmt::format(
         "if this happens again, raise {}.jvm.heap in the cluster configuration together with the "
-        "memory limit, then run `ballast down` and `ballast up --file FILE`",
-        to_string(role));
+        "memory limit, then {}",
+        to_string(facts.role),
+        ballast::remedy(facts.deployment, ballast::Remedy::apply_correction));
 }
 
 // "Java heap space", "Metaspace", …; "unknown" where the JVM did not say; nothing: it did not end
@@ -97,7 +98,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     return ExitVerdict{.after = AfterExit::restart,
                        .finding = {.code = std::string(kCode),
                                    .reason = fmt::format("the JVM ran out of memory ({})", *what),
-                                   .next_step = remedy(facts.role, *what)}};
+                                   .next_step = remedy(facts, *what)}};
 }
 
 }  // namespace

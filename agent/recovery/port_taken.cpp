@@ -87,7 +87,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         return ended_over("a port that is set in the JVM options is already in use: " + refusal,
                           "stop the process that uses the port (ss -ltnp, as root), or change the "
                           "option in kafka.jvm, in zookeeper.jvm, or in the environment of "
-                          "`ballast up` (such as JMX_PORT)");
+                          "the node (such as JMX_PORT)");
     }
     const auto* entry = runs_kafka(facts.role) ? startup_failure_saying(facts, kInUse)
                         : facts.exit_code == 1 && !facts.served

@@ -12,6 +12,7 @@ namespace ballast::agent {
 
 struct RunningFacts {
     Role role = Role::kafka;
+    Deployment deployment = Deployment::local;
     pid_t pid = 0;                            // of the JVM
     bool served = false;                      // it has served since its start
     std::chrono::milliseconds unanswered{0};  // since it last answered a probe; 0 while it does

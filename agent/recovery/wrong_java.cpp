@@ -17,8 +17,7 @@ namespace {
 
 constexpr std::string_view kCode = "WRONG_JAVA";
 constexpr std::string_view kNextStep =
-    "install a newer Java (Ballast is tested with Java 17), then run `ballast down` and `ballast "
-    "up --java-home DIR`";
+    "install a newer Java (Ballast is tested with Java 17), then ";
 constexpr int kOldestJava = 11;
 constexpr std::chrono::seconds kLookAgain{10};
 
@@ -33,7 +32,8 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
              .reason = fmt::format(
                  "{} is Java {}, but the JVM options that Ballast sets require Java {} or later",
                  facts.identity.java_home.string(), facts.java_version, kOldestJava),
-             .next_step = std::string(kNextStep)},
+             .next_step =
+                 std::string(kNextStep) + remedy(facts.identity.deployment, Remedy::choose_java)},
         .look_again = kLookAgain};
 }
 
@@ -71,7 +71,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
                     ? fmt::format("the classes to be loaded require Java {}, but this is Java {}",
                                   *needed, *present)
                     : std::move(sentence),
-            .next_step = std::string(kNextStep)}};
+            .next_step = std::string(kNextStep) + remedy(facts.deployment, Remedy::choose_java)}};
 }
 
 }  // namespace

@@ -24,8 +24,8 @@ namespace {
 
 constexpr mode_t kReadable = 0400;
 constexpr const char* kMend =
-    "; restore the cluster's pki/replication.password, or generate a new password for all brokers: "
-    "run `ballast down`, remove the file, and run `ballast up`";
+    "; restore the cluster's pki/replication.password, or for a local cluster generate a new "
+    "password for all brokers: run `ballast down`, remove the file, and run `ballast up`";
 
 // Whose a volume's top is, and who may write there, is up to who mounted it.
 bool is_top_of_mount(const std::filesystem::path& folder) {

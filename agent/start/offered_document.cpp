@@ -72,6 +72,16 @@ boost::asio::awaitable<Result<void>> Agent::take_offer(std::string command,
         !works) {
         co_return could_not_start(works.error().code, works.error().message);
     }
+    // A pod that is created for the next start may have other files.
+    const auto usable = co_await run_blocking(probes_, [&, present = in_.settings] {
+        return command.empty()
+                   ? Result<void>()
+                   : check_new_metrics_files(
+                         present, agent_settings(inputs.folders, inputs.identity, document));
+    });
+    if (!usable) {
+        co_return could_not_start("metrics", usable.error().message);
+    }
     inputs.document = document;
     const auto held = co_await run_blocking(
         probes_, [&inputs, jvm = node_.report().pid] { return look_at_next_start(inputs, jvm); });

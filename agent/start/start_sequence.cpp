@@ -9,6 +9,7 @@
 #include "agent/facts/log_dir.hpp"
 #include "agent/facts/machine_facts.hpp"
 #include "agent/facts/safe_actions.hpp"
+#include "agent/node/chosen_java.hpp"
 #include "agent/node/log_dir_record.hpp"
 #include "agent/node/next_document.hpp"
 #include "agent/recovery/conditions.hpp"
@@ -32,12 +33,13 @@ constexpr std::chrono::seconds kAfterFailure{10};  // a Java that is being upgra
 // Each safe action removes its own cause; more than these in a row means that one does not.
 constexpr int kMostActions = 8;
 
-StartVerdict held(const Error& error) {
-    const auto* const next_step =
-        error.kind == ErrorKind::invalid ? "correct the cluster configuration, then run `ballast "
-                                           "down` and `ballast up --file FILE`"
+StartVerdict held(const Error& error, const PreparationInputs& inputs) {
+    const auto deployment = inputs.identity.deployment;
+    const auto next_step =
+        error.kind == ErrorKind::invalid ? "correct the cluster configuration, then " +
+                                               remedy(deployment, Remedy::apply_correction)
         : error.code == "BAD_OPTIONS"  // of the environment, which its init was started with
-            ? "fix the problem, then run `ballast down` and `ballast up`"
+            ? "fix the problem, then " + remedy(deployment, Remedy::restart_service)
             : "fix the problem; the check is repeated automatically";
     return {.step = StartStep::hold,
             .finding = {.code = error.code.empty() ? "PREPARATION_FAILED" : error.code,
@@ -90,7 +92,8 @@ net::awaitable<std::optional<StartVerdict>> spare_jvm(const StartSequence& seque
     }
     const auto ready = co_await run_blocking(
         sequence.disk, [inputs = sequence.inputs] { return check_start(inputs); });
-    co_return ready ? spare_own_jvm(verdict, facts) : std::optional(held(ready.error()));
+    co_return ready ? spare_own_jvm(verdict, facts)
+                    : std::optional(held(ready.error(), sequence.inputs));
 }
 
 // That another operation offers is left for its own restart.
@@ -104,6 +107,7 @@ net::awaitable<std::optional<StartVerdict>> take_new_document(const StartSequenc
     }
     const auto taken = co_await run_blocking(sequence.disk, [&]() -> Result<void> {
         TRY_VOID(prepare_log_dir_change(folders, offer->document));
+        TRY_VOID(prepare_java_change(folders, sequence.inputs.identity, offer->document));
         return take_offer(folders, *offer);
     });
     // The directory was still empty when the document was offered.
@@ -117,7 +121,7 @@ net::awaitable<std::optional<StartVerdict>> take_new_document(const StartSequenc
         co_return std::nullopt;
     }
     if (!taken) {
-        co_return held(taken.error());
+        co_return held(taken.error(), sequence.inputs);
     }
     sequence.tell_action({}, "the node uses configuration revision " +
                                  document::revision(offer->document) +
@@ -129,11 +133,12 @@ net::awaitable<std::optional<StartVerdict>> take_new_document(const StartSequenc
 
 Result<StartFacts> facts_of_machine(const PreparationInputs& inputs) {
     TRY(const auto document, document_of(inputs));
-    auto facts = gather_machine({.identity = identity_by(document, inputs.identity),
-                                 .document = document,
-                                 .paths = paths_of(inputs.folders, inputs.identity),
-                                 .has_its_ports = inputs.has_its_ports,
-                                 .environment = inputs.environment});
+    auto facts = gather_machine(
+        {.identity = identity_by(document, with_java(inputs.folders, inputs.identity, document)),
+         .document = document,
+         .paths = paths_of(inputs.folders, inputs.identity),
+         .has_its_ports = inputs.has_its_ports,
+         .environment = inputs.environment});
     if (runs_kafka(inputs.identity.role)) {
         compare_with_record(inputs.folders, document, facts.dirs);
     }
@@ -150,10 +155,10 @@ std::optional<Finding> look_at_next_start(PreparationInputs inputs, pid_t jvm) {
         inputs.has_its_ports = true;
     }
     if (const auto ready = check_start(inputs); !ready) {
-        return held(ready.error()).finding;
+        return held(ready.error(), inputs).finding;
     }
     const auto facts = facts_of_machine(inputs);
-    return facts ? find_hold_of_next_start(*facts, jvm) : held(facts.error()).finding;
+    return facts ? find_hold_of_next_start(*facts, jvm) : held(facts.error(), inputs).finding;
 }
 
 net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
@@ -161,6 +166,7 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
     if (auto not_taken = co_await take_new_document(sequence)) {
         co_return *std::move(not_taken);
     }
+    co_await sequence.reload_settings();
     // What the others are asked by. If it cannot be made, the preparation says why.
     co_await run_blocking(sequence.disk, [&inputs] {
         const auto document = document_of(inputs);
@@ -172,7 +178,7 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
         }
     }
     if (const auto brought = co_await sequence.bring_secrets(); !brought) {
-        co_return held(brought.error());
+        co_return held(brought.error(), inputs);
     }
     // First, for it may take seconds, and the facts must be of the moment of the start.
     const auto rack_unknown = co_await settle_rack(
@@ -186,7 +192,7 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
         auto facts =
             co_await run_blocking(sequence.disk, [&inputs] { return facts_of_machine(inputs); });
         if (!facts) {
-            co_return held(facts.error());
+            co_return held(facts.error(), inputs);
         }
         facts->last_end_code = sequence.last_end_code;
         co_await ask_the_others(sequence, *facts);
@@ -222,7 +228,7 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
             [action = *verdict->action, paths = paths_of(inputs.folders, inputs.identity),
              now = sequence.clock.wall()] { return carry_out(action, paths, now); });
         if (!done) {
-            co_return held(done.error());
+            co_return held(done.error(), inputs);
         }
         sequence.tell_action(verdict->finding.code, verdict->finding.reason + ": " + *done);
         if (std::holds_alternative<StopOwnJvm>(*verdict->action)) {
@@ -237,7 +243,7 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
     auto prepared =
         co_await run_blocking(sequence.disk, [&inputs] { return prepare_start(inputs); });
     if (!prepared) {
-        co_return held(prepared.error());
+        co_return held(prepared.error(), inputs);
     }
     co_return *std::move(prepared);
 }

@@ -27,6 +27,7 @@ struct StartSequence {
     std::function<bool(const std::string& command)> was_ordered;
     // From the document's store. Errors: refused, with the code that the node is HELD with.
     std::function<boost::asio::awaitable<Result<void>>()> bring_secrets;
+    std::function<boost::asio::awaitable<void>()> reload_settings;
     std::string last_end_code;
     boost::asio::thread_pool& disk;
     const Clock& clock;

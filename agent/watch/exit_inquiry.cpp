@@ -81,6 +81,7 @@ ExitAccount account_for_exit(const PreparationInputs& inputs, const JvmExit& exi
                     .damaged_checkpoints = {},
                     .largest_data_file = largest_data_file(inputs),
                     .recent = std::move(log)};
+    facts.deployment = inputs.identity.deployment;
     if (may_be_a_damaged_checkpoint(facts)) {
         if (auto first = first_dir_failure(inputs, life.started_at)) {
             facts.recent.push_front(*std::move(first));

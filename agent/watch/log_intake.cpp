@@ -44,6 +44,13 @@ void LogIntake::add_dropped(std::uint64_t lines) {
               fmt::format("{} lines were dropped because the agent was down or too slow", lines)});
 }
 
+void LogIntake::set_format(LogFormat format) {
+    store_.set_format(format);
+    if (container_log_) {
+        container_log_->set_format(format);
+    }
+}
+
 void LogIntake::finish() {
     silence_.cancel();
     for (auto* parser : {&out_, &err_}) {

@@ -23,6 +23,7 @@ class LogIntake {
 
     // From now on entries also go to standard output, which is a container's log.
     void copy_to_container_log();
+    void set_format(LogFormat format);
 
     void add(const init::Log& log);
     // Init had no more room: so many lines are missing here.

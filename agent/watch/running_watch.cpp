@@ -86,6 +86,7 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
 
     explicit State(Parts given) : parts(std::move(given)), timer(parts.loop) {
         facts.role = parts.inputs.identity.role;
+        facts.deployment = parts.inputs.identity.deployment;
     }
 
     void wait() {

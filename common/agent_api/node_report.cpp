@@ -173,10 +173,13 @@ void members(auto& json, NodeReport& report) {
     json("topics_known", report.topics_known);
     json.if_any("born", report.born);
     json.if_any("never_served", report.never_served);
+    json.if_any("reloads_settings", report.reloads_settings);
     json.if_any("generation", report.generation);
     json.if_any("desired_revision", report.desired_revision);
     json.if_any("placement", report.placement);
     json.if_any("fenced_coordinator", report.fenced_coordinator);
+    json.if_any("drains_digest", report.drains_digest);
+    json.if_any("drained", report.drained);
     json("next_start", report.next_start);
     json.if_any("controller", report.controller);
     json.if_any("metadata_from", report.metadata_from);

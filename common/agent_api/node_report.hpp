@@ -177,6 +177,8 @@ struct NodeReport {
     // The node has served before; empty: an older agent does not say.
     std::optional<bool> born;
     std::optional<bool> never_served;  // as in its identity; empty: false
+    // The agent applies jvm.home, logging.format and metrics at each start of the JVM.
+    std::optional<bool> reloads_settings;
     // What would hold the next start; none: it would start, as far as this machine shows.
     std::optional<Finding> next_start;
     std::optional<ControllerFigures> controller;
@@ -188,6 +190,9 @@ struct NodeReport {
     std::optional<std::string> desired_revision;
     std::optional<std::string> placement;
     std::optional<std::string> fenced_coordinator;  // the address of one that called recently
+    // The SHA-256 of its record of drains, or empty if it has none. Older agents have no value.
+    std::optional<std::string> drains_digest;
+    std::optional<bool> drained;  // That record names this broker.
 
     bool run_wanted() const { return intent != "stopped"; }
 };

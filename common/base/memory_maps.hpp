@@ -10,7 +10,7 @@
 namespace ballast {
 
 constexpr std::string_view kRaiseMaps =
-    "sysctl -w vm.max_map_count=262144, and the same in /etc/sysctl.d for the next boot";
+    "sysctl -w vm.max_map_count=1048576, and the same in /etc/sysctl.d for the next boot";
 
 // Kafka maps the two indexes of a segment; the JVM has about a thousand of its own.
 constexpr std::int64_t maps_for_segments(std::int64_t segments) {

@@ -25,6 +25,7 @@ struct Error {
     std::string message;
     // Machine-readable code of the error envelope, upper case; empty where the kind says enough.
     std::string code;
+    bool is_partial = false;  // A part of the request was applied before it failed.
 };
 
 template <class T>

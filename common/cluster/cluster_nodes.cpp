@@ -192,6 +192,8 @@ Result<NodeIdentity> read_identity(const NodeFolder& folder) {
     if (const auto* const node = cluster->named(identity->name)) {
         identity->ports = node->ports;
     }
+    // A local cluster has no nodes.json.
+    identity->deployment = cluster->born_together ? Deployment::hosts : Deployment::kubernetes;
     return identity;
 }
 

@@ -8,6 +8,7 @@
 
 #include <optional>
 #include "common/base/result.hpp"
+#include "common/cluster/deployment.hpp"
 #include "common/cluster/ports.hpp"
 
 namespace ballast {
@@ -62,6 +63,7 @@ struct NodeIdentity {
     std::filesystem::path secrets_dir;  // on tmpfs
     // Not in node.json, which older agents read: nodes.json beside it has them.
     AgentPorts ports{};
+    Deployment deployment = Deployment::local;
 };
 
 // Errors: invalid, with the member's pointer.

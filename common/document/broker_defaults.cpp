@@ -31,6 +31,12 @@ std::vector<BrokerDefault> broker_defaults(const Kafka& kafka) {
         // for leaders that nobody can take.
         {"controlled.shutdown.max.retries", "5", "3", true},
         {"controlled.shutdown.retry.backoff.ms", "1000", "5000", true},
+        // If the active controller's host dies, admin requests and ISR changes wait this long
+        // before the broker tries the new controller. It is half of the default broker session.
+        {.key = "controller.socket.timeout.ms",
+         .value = "4500",
+         .of_kafka = "30000",
+         .needs_kraft = true},
     };
     // Kafka 4 refuses a restarted broker until its previous session has expired, and the broker
     // tries again at this interval. A shorter session would fence live brokers on a starved host.

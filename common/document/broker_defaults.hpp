@@ -14,6 +14,7 @@ struct BrokerDefault {
     std::string value;
     std::string_view of_kafka;  // Apache Kafka's own default
     bool needs_zookeeper = false;
+    bool needs_kraft = false;
 };
 
 constexpr std::string_view kHeartbeatIntervalKey = "broker.heartbeat.interval.ms";

@@ -46,7 +46,6 @@ constexpr std::string_view kControllers = "Rolling restart of the controllers.";
 constexpr std::string_view kServers = "Rolling restart of the ZooKeeper servers.";
 constexpr std::string_view kAllNodes = "Rolling restart of all nodes.";
 constexpr std::string_view kNoRestart = "No restart.";
-constexpr std::string_view kDowntime = "Full cluster restart.";
 
 constexpr std::string_view kAbsolutePath = "An absolute path.";
 constexpr std::string_view kHeapSizes = "At least `64Mi`, and less than `memory`.";
@@ -87,7 +86,7 @@ constexpr std::array kSchema{
     SchemaKey{
         "kafka.jvm.home", "path", kJavaHome, kAbsolutePath,
         "The Java installation that runs each broker: the directory that contains `bin/java`.",
-        kDowntime, into<read_string, BALLAST_MEMBER(kafka.jvm.home)>},
+        kBrokers, into<read_string, BALLAST_MEMBER(kafka.jvm.home)>},
     SchemaKey{"kafka.memory", "size", "The cgroup limit", kMemorySizes,
               "The memory available to each broker, from which the default heap size is derived.",
               kBrokers, into<read_size, BALLAST_MEMBER(kafka.memory)>},
@@ -130,7 +129,7 @@ constexpr std::array kSchema{
     SchemaKey{"controllers.jvm.home", "path", kJavaHome, kAbsolutePath,
               "The Java installation that runs each dedicated controller: the directory that "
               "contains `bin/java`.",
-              kDowntime, into<read_string, BALLAST_MEMBER(controllers.jvm.home)>},
+              kControllers, into<read_string, BALLAST_MEMBER(controllers.jvm.home)>},
     SchemaKey{"controllers.memory", "size", "The cgroup limit", kMemorySizes,
               "The memory available to each dedicated controller, from which the default heap size "
               "is derived.",
@@ -156,7 +155,7 @@ constexpr std::array kSchema{
     SchemaKey{"zookeeper.jvm.home", "path", kJavaHome, kAbsolutePath,
               "The Java installation that runs each ZooKeeper server: the directory that contains "
               "`bin/java`.",
-              kDowntime, into<read_string, BALLAST_MEMBER(zookeeper.jvm.home)>},
+              kServers, into<read_string, BALLAST_MEMBER(zookeeper.jvm.home)>},
     SchemaKey{"zookeeper.memory", "size", "The cgroup limit", kMemorySizes,
               "The memory available to each ZooKeeper server, from which the default heap size is "
               "derived.",
@@ -169,18 +168,18 @@ constexpr std::array kSchema{
               "The log level of Kafka and ZooKeeper.", kAllNodes,
               into<read_level, BALLAST_MEMBER(logging.level)>},
     SchemaKey{"logging.format", "string", "`text`", "`text`, `json`",
-              "The format of the log files.", kDowntime,
+              "The format of the log files.", kAllNodes,
               into<read_format, BALLAST_MEMBER(logging.format)>},
     SchemaKey{"metrics.rules.kafka", "path", "Built-in rules", kAbsolutePath,
-              "A jmx_exporter configuration file for the metrics of the brokers.", kDowntime,
+              "A jmx_exporter configuration file for the metrics of the brokers.", kKafkaNodes,
               into<read_string, BALLAST_MEMBER(metrics.kafka_rules)>},
     SchemaKey{"metrics.rules.zookeeper", "path", "Built-in rules", kAbsolutePath,
               "A jmx_exporter configuration file for the metrics of the ZooKeeper servers.",
-              kDowntime, into<read_string, BALLAST_MEMBER(metrics.server_rules)>},
+              kServers, into<read_string, BALLAST_MEMBER(metrics.server_rules)>},
     SchemaKey{"metrics.web", "path", "Plaintext, no authentication", kAbsolutePath,
               "A `web.yml` file of the Prometheus exporter toolkit, which adds TLS and "
               "authentication to the metrics port.",
-              kDowntime, into<read_string, BALLAST_MEMBER(metrics.web)>},
+              kAllNodes, into<read_string, BALLAST_MEMBER(metrics.web)>},
     SchemaKey{"authorization.superUsers", "list", "`[]`", "Principals, like `User:admin`.",
               "The principals that may do everything. Setting this key enables ACLs.", kKafkaNodes,
               into_authorization<read_strings, BALLAST_MEMBER(authorization.super_users)>},

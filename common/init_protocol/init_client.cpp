@@ -118,7 +118,8 @@ struct InitClient::State : std::enable_shared_from_this<State> {
     void refuse(const init::ReplaceAgent& order) {
         const init::Refused refused{fmt::format(
             "cannot replace the agent with {}: ballast-init {} belongs to a version of Ballast "
-            "that is too old for that; run `ballast down` and `ballast up` to start a new one",
+            "that is too old for that; restart the node's unit or pod, or for a local cluster run "
+            "`ballast down` and `ballast up`",
             order.path, init_pid)};
         net::post(socket.get_executor(), [self = shared_from_this(), refused] {
             if (const auto on_message = self->callbacks.message; on_message && !self->closed) {

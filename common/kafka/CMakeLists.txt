@@ -5,10 +5,10 @@ ballast_library(kafka
     describe_groups.cpp describe_log_dirs.cpp describe_topic_partitions.cpp elect_leaders.cpp describe_quorum.cpp first_snapshot.cpp
     errors.cpp exchange.cpp features.cpp incremental_alter_configs.cpp list_groups.cpp list_offsets.cpp
     list_partition_reassignments.cpp metadata.cpp offset_commit.cpp offset_fetch.cpp partition_epochs.cpp producer.cpp raft_voters.cpp rdkafka.cpp sasl.cpp scram_users.cpp
-    topic_admin.cpp topic_partitions.cpp topic_visibility.cpp uuid.cpp wire_reader.cpp
+    topic_admin.cpp topic_partitions.cpp uuid.cpp wire_reader.cpp
     wire_writer.cpp
     broker_registrations.cpp find_coordinator.cpp replication_factors.cpp
-    missing_replicas.cpp
+    missing_replicas.cpp delete_records.cpp
     describe_new_groups.cpp share_group_offsets.cpp
     allowed_apis.cpp broker_fence.cpp produce.cpp metadata_log.cpp stored_metadata.cpp own_changes.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)

@@ -43,6 +43,7 @@ constexpr std::array kAllowed{
     AllowedApi{create_topics, RelayRight::changes},
     AllowedApi{create_partitions, RelayRight::changes},
     AllowedApi{delete_topics, RelayRight::changes},
+    AllowedApi{delete_records, RelayRight::changes},
     AllowedApi{elect_leaders, RelayRight::changes},
     AllowedApi{incremental_alter_configs, RelayRight::changes},
     AllowedApi{alter_client_quotas, RelayRight::changes},

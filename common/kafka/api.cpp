@@ -10,7 +10,7 @@ namespace ballast::kafka {
 
 namespace {
 
-constexpr std::array<Api, 44> kApis{{
+constexpr std::array<Api, 45> kApis{{
     {ApiKey::produce, "Produce", 9, 9, 9},
     {ApiKey::fetch, "Fetch", 12, 12, 12},
     {ApiKey::list_offsets, "ListOffsets", 6, 6, 6},
@@ -24,6 +24,7 @@ constexpr std::array<Api, 44> kApis{{
     {ApiKey::api_versions, "ApiVersions", 0, 3, 3},
     {ApiKey::create_topics, "CreateTopics", 7, 7, 5},
     {ApiKey::delete_topics, "DeleteTopics", 6, 6, 4},
+    {ApiKey::delete_records, "DeleteRecords", 2, 2, 2},
     {ApiKey::describe_acls, "DescribeAcls", 2, 3, 2},
     {ApiKey::create_acls, "CreateAcls", 2, 3, 2},
     {ApiKey::delete_acls, "DeleteAcls", 2, 3, 2},

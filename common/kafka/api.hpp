@@ -27,6 +27,7 @@ enum class ApiKey : std::int16_t {
     api_versions = 18,
     create_topics = 19,
     delete_topics = 20,
+    delete_records = 21,
     describe_acls = 29,
     create_acls = 30,
     delete_acls = 31,

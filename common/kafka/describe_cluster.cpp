@@ -3,17 +3,13 @@
 
 namespace ballast::kafka {
 
-namespace {
-
-Result<ClusterDescription> decode(std::string_view body, bool has_kind) {
+Result<ClusterDescription> decode_describe_controllers(std::string_view body) {
     Reader reader(body);
     ClusterDescription cluster;
     reader.int32();  // throttle time
     cluster.error = reader.int16();
     cluster.message = reader.compact_nullable_string().value_or("");
-    if (has_kind) {
-        reader.int8();
-    }
+    reader.int8();  // the type of endpoint
     cluster.cluster_id = reader.compact_string();
     cluster.controller_id = reader.int32();
     cluster.brokers = reader.compact_elements(11, read_broker);
@@ -23,19 +19,6 @@ Result<ClusterDescription> decode(std::string_view body, bool has_kind) {
     return cluster;
 }
 
-}  // namespace
-
-std::string encode_describe_cluster() {
-    Writer body;
-    body.boolean(false);  // authorized operations
-    body.no_tags();
-    return body.take();
-}
-
-Result<ClusterDescription> decode_describe_cluster(std::string_view body) {
-    return decode(body, false);
-}
-
 std::string encode_describe_controllers() {
     constexpr std::int8_t kControllers = 2;
     Writer body;
@@ -43,10 +26,6 @@ std::string encode_describe_controllers() {
     body.int8(kControllers);
     body.no_tags();
     return body.take();
-}
-
-Result<ClusterDescription> decode_describe_controllers(std::string_view body) {
-    return decode(body, true);
 }
 
 }  // namespace ballast::kafka

@@ -1,4 +1,4 @@
-// DescribeCluster (key 60), versions 0 and 1: the brokers that are registered, and the controller.
+// DescribeCluster (key 60), version 1: the KRaft controllers and their leader.
 #pragma once
 
 #include <cstdint>
@@ -17,10 +17,6 @@ struct ClusterDescription {
     std::int32_t controller_id = -1;  // -1: none known
     std::vector<Broker> brokers;
 };
-
-std::string encode_describe_cluster();
-// Errors: invalid.
-Result<ClusterDescription> decode_describe_cluster(std::string_view body);
 
 // Version 1, asked of a controller of its own: `brokers` are the controllers, `controller_id` leads
 // them.

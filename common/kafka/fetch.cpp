@@ -1,6 +1,7 @@
 #include "common/kafka/fetch.hpp"
 
 #include <algorithm>
+#include <limits>
 #include "common/kafka/api.hpp"
 #include "common/kafka/decompress.hpp"
 #include "common/kafka/metadata_log.hpp"
@@ -21,6 +22,7 @@ struct BatchHead {
     std::int64_t end_offset = 0;
     std::int64_t first_timestamp = 0;
     std::int64_t last_timestamp = 0;
+    std::int64_t producer = 0;
     std::int32_t records = 0;
 };
 
@@ -60,7 +62,8 @@ Result<BatchHead> read_batch_head(std::int64_t first_offset, Reader& in) {
     head.end_offset = wrapping_sum(first_offset, std::int64_t{in.int32()} + 1);
     head.first_timestamp = in.int64();
     head.last_timestamp = in.int64();
-    in.raw(8 + 2 + 4);  // producer ID, epoch and sequence
+    head.producer = in.int64();
+    in.raw(2 + 4);  // producer epoch and sequence
     head.records = in.int32();
     if (in.failed()) {
         TRY_VOID(in.finish("a record batch"));
@@ -89,16 +92,30 @@ Result<FetchedRecord> read_record(const BatchHead& head, Reader in) {
     return record;
 }
 
+// Batches must be passed in order, because a marker ends its producer's transaction.
+bool track_aborted(const BatchHead& head, AbortedTransactions& aborted) {
+    const auto first =
+        aborted.lower_bound({head.producer, std::numeric_limits<std::int64_t>::min()});
+    const auto last = aborted.lower_bound({head.producer, head.end_offset});
+    if ((head.attributes & BatchHead::kMarkers) != 0) {
+        aborted.erase(first, last);
+        return false;
+    }
+    return (head.attributes & BatchHead::kTransactional) != 0 && first != last;
+}
+
 }  // namespace
 
-std::string encode_fetch(std::string_view topic, std::int32_t partition, std::int64_t offset) {
-    constexpr std::int32_t kBytes = 512 * 1024;  // A larger first batch is returned whole.
+std::string encode_fetch(std::string_view topic, std::int32_t partition, std::int64_t offset,
+                         FetchOptions options) {
+    // Kafka 3.6 and 3.7 use the longest wait as the deadline of a read from tiered storage.
+    constexpr std::chrono::seconds kLongestWait{2};
     Writer body;
     body.int32(-1);  // replica ID
-    body.int32(0);   // longest wait
-    body.int32(0);   // fewest bytes
-    body.int32(kBytes);
-    body.int8(0);    // read_uncommitted
+    body.timeout(kLongestWait);
+    body.int32(0);  // fewest bytes
+    body.int32(options.bytes);
+    body.boolean(options.read_committed);
     body.int32(0);   // session ID
     body.int32(-1);  // session epoch
     body.compact_array(1);
@@ -109,7 +126,7 @@ std::string encode_fetch(std::string_view topic, std::int32_t partition, std::in
     body.int64(offset);
     body.int32(-1);  // last fetched epoch
     body.int64(-1);  // log start offset
-    body.int32(kBytes);
+    body.int32(options.bytes);
     body.no_tags();
     body.no_tags();
     body.compact_array(0);    // forgotten topics
@@ -118,7 +135,7 @@ std::string encode_fetch(std::string_view topic, std::int32_t partition, std::in
     return body.take();
 }
 
-Result<std::string> decode_fetch(std::string_view body) {
+Result<Fetched> decode_fetch(std::string_view body) {
     Reader in(body);
     in.int32();  // throttle time
     TRY_VOID(check_error(in.int16(), {}));
@@ -130,22 +147,27 @@ Result<std::string> decode_fetch(std::string_view body) {
     in.compact_array(1);
     in.int32();  // partition
     TRY_VOID(check_error(in.int16(), {}));
-    in.raw(8 + 8 + 8);  // high watermark, last stable offset and log start offset
+    Fetched fetched;
+    in.int64();  // high watermark
+    fetched.last_stable_offset = in.int64();
+    in.int64();  // log start offset
     for (auto aborted = in.compact_array(1); aborted > 0; --aborted) {
-        in.raw(8 + 8);
+        const auto producer = in.int64();
+        fetched.aborted.emplace(producer, in.int64());
         in.skip_tags();
     }
     in.int32();  // preferred read replica
-    std::string batches(in.compact_nullable_view().value_or(""));
+    fetched.batches = in.compact_nullable_view().value_or("");
     in.skip_tags();
     in.skip_tags();
     in.skip_tags();
     TRY_VOID(in.finish("Fetch"));
-    return batches;
+    return fetched;
 }
 
 Result<std::int64_t> visit_records(std::string_view batches, std::int64_t from,
-                                   const std::function<bool(const FetchedRecord&)>& visit) {
+                                   const std::function<bool(const FetchedRecord&)>& visit,
+                                   AbortedTransactions aborted) {
     while (const auto start = BatchStart::read(batches)) {
         batches.remove_prefix(BatchStart::kSize);
         const auto size = static_cast<std::uint32_t>(start->size);
@@ -155,13 +177,15 @@ Result<std::int64_t> visit_records(std::string_view batches, std::int64_t from,
         Reader batch(batches.substr(0, size));
         batches.remove_prefix(size);
         TRY(const auto head, read_batch_head(start->first_offset, batch));
+        const bool is_aborted = track_aborted(head, aborted);
         if ((head.attributes & BatchHead::kMarkers) == 0 && head.records > 0) {
             TRY(const auto bytes,
                 decompress(static_cast<Codec>(head.attributes & BatchHead::kCodec),
                            batch.raw(batch.remaining())));
             Reader records(bytes);
             for (auto left = head.records; left > 0; --left) {
-                TRY(const auto record, read_record(head, Reader(read_sized(records).value_or(""))));
+                TRY(auto record, read_record(head, Reader(read_sized(records).value_or(""))));
+                record.aborted = is_aborted;
                 if (record.offset >= from && !visit(record)) {
                     return wrapping_sum(record.offset, 1);
                 }

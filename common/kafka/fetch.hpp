@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -19,19 +20,37 @@ struct FetchedRecord {
     std::int64_t offset = 0;
     std::int64_t timestamp = 0;  // in milliseconds since 1970
     bool transactional = false;
+    bool aborted = false;  // Only a read_committed fetch can tell.
     Bytes key = {};
     Bytes value = {};
     std::vector<std::pair<std::string_view, Bytes>> headers = {};  // only the first 100
 };
 
-// The broker answers at once, and includes the records of open and aborted transactions.
-std::string encode_fetch(std::string_view topic, std::int32_t partition, std::int64_t offset);
-// Returns the record batches. Errors: invalid, refused (with Kafka's code).
-Result<std::string> decode_fetch(std::string_view body);
+struct FetchOptions {
+    // The broker stops at the last stable offset, and lists the aborted transactions.
+    bool read_committed = false;
+    std::int32_t bytes = 512 * 1024;  // A larger first batch is returned whole.
+};
+
+// Each entry is a producer ID and the first offset of its transaction.
+using AbortedTransactions = std::set<std::pair<std::int64_t, std::int64_t>>;
+
+struct Fetched {
+    std::string batches;
+    std::int64_t last_stable_offset = 0;
+    AbortedTransactions aborted;
+};
+
+// The broker does not wait for new records.
+std::string encode_fetch(std::string_view topic, std::int32_t partition, std::int64_t offset,
+                         FetchOptions options = {});
+// Errors: invalid, refused (with Kafka's code).
+Result<Fetched> decode_fetch(std::string_view body);
 
 // Visits the records from the offset `from` on, until `visit` returns false. Returns the offset at
 // which to continue. Errors: invalid.
 Result<std::int64_t> visit_records(std::string_view batches, std::int64_t from,
-                                   const std::function<bool(const FetchedRecord&)>& visit);
+                                   const std::function<bool(const FetchedRecord&)>& visit,
+                                   AbortedTransactions aborted = {});
 
 }  // namespace ballast::kafka

@@ -1,6 +1,6 @@
 # Each directory is one library. Subjects use each other, so they are linked as a group.
 set(subjects topics groups access users certificates tokens support hosts declared)
-set(dependencies ballast_agent_client ballast_coordinator_agents ballast_coordinator_api_operation
+set(dependencies ballast_agent_client ballast_coordinator_agents ballast_coordinator_credentials
   ballast_coordinator_event_log ballast_coordinator_inventory ballast_coordinator_plan
   ballast_guard ballast_kafka_records ballast_platform_hosts)
 foreach(subject ${subjects})

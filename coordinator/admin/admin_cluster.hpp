@@ -43,21 +43,27 @@ Result<std::int16_t> read_metadata_version(const AdminCluster& cluster);
 // Waits until no other thread or process changes the keys, credentials, tokens or members.
 Result<FileLock> lock_state(const ClusterFolder& folder);
 
+// Returns all brokers, beginning with the first one that responds promptly. A dead host then delays
+// a request by a second instead of its whole `limit`.
+AskedBrokers::List responsive_first(AskedBrokers& brokers, std::chrono::milliseconds limit);
+
 // `ask(exchange, limit)` gives an awaitable Result<T>; of the first broker that answers. `limit` is
 // that of each request. Errors: as Exchange::ask().
 template <class T, class Ask>
 Result<T> ask_any_broker(std::vector<BrokerAgent> agents, Ask ask,
                          std::chrono::milliseconds limit = std::chrono::seconds{5}) {
     AskedBrokers brokers(std::move(agents), limit);
-    Result<T> answer = fail(ErrorKind::not_found,
-                            "the cluster has no brokers yet; run `ballast up` to create them");
+    Result<T> answer =
+        fail(ErrorKind::not_found, "the cluster has no brokers yet; see `ballast status`");
     // ask_each() waits for it. NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines)
     const auto ask_one = [&](AskedBroker& one,
                              kafka::CallLimit each) -> boost::asio::awaitable<Result<T>> {
-        CO_TRY_VOID(co_await one.exchange.negotiate(each));
+        if (one.exchange.api_versions().ranges.empty()) {
+            CO_TRY_VOID(co_await one.exchange.negotiate(each));
+        }
         co_return co_await ask(one.exchange, each);
     };
-    for (auto* const broker : brokers.all()) {
+    for (auto* const broker : responsive_first(brokers, limit)) {
         auto next = std::move(brokers.ask_each<T>({broker}, ask_one).front());
         // Some changes only the controller makes.
         if (next ||

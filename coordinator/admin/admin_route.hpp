@@ -11,7 +11,7 @@
 #include "common/base/result.hpp"
 #include "common/http/message.hpp"
 #include "coordinator/admin/admin_cluster.hpp"
-#include "coordinator/api/api_operation.hpp"
+#include "coordinator/admin/api_operation.hpp"
 
 namespace ballast {
 
@@ -28,8 +28,8 @@ struct AdminAnswer {
     std::string bytes = {};  // in place of `body`, where the row's content type is not JSON
 };
 
-// Blocks, and every remote call in it has a deadline. An error after a partial change must say what
-// was "already applied", because it is then recorded as an event too.
+// Blocks, and every remote call in it has a deadline. An error after a partial change must set
+// is_partial, so that it is recorded as an event too.
 using AdminHandler = Result<AdminAnswer> (*)(const AdminCluster& cluster,
                                              const AdminRequest& request);
 

@@ -1,14 +1,21 @@
 #include "coordinator/admin/agents.hpp"
 
+#include <mutex>
+
 #include "common/base/files.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/pki/certificates.hpp"
+#include "coordinator/pki/host_operator.hpp"
+#include "coordinator/state/cluster_site.hpp"
 
 namespace ballast {
 
 Result<tls::Context> operator_context(const ClusterFolder& folder) {
     if (is_attached(folder)) {
         return needs_agents();
+    }
+    if (is_on_machines(folder)) {
+        (void)renew_from_host(folder, SystemClock().wall());  // The present files may still work.
     }
     return tls::client_context({.ca = folder.ca_certificate(),
                                 .certificate = folder.operator_certificate(),
@@ -32,6 +39,8 @@ Result<agent_api::Agents> agents_as_temporary_operator(const ClusterFolder& fold
     TRY(const auto issued, authority.issue({.name = "operator",
                                             .role = tls::Role::operator_,
                                             .valid_for = std::chrono::minutes{5}}));
+    static std::mutex files_in_use;
+    const std::scoped_lock lock(files_in_use);
     const auto run = folder.coordinator().run();
     const tls::Files files{.ca = folder.coordinator().ca_certificate(),
                            .certificate = run / "operator.crt",

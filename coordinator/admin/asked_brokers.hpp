@@ -20,7 +20,7 @@
 #include "common/base/result.hpp"
 #include "common/kafka/exchange.hpp"
 #include "common/kafka/metadata.hpp"
-#include "coordinator/admin/broker_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 
 namespace ballast {
 

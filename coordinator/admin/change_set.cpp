@@ -68,6 +68,7 @@ Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides,
     });
     if (!done && made > 0) {
         done.error().message += fmt::format("; {} other change(s) were already applied", made);
+        done.error().is_partial = true;
     }
     TRY_VOID(std::move(done));
     std::ranges::move(overrides.warnings(), std::back_inserter(effects));

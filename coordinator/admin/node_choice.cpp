@@ -16,7 +16,7 @@ Result<std::vector<NodeIdentity>> choose_nodes(const std::vector<NodeIdentity>& 
         if (std::ranges::find(known, name) == known.end()) {
             return fail(ErrorKind::not_found,
                         known.empty() ? fmt::format("there is no node {}: the cluster has no nodes "
-                                                    "yet; run `ballast up` to create them",
+                                                    "yet; see `ballast status`",
                                                     name)
                                       : fmt::format("there is no node {}; known nodes: {}", name,
                                                     join(known, ", ")));

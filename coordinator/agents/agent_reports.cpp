@@ -70,10 +70,12 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.topics_known = report.topics_known;
     node.born = report.born;
     node.never_served = report.never_served.value_or(false);
+    node.reloads_settings = report.reloads_settings.value_or(false);
     node.generation = report.generation;
     node.desired_revision = report.desired_revision.value_or("");
     node.placement = parse_placement(report.placement.value_or(""));
     node.fenced_coordinator = report.fenced_coordinator.value_or("");
+    node.drains_digest = report.drains_digest;
     node.unserved_certificate.clear();
     for (const auto& condition : report.conditions) {
         if (condition.finding.code == "CERTIFICATE_NOT_SERVED") {

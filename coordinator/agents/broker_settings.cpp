@@ -13,7 +13,7 @@
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/own_changes.hpp"
 #include "common/net/await.hpp"
-#include "coordinator/agents/relay_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 
 namespace ballast::coordinator {
@@ -27,7 +27,7 @@ namespace {
 class Conversation {
   public:
     explicit Conversation(const AskedAgent& asked)
-        : asked_(asked), channel_(asked.agent, RelayChannel::Use::changes) {}
+        : asked_(asked), channel_(asked.agent, BrokerChannel::Use::changes) {}
 
     net::awaitable<Result<void>> begin() { return exchange_.negotiate({.time = asked_.limit}); }
 
@@ -90,7 +90,7 @@ class Conversation {
 
   private:
     AskedAgent asked_;
-    RelayChannel channel_;
+    BrokerChannel channel_;
     kafka::Exchange exchange_{channel_, "ballast-coordinator"};
 };
 

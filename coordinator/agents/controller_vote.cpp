@@ -4,7 +4,7 @@
 
 #include "common/cluster/ports.hpp"
 #include "common/kafka/raft_voters.hpp"
-#include "coordinator/agents/relay_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 
 namespace ballast::coordinator {
 
@@ -24,7 +24,7 @@ VoteChange next_vote_change(const kafka::QuorumDescription& quorum, int id, bool
 boost::asio::awaitable<Result<void>> change_vote(agent_api::Agent& broker, NodeAddress controller,
                                                  bool shall_vote, std::chrono::milliseconds limit) {
     using kafka::ApiKey;
-    RelayChannel channel(broker, RelayChannel::Use::changes);
+    BrokerChannel channel(broker, BrokerChannel::Use::changes);
     kafka::Exchange exchange(channel, "ballast-coordinator");
     CO_TRY_VOID(co_await exchange.negotiate({.time = limit}));
     CO_TRY(const auto quorum,

@@ -6,8 +6,9 @@
 #include <utility>
 
 #include "common/kafka/describe_quorum.hpp"
+#include "coordinator/agents/broker_channel.hpp"
+#include "coordinator/agents/controller_links.hpp"
 #include "coordinator/agents/partition_visitors.hpp"
-#include "coordinator/agents/relay_channel.hpp"
 
 namespace ballast::coordinator {
 
@@ -84,7 +85,7 @@ std::vector<std::int32_t> brokers_to_ask(std::span<const NodeView> nodes,
 struct MetadataReader::Access {
     explicit Access(agent_api::Agent& agent)
         : channel(agent), exchange(channel, "ballast-coordinator") {}
-    RelayChannel channel;
+    BrokerChannel channel;
     kafka::Exchange exchange;
     std::optional<std::string> negotiated;  // with this incarnation
     SteadyTime configs_from{};              // it is not asked for them before
@@ -121,6 +122,10 @@ std::vector<std::int32_t> MetadataReader::shunned_now() {
 
 net::awaitable<void> MetadataReader::take(std::span<const NodeView> nodes, KafkaView& view) {
     auto order = brokers_to_ask(nodes, view.controller, shunned_now());
+    if (order.size() > 1 && order[0] == unlinked_ && order[0] != view.controller &&
+        find_broker(nodes, order[1])->ready && is_of_use(order[1], nodes)) {
+        std::swap(order[0], order[1]);
+    }
     order.resize(std::min(order.size(), limits_.tries));
     std::string failure =
         is_agentless_ ? "no broker is responding" : "no agent reports a running broker";
@@ -198,12 +203,16 @@ net::awaitable<Result<KafkaView>> MetadataReader::take_from(std::int32_t broker,
     KafkaView view{.taken = clock_.steady(), .from = find_broker(nodes, broker)->name};
     if (is_of_quorum) {
         view.quorum = last.quorum;
-        if (!co_await read_quorum(*asked, broker, view.quorum)) {
+        if (!co_await read_quorum(*asked, broker, nodes, view.quorum)) {
             co_return fail(
                 ErrorKind::refused,
                 fmt::format("the metadata of broker {} lags behind the controller quorum", broker));
         }
         view.controller = view.quorum.leader;
+        // On a large cluster, a Metadata request would wait much longer for a dead host.
+        if (!view.controller && !find_broker(nodes, broker)->silence.empty()) {
+            co_return fail(ErrorKind::unreachable, view.quorum.failure);
+        }
     }
     const auto first_asked = teller(is_of_quorum ? view.controller : last.controller);
     if (first_asked) {
@@ -282,6 +291,7 @@ bool MetadataReader::caps_min_isr(std::int32_t broker) const {
 }
 
 net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t broker,
+                                                 std::span<const NodeView> nodes,
                                                  QuorumView& view) {
     const auto asked = clock_.steady();
     auto told =
@@ -293,8 +303,16 @@ net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t br
     if (!told) {
         view.failure = told.error().message;
         view.leader.reset();
+        unlinked_ = broker;
+        if (told.error().kind == ErrorKind::timed_out && !std::exchange(has_probed_links_, true)) {
+            auto others = agents_;
+            others.erase(broker);
+            std::erase_if(others, [&](const auto& one) { return !is_of_use(one.first, nodes); });
+            co_await probe_controller_links(std::move(others), limits_.call);
+        }
         co_return true;
     }
+    has_probed_links_ = false;
     view = {.taken = asked, .failure = {}, .leader = {}, .voters = {}};
     const auto leader = std::ranges::find(told->voters, told->leader, &kafka::QuorumReplica::id);
     if (leader == told->voters.end()) {

@@ -83,6 +83,8 @@ class MetadataReader {
     MinIsrCache min_isr_;
     BrokerMinIsr broker_min_isr_;
     bool is_agentless_ = false;
+    std::optional<std::int32_t> unlinked_;   // the last broker that could not describe the quorum
+    bool has_probed_links_ = false;          // since the quorum was last described
     std::map<std::int32_t, bool> migrates_;  // zookeeper.metadata.migration.enable of each broker
 
     bool caps_min_isr(std::int32_t broker) const;
@@ -93,7 +95,8 @@ class MetadataReader {
                                                         const KafkaView& last);
     // From the leader of those who keep the metadata, by way of a broker; what was known before
     // stays where it does not answer. False: that broker's own copy lags behind.
-    boost::asio::awaitable<bool> read_quorum(Access& access, std::int32_t broker, QuorumView& view);
+    boost::asio::awaitable<bool> read_quorum(Access& access, std::int32_t broker,
+                                             std::span<const NodeView> nodes, QuorumView& view);
     // By others of `brokers`, whether `source` is the controller as it says in `view`.
     boost::asio::awaitable<void> confirm_controller(std::int32_t source,
                                                     std::span<const std::int32_t> brokers,

@@ -9,7 +9,7 @@
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/metadata.hpp"
 #include "common/kafka/own_changes.hpp"
-#include "coordinator/agents/relay_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 
 namespace ballast::coordinator {
 
@@ -30,7 +30,7 @@ constexpr std::array kDiskRates{"replica.alter.log.dirs.io.max.bytes.per.second"
 
 class AskedBroker {
   public:
-    AskedBroker(agent_api::Agent& agent, RelayChannel::Use use, milliseconds limit)
+    AskedBroker(agent_api::Agent& agent, BrokerChannel::Use use, milliseconds limit)
         : channel_(agent, use), limit_{.time = limit, .response_bytes = kafka::kMaxMetadataFrame} {}
 
     net::awaitable<Result<void>> begin() { return exchange_.negotiate(limit_); }
@@ -40,7 +40,7 @@ class AskedBroker {
     }
 
   private:
-    RelayChannel channel_;
+    BrokerChannel channel_;
     kafka::CallLimit limit_;
     kafka::Exchange exchange_{channel_, "ballast-coordinator"};
 };
@@ -63,7 +63,7 @@ void add(const kafka::LogDir& directory, DiskUse& use) {
 
 net::awaitable<Result<void>> alter(agent_api::Agent& agent, kafka::IncrementalAlterConfigs request,
                                    milliseconds limit) {
-    AskedBroker kafka(agent, RelayChannel::Use::changes, limit);
+    AskedBroker kafka(agent, BrokerChannel::Use::changes, limit);
     CO_TRY_VOID(co_await kafka.begin());
     CO_TRY(const auto body, approve_own(kafka::OwnPurpose::throttle, request));
     CO_TRY(const auto results, co_await kafka.ask(ApiKey::incremental_alter_configs, body,
@@ -112,7 +112,7 @@ Result<void> check_partitions(const std::vector<kafka::PartitionResult>& partiti
 net::awaitable<Result<DiskUse>> read_disk_use(
     agent_api::Agent& agent, std::optional<std::vector<kafka::TopicPartitions>> topics,
     milliseconds limit) {
-    AskedBroker kafka(agent, RelayChannel::Use::reads, limit);
+    AskedBroker kafka(agent, BrokerChannel::Use::reads, limit);
     CO_TRY_VOID(co_await kafka.begin());
     CO_TRY(auto answer,
            co_await kafka.ask(ApiKey::describe_log_dirs, kafka::encode_describe_log_dirs(topics),
@@ -129,7 +129,7 @@ net::awaitable<Result<DiskUse>> read_disk_use(
 net::awaitable<Result<void>> move_replicas(agent_api::Agent& agent,
                                            kafka::AlterPartitionReassignments request,
                                            milliseconds limit) {
-    AskedBroker kafka(agent, RelayChannel::Use::changes, limit);
+    AskedBroker kafka(agent, BrokerChannel::Use::changes, limit);
     CO_TRY_VOID(co_await kafka.begin());
     request.timeout = limit;
     CO_TRY(const auto body, approve_own(kafka::OwnPurpose::journaled, request));
@@ -142,7 +142,7 @@ net::awaitable<Result<void>> move_replicas(agent_api::Agent& agent,
 net::awaitable<Result<void>> move_on_disks(agent_api::Agent& agent,
                                            std::vector<kafka::LogDirMoves> request,
                                            milliseconds limit) {
-    AskedBroker kafka(agent, RelayChannel::Use::changes, limit);
+    AskedBroker kafka(agent, BrokerChannel::Use::changes, limit);
     CO_TRY_VOID(co_await kafka.begin());
     CO_TRY(const auto partitions, co_await kafka.ask(ApiKey::alter_replica_log_dirs,
                                                      kafka::encode_alter_replica_log_dirs(request),

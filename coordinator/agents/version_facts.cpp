@@ -10,7 +10,7 @@
 #include "common/base/json.hpp"
 #include "common/http/target.hpp"
 #include "common/kafka/broker_questions.hpp"
-#include "coordinator/agents/relay_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -79,7 +79,7 @@ Result<std::vector<kafka::FeatureLevel>> parse_stored_features(const std::string
 net::awaitable<Result<DynamicConfigs>> read_cluster_configs(agent_api::Agent& agent,
                                                             std::chrono::milliseconds limit) {
     const kafka::CallLimit call{.time = limit, .response_bytes = kafka::kMaxMetadataFrame};
-    RelayChannel channel(agent);
+    BrokerChannel channel(agent);
     kafka::Exchange exchange(channel, "ballast-coordinator");
     CO_TRY_VOID(co_await exchange.negotiate(call));
     CO_TRY(const auto metadata,
@@ -94,7 +94,7 @@ net::awaitable<Result<DynamicConfigs>> read_cluster_configs(agent_api::Agent& ag
 net::awaitable<Result<DynamicConfigs>> read_broker_configs(agent_api::Agent& agent,
                                                            std::int32_t broker,
                                                            std::chrono::milliseconds limit) {
-    RelayChannel channel(agent);
+    BrokerChannel channel(agent);
     kafka::Exchange exchange(channel, "ballast-coordinator");
     CO_TRY_VOID(co_await exchange.negotiate({.time = limit}));
     ConfigResources own{

@@ -20,7 +20,7 @@ std::string event_of(const AdminRoute& route, const http::Request& request,
     const bool is_rejected = error.kind == ErrorKind::invalid || error.kind == ErrorKind::refused ||
                              error.kind == ErrorKind::not_found;
     if (request.method == "GET" || route.api.route.only_reads ||
-        (is_rejected && !error.message.contains("already applied"))) {
+        (is_rejected && !error.is_partial)) {
         return {};
     }
     return fmt::format("{} {} failed and may have been applied in part: {}", request.method,

@@ -88,6 +88,11 @@ void add_view(prometheus::Registry& now, const ClusterView& view, SteadyTime mom
              view.own.certificate_expires);
     add_time("ballast_coordinator_last_backup_seconds",
              "Time of the newest scheduled backup, in Unix seconds", view.own.last_backup);
+    if (const auto usable = view.own.has_usable_backup) {
+        Gauges(now, "ballast_coordinator_backup_usable",
+               "1 while the newest scheduled backup is recent, intact and has the latest changes")
+            .add({}, *usable ? 1 : 0);
+    }
     add_nodes(now, view);
     add_health(now, view, planned);
     add_partitions(now, view);

@@ -54,6 +54,7 @@ Json::Value members_value(const ClusterView& view, Role role) {
     Json::Value out;
     out["wanted"] = ensemble.wanted;
     out["serving"] = ensemble.serving;
+    out["unknown"] = count_value(ensemble.doubts.size());
     out["leader"] = ensemble.leader ? node_name(view, role, *ensemble.leader) : Json::Value();
     out["synced_followers"] = ensemble.synced_followers
                                   ? Json::Value(Json::Int64{*ensemble.synced_followers})

@@ -4,13 +4,14 @@
 
 #include "coordinator/api/answers.hpp"
 #include "coordinator/api/json_parts.hpp"
+#include "coordinator/plan/causes.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/verdict.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-Json::Value finding_value(const Finding& finding) {
+Json::Value finding_value(const Finding& finding, std::optional<std::size_t> cause) {
     Json::Value out;
     out["code"] = finding.code;
     out["severity"] = std::string(to_string(finding.severity));
@@ -20,6 +21,7 @@ Json::Value finding_value(const Finding& finding) {
     out["nodes"] = text_array(finding.nodes);
     out["partitions"] = text_array(finding.partitions.names);
     out["partition_count"] = count_value(finding.partitions.count);
+    out["caused_by"] = cause ? count_value(*cause) : Json::Value();
     return out;
 }
 
@@ -63,8 +65,9 @@ Json::Value health_answer(const ClusterView& view, Moment moment, const PlannedR
     out["restart_blocked"] = health.restart_blocked();
     out["restart_blockers"] = blockers_value(health.restart_blockers);
     out["findings"] = Json::Value(Json::arrayValue);
-    for (const auto& finding : health.findings) {
-        out["findings"].append(finding_value(finding));
+    const auto causes = find_causes(view, health.findings);
+    for (std::size_t i = 0; i < causes.size(); ++i) {
+        out["findings"].append(finding_value(health.findings[i], causes[i]));
     }
     return out;
 }

@@ -78,6 +78,7 @@ Json::Value node_value(const ClusterView& view, const NodeView& node, SteadyTime
     out["version"] = node.version;
     out["restarts"] = Json::Int64{node.restarts};
     out["on_hold"] = node.on_hold;
+    out["drained"] = node.role == Role::kafka && view.own.drained.contains(node.id);
     out["disk"] = disk_value(node);
     out["kafka"] = kafka_value(view, node, by_broker);
     out["zookeeper"] = zookeeper_value(view, node);

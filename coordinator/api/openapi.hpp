@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/api/api_operation.hpp"
+#include "coordinator/admin/api_operation.hpp"
 
 namespace ballast::coordinator {
 

@@ -168,7 +168,7 @@ Json::Value answer_with_children(const OperationBook& book, const Operation& ope
 
 Json::Value operation_answer(const Operation& operation, const Step& last_step, Moment moment) {
     const Step none;
-    const auto& step = is_over(operation.state) ? none : last_step;
+    const auto& step = is_in_foreground(operation) ? last_step : none;
     auto out = to_json_value(operation);
     for (const auto* member : {"number", "handover", "request_key", "request_digest",
                                "expected_seconds", "expected_left_seconds"}) {
@@ -186,10 +186,7 @@ Json::Value operation_answer(const Operation& operation, const Step& last_step, 
     for (Json::ArrayIndex i = 0; i < out["nodes"].size(); ++i) {
         const auto phase =
             i < step.phases.size() ? step.phases[i] : phase_of(operation.nodes[i].turn);
-        // A drain moves leaders and stops nothing.
-        const bool is_draining =
-            operation.work.kind == OperationKind::drain && phase == NodePhase::stopping;
-        out["nodes"][i]["phase"] = std::string(to_string(is_draining ? NodePhase::moving : phase));
+        out["nodes"][i]["phase"] = std::string(to_string(phase));
         out["nodes"][i].removeMember("command_id");
         out["nodes"][i].removeMember("incarnation");
     }
@@ -233,11 +230,13 @@ Json::Value operations_answer(const OperationBook& book) {
         const auto whole = to_json_value(*at);
         Json::Value entry;
         for (const auto* key :
-             {"id", "kind", "reason", "by", "state", "message", "created", "ended"}) {
+             {"id", "kind", "reason", "by", "state", "code", "message", "created", "ended"}) {
             entry[key] = whole[key];
         }
-        if (!at->parent.empty()) {
-            entry["parent"] = at->parent;
+        for (const auto* key : {"parent", "subject"}) {
+            if (whole.isMember(key)) {
+                entry[key] = whole[key];
+            }
         }
         entry["nodes_done"] = count_value(count(*at, Turn::done));
         entry["nodes_total"] = count_value(at->nodes.size());

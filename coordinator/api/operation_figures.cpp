@@ -64,11 +64,15 @@ void add_operations(prometheus::Registry& now, const OperationBook& book, const 
                     Moment moment) {
     Gauges states(now, "ballast_operations", "Number of operations by state, among the last 100");
     for (const auto state : kStates) {
+        // A halted drain continues by itself, and the alert's advice to resume could then end it.
+        const auto counts = [state](const Operation& one) {
+            return one.state == state && (state != OperationState::halted || is_in_foreground(one));
+        };
         states.add({{"state", std::string(to_string(state))}},
-                   static_cast<double>(std::ranges::count(book.all(), state, &Operation::state)));
+                   static_cast<double>(std::ranges::count_if(book.all(), counts)));
     }
     if (!book.all().empty()) {
-        add_newest(now, book.all().back(), moment);
+        add_newest(now, book.worker() == nullptr ? book.all().back() : *book.worker(), moment);
     }
     if (const auto* const active = book.active()) {
         add_progress(now, active->id, step);

@@ -11,6 +11,7 @@
 #include "common/base/utf8.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/rebalance_routes.hpp"
+#include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 
 namespace ballast::coordinator {
@@ -37,39 +38,17 @@ Result<RollOptions> read_plan(const Json::Value& root) {
                           : wrong("/kind: must be roll, the only kind that this route plans");
 }
 
-// Each kind's own members; then those of all.
-Result<void> check_members(const JsonView& view, OperationKind kind) {
-    switch (kind) {
-        case OperationKind::roll:
-            return view.only({"role", "nodes", "max_parallel", "spare", "allow_unavailable", "kind",
-                              "reason", "progress_deadline_seconds", "supersede"});
-        case OperationKind::migrate:
-            return view.only({"goal", "accept_metadata_changes", "allow_unavailable", "kind",
-                              "reason", "progress_deadline_seconds", "supersede"});
-        case OperationKind::drain:
-            return view.only({"nodes", "kind", "reason"});
-        case OperationKind::add_votes:
-        case OperationKind::remove_votes:
-        case OperationKind::restart:
-            return view.only({"nodes", "kind", "reason", "progress_deadline_seconds", "supersede"});
-        case OperationKind::agent_upgrade:
-            return view.only({"nodes", "binary", "sha256", "kind", "reason",
-                              "progress_deadline_seconds", "supersede"});
-        case OperationKind::apply:
-            return view.only({"document", "against", "accept_scale", "accept_loss",
-                              "accept_less_security", "max_parallel", "allow_unavailable", "kind",
-                              "reason", "progress_deadline_seconds", "supersede"});
-        case OperationKind::rebalance:
-            return view.only({"leave", "exclude", "topic", "replicas", "leaders", "plan", "disks",
-                              "empty", "accept_fewer_replicas", "throttle", "kind", "reason",
-                              "supersede"});
-        case OperationKind::disks:
-            return wrong(
-                "/kind: must be rebalance; set /disks to move replicas between log directories");
-        default:
-            break;
+Result<void> check_members(const Json::Value& root, const Kind& kind) {
+    if (!kind.instead.empty()) {
+        return wrong(fmt::format("/kind: must be {}", kind.instead));
     }
-    return wrong("/kind: must be apply; Ballast detects which settings need no restart");
+    const auto known = split(kind.members, ' ');
+    for (const auto& name : root.getMemberNames()) {
+        if (name != "kind" && name != "reason" && std::ranges::count(known, name) == 0) {
+            return wrong(fmt::format("/{}: unknown member", name));
+        }
+    }
+    return {};
 }
 
 Result<AgentProgram> read_agent(const JsonView& view) {
@@ -93,26 +72,21 @@ Result<Work> read_work(const Json::Value& root) {
     TRY(const auto name, view.string("kind"));
     const auto kind = parse_operation_kind(name);
     if (!kind) {
-        return wrong(
-            "/kind: must be roll, restart, agent-upgrade, apply, rebalance, migrate, add-votes, "
-            "remove-votes, drain, scale, kraft-migration, finalize-upgrade, replace-node, "
-            "rotate-certificates, rotate-ca, rotate-password or empty-log-dir");
+        return wrong("/kind: must be " + kind_names(false));
     }
     if (has_stages(*kind)) {
         return Work{.kind = *kind, .options = {}};  // settle_staged() reads its members
     }
-    TRY_VOID(check_members(view, *kind));
+    TRY_VOID(check_members(root, row_of(*kind)));
     Work work{.kind = *kind, .options = {}};
     TRY(work.options, read_roll_options(root));
-    if (*kind == OperationKind::roll || *kind == OperationKind::rebalance ||
-        *kind == OperationKind::migrate) {
-        return work;
-    }
     if (*kind == OperationKind::apply) {
         TRY(work.document.text, view.string("document"));
         TRY(work.document.accepts_loss, view.boolean_or("accept_loss", false));
         TRY(work.document.accepts_less_security, view.boolean_or("accept_less_security", false));
         TRY(work.document.against, read_against(root));
+    }
+    if (!row_of(*kind).needs_nodes) {
         return work;
     }
     if (work.options.nodes.empty()) {
@@ -141,6 +115,7 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     const JsonView view(root);
     OperationRequest request;
     TRY(request.work, read_work(root));
+    request.subject = has_stages(request.work.kind) ? subject_of(root) : "";
     TRY(request.reason, view.string_or("reason", ""));
     // It becomes a part of a line of each agent's log.
     if (utf8_length(request.reason) > kLongestReason || !is_line(request.reason)) {

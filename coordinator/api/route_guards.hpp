@@ -3,7 +3,7 @@
 
 #include <boost/asio/awaitable.hpp>
 
-#include "coordinator/api/api_operation.hpp"
+#include "coordinator/admin/api_operation.hpp"
 #include "coordinator/api/routes.hpp"
 
 namespace ballast::coordinator {

@@ -10,6 +10,7 @@
 #include "coordinator/api/admin_rows.hpp"
 #include "coordinator/api/document_routes.hpp"
 #include "coordinator/api/log_routes.hpp"
+#include "coordinator/api/node_routes.hpp"
 #include "coordinator/api/openapi.hpp"
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/operation_routes.hpp"
@@ -402,8 +403,9 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
         text_metrics(parts),
         healthz(parts),
     };
-    for (const auto rows : {make_operation_rows, make_document_rows, make_revision_rows,
-                            make_setting_rows, make_admin_rows, make_log_rows, make_usage_rows}) {
+    for (const auto rows :
+         {make_operation_rows, make_document_rows, make_revision_rows, make_setting_rows,
+          make_admin_rows, make_log_rows, make_usage_rows, make_node_rows}) {
         std::ranges::move(rows(parts), std::back_inserter(operations));
     }
     operations.push_back(get("/openapi.json", {}, "getDocument",

@@ -12,6 +12,7 @@
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/api/operation_routes.hpp"
 #include "coordinator/api/rebalance_routes.hpp"
+#include "coordinator/operations/kinds.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 
@@ -50,10 +51,7 @@ net::awaitable<http::Response> post_staged_plan(ApiParts& parts, http::Request r
     }
     const auto kind = wanted->work.kind;
     if (!has_stages(kind)) {
-        co_return http::error_response(
-            422, "INVALID",
-            "/kind: must be scale, kraft-migration, finalize-upgrade, replace-node, "
-            "rotate-certificates, rotate-ca, rotate-password or empty-log-dir");
+        co_return http::error_response(422, "INVALID", "/kind: must be " + kind_names(true));
     }
     const auto plan = co_await plan_staged(parts, *wanted, std::move(request.body));
     if (!plan) {

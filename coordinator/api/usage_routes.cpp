@@ -25,7 +25,7 @@ Json::Value number_or_null(const std::optional<Number>& number) {
 }
 
 template <class Row>
-using SortKeys = std::map<std::string, double (*)(const Row&)>;
+using SortKeys = std::map<std::string, std::function<double(const Row&)>>;
 
 // Applies the parameters of list_parameters(), and returns the page and the total.
 template <class Row, class ToJson>
@@ -103,6 +103,12 @@ Json::Value group_lag_value(const GroupLag& group, Moment now) {
     return out;
 }
 
+Lag lag_in_topic(const GroupLag& group, const std::string& topic) {
+    const auto place =
+        static_cast<std::size_t>(std::ranges::find(group.topics, topic) - group.topics.begin());
+    return place < group.topic_lags.size() ? group.topic_lags[place] : Lag{};
+}
+
 UsageAnswer get_group_usage(ApiParts& parts, http::Request request) {
     const auto& reading = parts.usage.lag;
     const auto topic = text_of(request, "topic");
@@ -115,10 +121,17 @@ UsageAnswer get_group_usage(ApiParts& parts, http::Request request) {
     const SortKeys<GroupLag> keys{
         {"lag", [](const GroupLag& row) { return static_cast<double>(row.records.value_or(-1)); }},
         {"lag_seconds", [](const GroupLag& row) { return static_cast<double>(row.age.count()); }},
+        {"topic_lag",
+         [&](const GroupLag& row) {
+             return static_cast<double>(lag_in_topic(row, topic).records.value_or(-1));
+         }},
         {"members", [](const GroupLag& row) { return static_cast<double>(row.members); }}};
     const Moment now{parts.clock.steady(), parts.clock.wall()};
-    auto page = page_of(std::move(rows), request, keys,
-                        [&](const GroupLag& row) { return group_lag_value(row, now); });
+    auto page = page_of(std::move(rows), request, keys, [&](const GroupLag& row) {
+        auto out = group_lag_value(row, now);
+        out["topic_lag"] = number_or_null(lag_in_topic(row, topic).records);
+        return out;
+    });
     if (!page) {
         co_return http::error_response(page.error());
     }
@@ -215,7 +228,7 @@ std::vector<ApiOperation> make_usage_rows(ApiParts& parts) {
         api_row(parts, "GET", "/v1/usage/groups", get_group_usage, "listGroupUsage",
                 "Lists consumer groups with their last measured lag and its trend", "GroupUsages");
     groups.query = list_parameters(
-        "`lag`, `lag_seconds` or `members`",
+        "`lag`, `lag_seconds`, `topic_lag` or `members`",
         {.name = "topic", .description = "Return only groups that read this topic."});
     auto topics = api_row(
         parts, "GET", "/v1/usage/topics", get_topic_usage, "listTopicUsage",

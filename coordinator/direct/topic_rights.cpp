@@ -4,7 +4,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/plural.hpp"
 #include "common/kafka/broker_questions.hpp"
-#include "coordinator/agents/relay_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/replica_moves.hpp"
 
 namespace ballast::coordinator {
@@ -33,7 +33,7 @@ boost::asio::awaitable<Result<DiskUse>> read_visible_disks(agent_api::Agent& bro
             asked.names.push_back(topic);
         }
     }
-    RelayChannel channel(broker);
+    BrokerChannel channel(broker);
     kafka::Exchange exchange(channel, "ballast");
     CO_TRY_VOID(co_await exchange.negotiate({.time = limit}));
     CO_TRY(auto metadata,

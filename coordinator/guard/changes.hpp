@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -23,6 +24,13 @@ using QuotaChange = kafka::AlterClientQuotas;
 struct TopicDeletion {
     std::string topic;
     kafka::Uuid id = {};
+};
+
+// Deletes the records before these offsets.
+struct Truncation {
+    std::string topic;
+    kafka::Uuid id = {};
+    std::map<std::int32_t, std::int64_t> offsets = {};  // The key is the partition.
 };
 
 struct SettingChange {
@@ -91,6 +99,7 @@ struct GroupDeletion {
 
 Effects effects_of(const TopicCreation& change);
 Effects effects_of(const TopicDeletion& change);
+Effects effects_of(const Truncation& change);
 Effects effects_of(const TopicChange& change);
 Effects effects_of(const ReplicationChange& change);
 Effects effects_of(const BrokerChange& change);

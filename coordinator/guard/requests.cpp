@@ -5,6 +5,7 @@
 
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/delete_groups.hpp"
+#include "common/kafka/delete_records.hpp"
 #include "common/kafka/delete_topics.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/share_group_offsets.hpp"
@@ -89,6 +90,13 @@ std::string request_for(const Approved<TopicDeletion>& change, milliseconds time
 
 TopicRequests request_for(const Approved<TopicChange>& change, milliseconds timeout) {
     return encode_topic_change(*change, timeout, false);
+}
+
+std::string request_for(const Approved<Truncation>& change,
+                        const std::set<std::int32_t>& partitions, milliseconds timeout) {
+    auto offsets = change->offsets;
+    std::erase_if(offsets, [&](const auto& entry) { return !partitions.contains(entry.first); });
+    return kafka::encode_delete_records(change->topic, offsets, timeout);
 }
 
 std::string request_for(const Approved<BrokerChange>& change) {

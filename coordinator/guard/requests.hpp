@@ -27,6 +27,10 @@ struct AclRequests {
 std::string request_for(const Approved<TopicCreation>& change, std::chrono::milliseconds timeout);
 std::string request_for(const Approved<TopicDeletion>& change, std::chrono::milliseconds timeout);
 TopicRequests request_for(const Approved<TopicChange>& change, std::chrono::milliseconds timeout);
+// Each leader gets a request for its own `partitions`.
+std::string request_for(const Approved<Truncation>& change,
+                        const std::set<std::int32_t>& partitions,
+                        std::chrono::milliseconds timeout);
 std::string request_for(const Approved<BrokerChange>& change);
 AclRequests request_for(const Approved<AclChange>& change);
 std::string request_for(const Approved<QuotaChange>& change);

@@ -61,6 +61,23 @@ Effects effects_of(const TopicDeletion& change) {
              .message = "all its records are deleted"}};
 }
 
+// The old log start offsets are not part of the effect, because retention keeps advancing them.
+Effects effects_of(const Truncation& change) {
+    if (change.offsets.empty()) {
+        return {};
+    }
+    std::string offsets;
+    for (const auto& [partition, offset] : change.offsets) {
+        offsets += fmt::format("{}:{} ", partition, offset);
+    }
+    return {{.kind = EffectKind::loses_records,
+             .object = "topic " + change.topic,
+             .object_id = change.id.text(),
+             .key = "truncate",
+             .to = std::move(offsets),
+             .message = "the records before the given offsets are deleted"}};
+}
+
 Effects effects_of(const TopicChange& change) {
     const Effect about{.object = "topic " + change.topic, .object_id = change.id.text()};
     Effects effects;

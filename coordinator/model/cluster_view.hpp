@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -79,7 +80,9 @@ struct NodeView {
     CoordinatorPlacement placement = {};
     std::string fenced_coordinator = {};
     std::string unserved_certificate = {};  // why its JVM presents an outdated certificate
+    bool reloads_settings = true;           // as in its report
     std::optional<std::chrono::milliseconds> canary_p99 = {};  // over the last 10 s
+    std::optional<std::string> drains_digest = {};             // as in its report
 };
 
 // Who keeps the metadata where there is no ZooKeeper, as the leader of them tells it.
@@ -159,7 +162,10 @@ struct CoordinatorState {
     std::optional<Error> doubt = {};  // why its desired state may be outdated
     std::optional<WallTime> certificate_expires = {};
     std::optional<WallTime> last_backup = {};
-    bool awaits_acls = false;  // Kafka is not known to have all declared ACLs.
+    std::optional<bool> has_usable_backup = {};  // It has no value without a schedule.
+    Deployment deployment = Deployment::local;
+    bool awaits_acls = false;             // Kafka is not known to have all declared ACLs.
+    std::set<std::int32_t> drained = {};  // the IDs of the brokers that should lead nothing
 };
 
 // What is known about a cluster whose brokers have no agents.

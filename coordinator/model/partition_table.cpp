@@ -56,6 +56,21 @@ PartitionView PartitionTable::at(std::size_t place) const {
     return view;
 }
 
+void PartitionTable::rotate(std::size_t place, std::size_t position) {
+    Entry& entry = entries_[place];
+    const auto replicas = std::span(replicas_).subspan(entry.replicas, entry.count);
+    std::ranges::rotate(replicas, replicas.begin() + static_cast<std::ptrdiff_t>(position));
+    const Entry before = entry;
+    entry.isr = 0;
+    for (std::size_t i = 0; i < entry.count; ++i) {
+        const auto former = (i + position) % entry.count;
+        entry.isr |= (before.isr >> former & 1U) << i;
+        if (std::cmp_equal(former, before.leader)) {
+            entry.leader = static_cast<std::int8_t>(i);
+        }
+    }
+}
+
 std::string PartitionTable::name(std::size_t place) const {
     const Entry& entry = entries_[place];
     return fmt::format("{}-{}", topics_[entry.topic].name, entry.partition);

@@ -71,6 +71,8 @@ class PartitionTable {
     // "orders-3".
     std::string name(std::size_t place) const;
     std::size_t bytes() const;  // of memory, for figures
+    // Makes the replica at that position the first. The partition must not be in a reassignment.
+    void rotate(std::size_t place, std::size_t position);
 
   private:
     friend class PartitionTableBuilder;

@@ -1,6 +1,7 @@
 #include "coordinator/operations/aftercare.hpp"
 
 #include <fmt/format.h>
+#include "coordinator/operations/drained_brokers.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/operations/send_order.hpp"
@@ -17,19 +18,30 @@ Situation Aftercare::situation(std::uint64_t epoch) const {
 boost::asio::awaitable<bool> Aftercare::send(Order order, std::uint64_t epoch,
                                              std::chrono::milliseconds limit) {
     auto* const agent = parts_.agent(order.node);
-    co_return agent != nullptr &&
-        (co_await send_order(*agent, order, epoch, parts_.clock.wall(), limit)).has_value();
+    if (agent == nullptr) {
+        co_return false;
+    }
+    const auto sent = co_await send_order(*agent, order, epoch, parts_.clock.wall(), limit);
+    if (const bool is_refused = !sent && sent.error().kind == ErrorKind::refused;
+        order.kind == OrderKind::reorder && !std::exchange(is_reorder_refused_, is_refused) &&
+        is_refused) {
+        parts_.log("the replica order from before a restart cannot be restored yet: " +
+                   sent.error().message);
+    }
+    co_return sent.has_value();
 }
 
 boost::asio::awaitable<void> Aftercare::tend_leaders(std::uint64_t epoch) {
     // An attached cluster gets no change that nobody asked for.
     const auto attached = parts_.view().agentless;
-    if (attached && (!attached->allows_changes || book_.all().empty())) {
+    const auto last =
+        std::find_if(book_.all().rbegin(), book_.all().rend(),
+                     [](const Operation& one) { return one.work.kind != OperationKind::drain; });
+    if (attached && (!attached->allows_changes || last == book_.all().rend())) {
         co_return;
     }
-    const auto next =
-        attached ? return_leaders_after_cancel(leaders_, book_.all().back(), situation(epoch))
-                 : look_after_leaders(leaders_, situation(epoch));
+    const auto next = attached ? return_leaders_after_cancel(leaders_, *last, situation(epoch))
+                               : look_after_leaders(leaders_, situation(epoch));
     for (const auto& event : next.events) {
         parts_.log(event);
     }
@@ -58,17 +70,11 @@ boost::asio::awaitable<void> Aftercare::lift_limits_left(std::uint64_t epoch) {
 }
 
 boost::asio::awaitable<void> Aftercare::restore_orders_left(std::uint64_t epoch) {
-    // These kinds could want the very order that an earlier operation would undo.
-    if (const auto* const worker = book_.worker();
-        worker != nullptr && (worker->work.kind == OperationKind::drain ||
-                              worker->work.kind == OperationKind::rebalance)) {
-        co_return;
-    }
     std::vector<Order> orders;
     std::vector<std::string> changed;
     for (const auto& operation : book_.all()) {
         const auto before = operation.handover.reordered.size();
-        if (before == 0 || acts(operation.state)) {
+        if (before == 0 || acts(operation.state) || is_open_drain(operation)) {
             reorders_.erase(operation.id);
             continue;
         }
@@ -78,6 +84,7 @@ boost::asio::awaitable<void> Aftercare::restore_orders_left(std::uint64_t epoch)
             changed.push_back(operation.id);
         }
     }
+    leave_to_rebalance(orders, book_.worker());
     for (const auto& id : changed) {
         if (const auto* const operation = book_.find(id)) {
             (void)co_await keep_(*operation);  // The runner repeats a failed write.

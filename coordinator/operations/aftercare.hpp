@@ -28,6 +28,7 @@ class Aftercare {
     LeaderWatch leaders_;
     SteadyTime lifted_again_{};
     std::map<std::string, ReorderWatch> reorders_;  // by operation
+    bool is_reorder_refused_ = false;
 
     Situation situation(std::uint64_t epoch) const;
     boost::asio::awaitable<bool> send(Order order, std::uint64_t epoch,

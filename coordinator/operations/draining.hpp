@@ -1,20 +1,48 @@
-// `ballast node drain`: brokers hand over their leadership, and the operation then pauses. Resuming
-// or cancelling it restores the replica orders and returns the leadership. Pure.
+// Keeps drained brokers free of leadership while other operations run, and restores the replica
+// orders when a drain is resumed or cancelled. Each step compares again, so a request that was
+// lost, late or refused is repeated. Pure.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <string>
 #include "coordinator/operations/advance.hpp"
+#include "coordinator/operations/drained_brokers.hpp"
 
 namespace ballast::coordinator {
 
-// The code of a drain that has paused because it is complete.
-inline constexpr const char* kDrained = "DRAINED";
+// What is known beside the journal. Losing it only costs time.
+struct DrainWatch {
+    struct Attempt {
+        SteadyTime again{};
+        unsigned count = 0;
+    };
+    struct Progress {
+        std::optional<OperationState> state;
+        std::size_t least_pending = 0;
+        SteadyTime last{};
+        Attention leaders;
+        std::map<std::string, SteadyTime> unneeded;  // since when, for each original order
+    };
+    std::string basis;  // of the last step, which is not repeated until this changes
+    SteadyTime ordered{};
+    std::size_t most_corrections = 0;
+    std::map<std::string, Attempt> attempts;  // by correction
+    std::map<std::string, Progress> drains;   // by ID
+    // A reorder would replace a reassignment that began after the snapshot. So the caller says
+    // whether it has just read the metadata, and learns whether it should.
+    bool is_caught_up = true;
+    bool wants_to_send = false;
+    std::string failure;  // The caller stores the error of a failed request here.
+};
 
-RollPlan plan_drain(const ClusterView& view, const RollOptions& options);
-std::optional<Batch> next_drained(Operation& operation, Attention& attention, const Situation& now,
-                                  Step& step);
-bool follow_drain(Operation& operation, Attention& attention, const Situation& now, Step& step);
+struct DrainStep {
+    std::vector<std::string> changed;  // These operations must be journaled.
+    std::vector<Order> orders;
+};
 
-std::string undrain_command(const Operation& drain);
+// Call it before each step of another operation. `is_stored` says that the journal and the nodes
+// agree with the book; there are no orders until then.
+DrainStep tend_drains(OperationBook& book, DrainWatch& watch, const Situation& now, bool is_stored);
 
 }  // namespace ballast::coordinator

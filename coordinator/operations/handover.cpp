@@ -1,10 +1,7 @@
 #include "coordinator/operations/handover.hpp"
 
-#include <fmt/format.h>
 #include <algorithm>
 #include <bit>
-#include "common/base/plural.hpp"
-#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/plan/ensemble.hpp"
@@ -34,11 +31,6 @@ BrokerSet brokers_in_turn(const Operation& operation, const ClusterView& view) {
     return brokers;
 }
 
-// Each agent finds its canary partition by the order of the replicas.
-bool is_canary(const PartitionTable& table, const PartitionView& partition) {
-    return table.topics()[partition.topic].name == kafka::kCanaryTopic;
-}
-
 bool is_led_by(const BrokerSet& brokers, const PartitionView& partition) {
     return partition.leader >= 0 &&
            brokers[partition.replicas[static_cast<std::size_t>(partition.leader)]];
@@ -49,31 +41,20 @@ struct Succession {
     std::size_t successor = 0;  // its position among the replicas
 };
 
-// The successor is the one that Kafka would elect, which is what the roll plan has assumed.
 std::vector<Succession> find_successions(const Operation& operation, const ClusterView& view,
                                          const std::set<std::string>& tried) {
     const auto& table = view.kafka.partitions;
     const auto leaving = brokers_in_turn(operation, view);
-    const auto alive = weigh(view).alive;
-    const MinIsr min_isr(view.kafka);
-    const bool is_drain = operation.work.kind == OperationKind::drain;
+    const Successors successors(view, &operation);
     std::vector<Succession> found;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
         const auto partition = table.at(place);
-        const bool is_due = is_led_by(leaving, partition) || (is_drain && partition.leader >= 0 &&
-                                                              leaving[partition.replicas.front()]);
-        if (!is_due || (partition.adding | partition.removing) != 0 ||
-            is_canary(table, partition) || tried.contains(table.name(place))) {
+        if (!is_led_by(leaving, partition) || (partition.adding | partition.removing) != 0 ||
+            is_canary(table, place) || tried.contains(table.name(place))) {
             continue;
         }
-        for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
-            const auto broker = partition.replicas[i];
-            if ((partition.isr >> i & 1U) != 0 && alive[broker] && !leaving[broker] &&
-                std::popcount(partition.isr) >=
-                    min_isr.under(partition, i).value_or(kMaxReplicas)) {
-                found.push_back({.place = place, .successor = i});
-                break;
-            }
+        if (const auto successor = successors.find(partition)) {
+            found.push_back({.place = place, .successor = *successor});
         }
     }
     return found;
@@ -109,6 +90,30 @@ std::vector<PartitionMove> journal_reorders(const std::vector<Succession>& succe
 
 }  // namespace
 
+Successors::Successors(const ClusterView& view, const Operation* restarting)
+    : eligible_(weigh(view).alive), min_isr_(view.kafka) {
+    const auto leaving =
+        restarting == nullptr ? BrokerSet(eligible_.size()) : brokers_in_turn(*restarting, view);
+    for (std::size_t i = 0; i < eligible_.size(); ++i) {
+        eligible_[i] = eligible_[i] && !leaving[i] &&
+                       !view.own.drained.contains(view.kafka.partitions.brokers()[i]);
+    }
+}
+
+std::optional<std::size_t> Successors::find(const PartitionView& partition) const {
+    for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
+        if ((partition.isr >> i & 1U) != 0 && eligible_[partition.replicas[i]] &&
+            std::popcount(partition.isr) >= min_isr_.under(partition, i).value_or(kMaxReplicas)) {
+            return i;
+        }
+    }
+    return std::nullopt;
+}
+
+std::size_t handed_over_at_once(std::size_t partitions) {
+    return std::max(kLeastAtOnce, partitions / kMostSteps);
+}
+
 bool hand_over_leaders(Operation& operation, Attention& attention, const Situation& now,
                        Step& step) {
     auto& progress = attention.handover;
@@ -117,8 +122,7 @@ bool hand_over_leaders(Operation& operation, Attention& attention, const Situati
     if (progress.batch != batch) {
         progress = {.batch = batch, .began = now.now};
     }
-    const bool is_drain = operation.work.kind == OperationKind::drain;
-    if (progress.is_over || (!is_drain && now.now - progress.began >= kHandoverPatience)) {
+    if (progress.is_over || now.now - progress.began >= kHandoverPatience) {
         return true;
     }
     const auto* const controller = way_to_controller(now.view);
@@ -130,8 +134,7 @@ bool hand_over_leaders(Operation& operation, Attention& attention, const Situati
         if (progress.is_over) {
             return true;
         }
-        const auto at_once =
-            std::max(kLeastAtOnce, (next.size() + progress.tried.size()) / kMostSteps);
+        const auto at_once = handed_over_at_once(next.size() + progress.tried.size());
         next.resize(std::min(next.size(), at_once));
         std::vector<std::size_t> places;
         for (const auto& one : next) {
@@ -152,19 +155,6 @@ bool hand_over_leaders(Operation& operation, Attention& attention, const Situati
     step.waits.push_back(
         {.code = "HANDING_OVER", .message = "moving partition leadership to other brokers"});
     return false;
-}
-
-NamedPartitions still_led(const Operation& operation, const ClusterView& view) {
-    const auto& table = view.kafka.partitions;
-    const auto brokers = brokers_in_turn(operation, view);
-    NamedPartitions led;
-    for (std::size_t place = 0; place < table.partitions(); ++place) {
-        if (const auto partition = table.at(place);
-            is_led_by(brokers, partition) && !is_canary(table, partition)) {
-            led.add(table.name(place));
-        }
-    }
-    return led;
 }
 
 }  // namespace ballast::coordinator

@@ -4,6 +4,8 @@
 #pragma once
 
 #include "coordinator/operations/advance.hpp"
+#include "coordinator/plan/min_isr.hpp"
+#include "coordinator/plan/partition_rule.hpp"
 
 namespace ballast::coordinator {
 
@@ -12,7 +14,20 @@ namespace ballast::coordinator {
 bool hand_over_leaders(Operation& operation, Attention& attention, const Situation& now,
                        Step& step);
 
-// The partitions that those brokers still lead, apart from the canary's.
-NamedPartitions still_led(const Operation& operation, const ClusterView& view);
+// Chooses the leader that Kafka would elect, but none that is drained or is being restarted.
+class Successors {
+  public:
+    // The view outlives this. `restarting` may be null.
+    Successors(const ClusterView& view, const Operation* restarting);
+    // Returns its position among the replicas.
+    std::optional<std::size_t> find(const PartitionView& partition) const;
+
+  private:
+    BrokerSet eligible_;
+    MinIsr min_isr_;
+};
+
+// Returns the size of one step, if so many partitions move in all.
+std::size_t handed_over_at_once(std::size_t partitions);
 
 }  // namespace ballast::coordinator

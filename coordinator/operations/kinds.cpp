@@ -1,6 +1,7 @@
 #include "coordinator/operations/kinds.hpp"
 
 #include <fmt/format.h>
+#include <json/value.h>
 
 #include <algorithm>
 #include <array>
@@ -8,7 +9,9 @@
 #include <set>
 #include <utility>
 
-#include "coordinator/operations/draining.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/operations/drained_brokers.hpp"
 #include "coordinator/operations/migrating.hpp"
 #include "coordinator/operations/moving_on_disks.hpp"
 #include "coordinator/operations/moving_replicas.hpp"
@@ -50,99 +53,58 @@ RollPlan one_by_one(const ClusterView& view, const RollOptions& options) {
     return plan;
 }
 
-constexpr std::array<Kind, 19> kKinds{{
-    {.name = "roll",
-     .plan = plan_roll,
-     .turns = {.one = "restarts",
-               .many = "restart",
-               .ends_jvm = true,
-               .choose = next_restarts,
-               .follow = follow_nodes_in_hand}},
-    {.name = "restart",
-     .plan = one_by_one<true, 20>,
-     .turns = {.one = "restarts",
-               .many = "restart",
-               .ends_jvm = true,
-               .first_failure = OperationEvent::failed,
-               .choose = next_restarts,
-               .follow = follow_nodes_in_hand}},
-    {.name = "agent-upgrade",
-     .plan = one_by_one<false, 1>,
-     .turns = {.one = "gets a new agent",
-               .many = "get new agents",
-               .first_failure = OperationEvent::failed,
-               .choose = next_agent,
-               .follow = follow_new_agent}},
-    {.name = "apply",
-     .plan = plan_roll,
-     .turns = {.one = "restarts with the new configuration",
-               .many = "restart with the new configuration",
-               .ends_jvm = true,
-               .first_failure = OperationEvent::failed,
-               .choose = next_restarts,
-               .follow = follow_nodes_in_hand}},
-    {.name = "settings",
-     .plan = one_by_one<false, 1>,
-     .turns = {.one = "applies the new settings",
-               .many = "apply the new settings",
-               .first_failure = OperationEvent::failed,
-               .choose = next_settings,
-               .follow = follow_new_settings}},
-    {.name = "rebalance",
-     .plan = plan_moves,
-     .turns = {.one = "takes part in the reassignment",
-               .many = "take part in the reassignment",
-               .loads_nodes = true,
-               .choose = next_moves,
-               .follow = follow_moves}},
-    {.name = "migrate",
-     .plan = one_by_one<false, 20>,
-     .turns = {.one = "restarts",
-               .many = "restart",
-               .ends_jvm = true,
-               .choose = next_in_migration,
-               .follow = follow_migration}},
-    {.name = "add-votes",
-     .plan = plan_votes,
-     .turns = {.one = "becomes a voter",
-               .many = "become voters",
-               .first_failure = OperationEvent::failed,
-               .choose = next_vote,
-               .follow = follow_vote}},
-    {.name = "remove-votes",
-     .plan = plan_votes,
-     .turns = {.one = "is removed as a voter",
-               .many = "are removed as voters",
-               .first_failure = OperationEvent::failed,
-               .choose = next_vote,
-               .follow = follow_vote}},
-    {.name = "disks",
-     .plan = plan_moves,
-     .turns = {.one = "moves replicas between its log directories",
-               .many = "move replicas between their log directories",
-               .loads_nodes = true,
-               .choose = next_moves,
-               .follow = follow_moves_on_disks}},
-    {.name = "drain",
-     .plan = plan_drain,
-     .turns = {.one = "changes its leadership",
-               .many = "change their leadership",
-               .choose = next_drained,
-               .follow = follow_drain}},
-    {.name = "scale", .turns = {.one = "joins or leaves the cluster"}},
-    {.name = "kraft-migration", .turns = {.one = "joins or leaves the cluster"}},
-    {.name = "finalize-upgrade"},
-    {.name = "replace-node", .turns = {.one = "is being replaced"}},
-    {.name = "rotate-certificates", .turns = {.one = "gets a new certificate"}},
-    {.name = "rotate-ca", .turns = {.one = "gets a new certificate"}},
-    {.name = "rotate-password"},
-    {.name = "empty-log-dir"},
-}};
+// A lack of brokers, a lost disk or an expired certificate may be what holds the other one up.
+bool adds_brokers_to_rebalance(const Goal& goal, const Operation& other) {
+    return goal.role == Role::kafka && goal.leaving.empty() &&
+           other.work.kind == OperationKind::rebalance && other.parent.empty();
+}
+
+bool replaces_another_node(const Goal& goal, const Operation& other) {
+    return other.work.kind != OperationKind::replace_node || other.staged->goal.nodes != goal.nodes;
+}
+
+bool is_only_rotation(const Goal& /*goal*/, const Operation& other) {
+    return other.work.kind != OperationKind::rotate_certificates &&
+           other.work.kind != OperationKind::rotate_ca;
+}
+
+constexpr std::array kKinds{
+#define BALLAST_KIND(kind, ...) Kind{__VA_ARGS__},
+#define BALLAST_STAGED_KIND(kind, stages, cancel, prepare, actions, ...) \
+    Kind{__VA_ARGS__, .has_stages = true},
+#include "coordinator/operations/kinds.def"
+};
 
 }  // namespace
 
 const Kind& row_of(OperationKind kind) {
     return kKinds.at(static_cast<std::size_t>(kind));
+}
+
+bool has_stages(OperationKind kind) {
+    return row_of(kind).has_stages;
+}
+
+std::string kind_names(bool only_staged) {
+    std::string names;
+    for (const auto& kind : kKinds) {
+        if (kind.instead.empty() && (kind.has_stages || !only_staged)) {
+            names += fmt::format("{}{}", names.empty() ? "" : ", ", kind.name);
+        }
+    }
+    return names.replace(names.rfind(','), 1, " or");
+}
+
+std::string subject_of(const Json::Value& request) {
+    auto subject = JsonView(request).string("kind").value_or("");
+    if (const auto kind = parse_operation_kind(subject)) {
+        for (const auto member : split(row_of(*kind).subject, ' ')) {
+            if (const auto& value = request[std::string(member)]; !value.isNull()) {
+                subject += fmt::format(" {}={}", member, to_json(value));
+            }
+        }
+    }
+    return subject;
 }
 
 void give_up(Operation& operation, WallTime at, std::string code, const std::string& why) {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "common/base/plural.hpp"
-#include "common/kafka/canary_topic_name.hpp"
+#include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/settled.hpp"
@@ -46,9 +46,8 @@ std::vector<std::size_t> next_to_return(const PartitionTable& table,
     const auto step = std::min(elections, kElectedAtOnce.size() - 1);
     if (step == 0) {
         std::vector<std::size_t> canaries;
-        std::ranges::copy_if(away, std::back_inserter(canaries), [&](std::size_t place) {
-            return table.topics()[table.at(place).topic].name == kafka::kCanaryTopic;
-        });
+        std::ranges::copy_if(away, std::back_inserter(canaries),
+                             [&](std::size_t place) { return is_canary(table, place); });
         if (!canaries.empty()) {
             return canaries;
         }
@@ -79,8 +78,13 @@ void elect(const std::vector<std::size_t>& away, Attention& attention, const Sit
 
 }  // namespace
 
-LeadersReturn return_leaders(const std::vector<std::size_t>& away, Attention& attention,
+LeadersReturn return_leaders(std::vector<std::size_t> away, Attention& attention,
                              const Situation& now, Step& step) {
+    const auto& table = now.view.kafka.partitions;
+    std::erase_if(away, [&](std::size_t place) {
+        return now.view.own.drained.contains(table.brokers()[table.replicas(place).front()]) &&
+               !is_canary(table, place);
+    });
     const auto before = std::exchange(attention.leaders_away, away.size());
     step.leaders_away = away.size();
     if (away.empty()) {

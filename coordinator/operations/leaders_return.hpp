@@ -13,7 +13,8 @@ enum class LeadersReturn : std::uint8_t { done, under_way, given_up };
 
 // Orders the next of these partitions' preferred leaders back, as few at a time as clients do not
 // notice; says in `step` how many are missing. Given up are those that do not come for a minute.
-LeadersReturn return_leaders(const std::vector<std::size_t>& away, Attention& attention,
+// No leader returns to a drained broker.
+LeadersReturn return_leaders(std::vector<std::size_t> away, Attention& attention,
                              const Situation& now, Step& step);
 
 // The same for the brokers in hand. True when none is missing, or when they do not come.

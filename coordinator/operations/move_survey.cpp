@@ -4,6 +4,9 @@
 #include <string_view>
 #include <unordered_map>
 
+#include "common/kafka/canary_topic_name.hpp"
+#include "coordinator/operations/drained_brokers.hpp"
+
 namespace ballast::coordinator {
 namespace {
 
@@ -27,8 +30,8 @@ std::int64_t copies_made(const Ids& from, const Ids& to) {
         to, [&](std::int32_t id) { return std::ranges::find(from, id) == from.end(); });
 }
 
-MoveSurvey::MoveSurvey(const Moves& moves, const PartitionTable& table)
-    : moves_(moves), table_(table) {
+MoveSurvey::MoveSurvey(const Moves& moves, const ClusterView& view)
+    : moves_(moves), table_(view.kafka.partitions), drained_(view.own.drained) {
     std::unordered_map<std::string_view, const TopicEntry*> topics;
     for (const auto& move : *moves_.all) {
         topics.emplace(move.topic, nullptr);
@@ -41,6 +44,11 @@ MoveSurvey::MoveSurvey(const Moves& moves, const PartitionTable& table)
     for (const auto& move : *moves_.all) {
         look(move, topics[move.topic]);
     }
+}
+
+Ids MoveSurvey::target(const PartitionMove& move) const {
+    const auto& planned = moves_.back ? move.from : move.to;
+    return move.topic == kafka::kCanaryTopic ? planned : avoiding_drained(planned, drained_);
 }
 
 std::size_t MoveSurvey::count(MovePlace place) const {

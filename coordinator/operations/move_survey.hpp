@@ -28,9 +28,10 @@ class MoveSurvey {
     using Ids = std::vector<std::int32_t>;  // of brokers
 
     // Both outlive it.
-    MoveSurvey(const Moves& moves, const PartitionTable& table);
+    MoveSurvey(const Moves& moves, const ClusterView& view);
 
-    const Ids& target(const PartitionMove& move) const { return moves_.back ? move.from : move.to; }
+    // A drained broker does not come first. The end of its drain brings the planned order.
+    Ids target(const PartitionMove& move) const;
     MovePlace place(std::size_t move) const { return places_[move]; }
     // Of the replicas that come, who has them not yet.
     const Ids& takers(std::size_t move) const { return takers_[move]; }
@@ -44,6 +45,7 @@ class MoveSurvey {
   private:
     const Moves& moves_;
     const PartitionTable& table_;
+    const std::set<std::int32_t>& drained_;
     std::vector<MovePlace> places_;
     std::vector<Ids> takers_;
     std::vector<std::optional<std::int32_t>> leaders_;

@@ -227,7 +227,7 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
         step.waits = std::move(missing);
         return false;
     }
-    const MoveSurvey survey(moves, now.view.kafka.partitions);
+    const MoveSurvey survey(moves, now.view);
     count_progress(moves, survey, moving, step.moved);
     sum_up_moves(moves, moving, now.now, step);
     ask_for_measures(moves, survey, step);

@@ -92,6 +92,11 @@ void Operation::tell(WallTime at, std::string text) {
     }
 }
 
+bool must_be_kept(const Operation& operation) {
+    return !is_over(operation.state) || (row_of(operation.work.kind).runs_in_background &&
+                                         !operation.handover.reordered.empty());
+}
+
 void leave_out(Operation& operation, OperationNode& node, WallTime at, std::string why) {
     node.turn = Turn::done;
     node.note = std::move(why);
@@ -104,7 +109,6 @@ void leave_out(Operation& operation, OperationNode& node, WallTime at, std::stri
 PlannedRestarts planned_restarts(const Operation* operation) {
     // Who gives or takes replicas serves meanwhile: that he is down is no plan.
     if (operation == nullptr || !acts(operation->state) ||
-        operation->work.kind == OperationKind::drain ||
         row_of(operation->work.kind).turns.loads_nodes) {
         return {};
     }

@@ -22,30 +22,11 @@
 namespace ballast::coordinator {
 
 enum class OperationKind : std::uint8_t {
-    roll,
-    restart,        // of the nodes that a person names, one after the other
-    agent_upgrade,  // under running JVMs
-    apply,          // another document, by which nodes start anew
-    settings,       // likewise, whose changes brokers take while they run
-    rebalance,      // replicas go from broker to broker
-    migrate,        // from ZooKeeper to controllers, or back: a document for each phase
-    add_votes,      // controllers that follow become voters
-    remove_votes,
-    disks,  // replicas go from one directory of their broker to another
-    drain,  // Brokers lead no partition until the operation is resumed or cancelled.
-    // These have stages (staged.hpp).
-    scale,
-    kraft_migration,
-    finalize_upgrade,
-    replace_node,
-    rotate_certificates,
-    rotate_ca,
-    rotate_password,
-    empty_log_dir,
+#define BALLAST_KIND(kind, ...) kind,
+#define BALLAST_STAGED_KIND(kind, ...) kind,
+#include "coordinator/operations/kinds.def"
 };
-constexpr bool has_stages(OperationKind kind) {
-    return kind >= OperationKind::scale;
-}
+bool has_stages(OperationKind kind);
 // As requests, answers and the journal have it; ids begin with it.
 std::string_view to_string(OperationKind kind);
 std::optional<OperationKind> parse_operation_kind(std::string_view text);
@@ -162,7 +143,8 @@ struct OperationEntry {
 struct Handover {
     // Each entry is journaled before its order changes, and stays until the order is restored.
     std::vector<PartitionMove> reordered;
-    bool is_drained = false;  // A drain has finished, so only its reversal remains.
+    bool is_drained = false;    // A drain has finished, so only its reversal remains.
+    std::int64_t revision = 0;  // A drain counts its changes, to tell which copy is newer.
     bool operator==(const Handover&) const = default;
 };
 
@@ -195,10 +177,14 @@ struct Operation {
     std::string parent = {};          // the operation of whose stage this one is a part
     std::string request_digest = {};  // of the body that came with request_key
     Handover handover = {};
+    std::string subject = {};  // as in its request
 
     void tell(WallTime at, std::string text);
     bool operator==(const Operation&) const = default;
 };
+
+// No journal may drop it, because it has not ended or a drain's replica orders are not restored.
+bool must_be_kept(const Operation& operation);
 
 // It has no turn (any more).
 void leave_out(Operation& operation, OperationNode& node, WallTime at, std::string why);

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "common/base/text.hpp"
-#include "coordinator/operations/draining.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -22,33 +21,18 @@ Refusal refusal(const char* code, std::string message) {
 
 auto* find_active(auto& operations, bool staged) {
     const auto found = std::ranges::find_if(operations, [staged](const auto& operation) {
-        return !is_over(operation.state) && operation.staged.has_value() == staged;
+        return is_in_foreground(operation) && operation.staged.has_value() == staged;
     });
     return found == operations.end() ? nullptr : &*found;
 }
 
-// A lost disk, an expired certificate or a lack of brokers may be what holds the other one up.
 bool may_run_beside(const OperationRequest& request, const Operation& other) {
-    using enum OperationKind;
     if (!request.parent.empty()) {
         return other.staged.has_value();
     }
-    const auto kind = other.work.kind;
-    if (!request.staged) {
-        return false;
-    }
-    const auto& goal = request.staged->goal;
-    switch (request.work.kind) {
-        case replace_node:
-            return kind != replace_node || other.staged->goal.nodes != goal.nodes;
-        case rotate_certificates:
-            return kind != rotate_certificates && kind != rotate_ca;
-        case scale:
-            return goal.role == Role::kafka && goal.leaving.empty() && kind == rebalance &&
-                   other.parent.empty();
-        default:
-            return false;
-    }
+    const auto& kind = row_of(request.work.kind);
+    return kind.runs_in_background || (request.staged && kind.runs_beside != nullptr &&
+                                       kind.runs_beside(request.staged->goal, other));
 }
 
 // Its child, or its nodes in progress, would be left behind.
@@ -84,15 +68,16 @@ Result<void> steer_one(Operation& operation, OperationEvent event, const std::st
             "OPERATION_OVER");
     }
     if (event == OperationEvent::cancel && operation.state == OperationState::paused &&
-        (operation.moves.all || operation.work.kind == OperationKind::drain)) {
+        operation.moves.all) {
         // What has moved has to go back.
         apply(operation, OperationEvent::resume, now, "by " + by);
         for (auto& node : operation.nodes) {
             node.turn = Turn::in_hand;
         }
     }
-    if (event == OperationEvent::cancel && operation.staged && !acts(operation.state)) {
-        operation.state = OperationState::running;  // the reconciler has to wind it up
+    if (event == OperationEvent::cancel && !acts(operation.state) &&
+        (operation.staged || !is_in_foreground(operation))) {
+        operation.state = OperationState::running;  // It has to undo what it began.
     }
     if (!apply(operation, event, now, "by " + by)) {
         return fail(ErrorKind::refused,
@@ -133,7 +118,8 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
                         .history = {},
                         .staged = request.staged,
                         .parent = request.parent,
-                        .request_digest = request.digest};
+                        .request_digest = request.digest,
+                        .subject = request.subject};
     if (operation.staged) {
         add_goal_nodes(operation, view);
     }
@@ -163,6 +149,16 @@ Operation make_operation(const OperationRequest& request, const RollPlan& plan,
 
 }  // namespace
 
+bool has_subject_of(const Operation& operation, const OperationRequest& request) {
+    return operation.subject.empty()
+               ? operation.by == request.by && operation.reason == request.reason
+               : operation.subject == request.subject;
+}
+
+bool is_in_foreground(const Operation& operation) {
+    return !is_over(operation.state) && !row_of(operation.work.kind).runs_in_background;
+}
+
 Refusal refusal_by(const Operation& other) {
     auto told = refusal(
         "OPERATION_ACTIVE",
@@ -173,11 +169,6 @@ Refusal refusal_by(const Operation& other) {
                 ? "; let it finish, cancel it, or replace it with --supersede where the "
                   "command has that option (`supersede` in the API)"
                 : "; wait for it, or cancel it, which lets the nodes in progress finish first"));
-    if (other.code == kDrained) {
-        told.error.message =
-            fmt::format("{} ({}), and no other operation can run meanwhile; run `{}` first",
-                        other.message, other.id, undrain_command(other));
-    }
     told.operation = other.id;
     return told;
 }
@@ -233,11 +224,20 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
               fmt::format("superseded by {}-{}", to_string(request.work.kind), number));
         apply(*other, OperationEvent::idle, now, other->message);
     }
-    operations_.push_back(make_operation(request, plan, view, number, now));
-    if (operations_.size() > kMost) {
-        operations_.pop_front();
+    return Begun{.operation = &adopt(make_operation(request, plan, view, number, now)),
+                 .fresh = true};
+}
+
+Operation& OperationBook::adopt(Operation operation) {
+    if (!operations_.empty() && operation.number <= operations_.back().number) {
+        operation.number = operations_.back().number + 1;
+        operation.id = fmt::format("{}-{}", to_string(operation.work.kind), operation.number);
     }
-    return Begun{.operation = &operations_.back(), .fresh = true};
+    if (const auto oldest = std::ranges::find_if_not(operations_, must_be_kept);
+        operations_.size() >= kMost && oldest != operations_.end()) {
+        operations_.erase(oldest);
+    }
+    return operations_.emplace_back(std::move(operation));
 }
 
 bool OperationBook::lacks_facts(const OperationRequest& request, const ClusterView& view) const {
@@ -293,12 +293,8 @@ const Operation* OperationBook::child_of(std::string_view parent) const {
 }
 
 const Operation* OperationBook::obstacle_to(const OperationRequest& request) const {
-    // A journal in Kubernetes has only the newest 11 operations, and must not lose an active one.
-    constexpr std::uint64_t kMostBeside = 8;
     const auto found = std::ranges::find_if(operations_, [&](const Operation& other) {
-        const bool is_crowded =
-            request.parent.empty() && operations_.back().number - other.number >= kMostBeside;
-        return !is_over(other.state) && (is_crowded || !may_run_beside(request, other));
+        return is_in_foreground(other) && !may_run_beside(request, other);
     });
     return found == operations_.end() ? nullptr : &*found;
 }

@@ -34,7 +34,14 @@ struct OperationRequest {
     bool accepts_metadata_changes = false;
     std::string warning = {};  // for the operation's history
     bool is_session = false;   // A browser session asks for it.
+    // Whoever asks finds its operation again by this, so that the reason is only for people.
+    std::string subject = {};
 };
+
+// Whether it has the subject of the request. Operations of earlier releases have only a reason.
+bool has_subject_of(const Operation& operation, const OperationRequest& request);
+// Whether it is unfinished and can block other operations.
+bool is_in_foreground(const Operation& operation);
 
 // Why an operation does not begin.
 struct Refusal {
@@ -67,6 +74,8 @@ class OperationBook {
     // It would be refused for nothing but what is not known, and may be in a moment.
     bool lacks_facts(const OperationRequest& request, const ClusterView& view) const;
 
+    // Adds an operation from another journal. It gets a new ID if its number is not the highest.
+    Operation& adopt(Operation operation);
     // The newest one, which could not be kept: it never was.
     void take_back(std::string_view id);
     // A change that could not be kept: it never was.

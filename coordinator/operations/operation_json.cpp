@@ -194,9 +194,13 @@ Json::Value to_json_value(const Operation& operation) {
     if (operation.handover != Handover{}) {
         out["handover"]["topics"] = moves_by_topic(operation.handover.reordered);
         out["handover"]["drained"] = operation.handover.is_drained;
+        out["handover"]["revision"] = Json::Int64{operation.handover.revision};
     }
     if (operation.staged) {
         put_staged(*operation.staged, out);
+    }
+    if (!operation.subject.empty()) {
+        out["subject"] = operation.subject;
     }
     if (!operation.parent.empty()) {
         out["parent"] = operation.parent;
@@ -260,10 +264,12 @@ Result<Operation> read_operation(std::string_view json) {
         TRY(const auto handover, view.object("handover"));
         TRY(operation.handover.reordered, read_moves_by_topic(root["handover"]));
         TRY(operation.handover.is_drained, handover.boolean_or("drained", false));
+        TRY(operation.handover.revision, handover.integer_or("revision", 0));
     }
     if (has_stages(operation.work.kind)) {
         TRY(operation.staged, read_staged(root));
     }
+    TRY(operation.subject, view.string_or("subject", ""));
     TRY(operation.parent, view.string_or("parent", ""));
     TRY(operation.progress_deadline, read_seconds(view, "progress_deadline_seconds"));
     TRY(const auto state, view.string("state"));

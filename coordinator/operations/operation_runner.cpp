@@ -16,6 +16,7 @@
 
 #include "common/net/blocking.hpp"
 #include "coordinator/operations/aftercare.hpp"
+#include "coordinator/operations/drain_keeper.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/move_measures.hpp"
 #include "coordinator/operations/move_questions.hpp"
@@ -70,6 +71,12 @@ struct OperationRunner::State {
     bool changing = false;         // the book, by what may have to be taken back
     bool stopped = false;
     net::cancellation_signal stop;
+    net::cancellation_signal stop_copying;
+    DrainKeeper drains{parts,
+                       book,
+                       {.keep = [this](Operation changed) { return keep(std::move(changed)); },
+                        .unkept = unkept,
+                        .changing = changing}};
     // For an operation whose latest step is not stored yet, this has its documents before that
     // step. The cluster configuration still matches those, so they tell whether it is outdated.
     std::map<std::string, NewDocument> stored_documents;
@@ -317,6 +324,7 @@ struct OperationRunner::State {
             co_return;
         }
         const auto id = operation->id;
+        const bool needs_inventory = inventory_of != id && is_untouched(*operation);
         if (epoch == 0) {
             if (const auto charged = co_await take_charge(); !charged) {
                 step.waits = {journal_not_written(charged.error())};
@@ -324,17 +332,28 @@ struct OperationRunner::State {
                 co_return;
             }
         }
-        if (parts.keep_inventory && inventory_of != id && is_untouched(*operation)) {
+        if (parts.keep_inventory && needs_inventory) {
             inventory_of = id;
             co_await parts.keep_inventory(id);
         }
         co_await take_step(id);
+        if (!unkept.contains(id)) {
+            co_await keep_the_rest();
+        }
         co_await measure_moves(id);
         co_await search_logs(id);
     }
 
+    net::awaitable<void> copy_drains() {
+        while (!stopped) {
+            co_await drains.exchange_records();
+            co_await pause(times.step);
+        }
+    }
+
     net::awaitable<void> run() {
         while (!stopped) {
+            co_await drains.step(epoch);
             const auto* const worker = std::as_const(book).worker();
             const auto kind = worker == nullptr ? OperationKind::roll : worker->work.kind;
             if (const auto may = check_may_act(kind, parts.view()); !may) {
@@ -354,20 +373,23 @@ OperationRunner::OperationRunner(RunnerParts parts, KeptOperations kept, RunnerT
 OperationRunner::~OperationRunner() {
     state_->stopped = true;
     state_->stop.emit(net::cancellation_type::terminal);
+    state_->stop_copying.emit(net::cancellation_type::terminal);
 }
 
 void OperationRunner::start() {
+    const auto ended = [state = state_](const std::exception_ptr& failure) {
+        // A cancelled one ends with an exception.
+        if (failure && !state->stopped) {
+            std::rethrow_exception(failure);
+        }
+    };
+    const auto& executor = state_->parts.executor;
     net::co_spawn(
-        state_->parts.executor,
-        // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): co_spawn keeps it
-        [state = state_]() { return state->run(); },
-        net::bind_cancellation_slot(state_->stop.slot(),
-                                    [state = state_](const std::exception_ptr& failure) {
-                                        // A cancelled one ends with an exception.
-                                        if (failure && !state->stopped) {
-                                            std::rethrow_exception(failure);
-                                        }
-                                    }));
+        executor, [state = state_] { return state->run(); },
+        net::bind_cancellation_slot(state_->stop.slot(), ended));
+    net::co_spawn(
+        executor, [state = state_] { return state->copy_drains(); },
+        net::bind_cancellation_slot(state_->stop_copying.slot(), ended));
 }
 
 net::awaitable<std::expected<OperationRunner::Begun, Refusal>> OperationRunner::begin(
@@ -388,7 +410,7 @@ net::awaitable<std::expected<OperationRunner::Begun, Refusal>> OperationRunner::
     }
     const auto operation = *begun->operation;
     if (begun->fresh) {
-        if (!operation.staged) {
+        if (!operation.staged && is_in_foreground(operation)) {
             state->step = {};
         }
         auto kept = Result<void>{};
@@ -408,6 +430,7 @@ net::awaitable<std::expected<OperationRunner::Begun, Refusal>> OperationRunner::
                 Refusal{.error = kept.error(), .blockers = {}, .operation = {}});
         }
         state->tell(operation, {});
+        state->drains.publish();
     }
     co_return Begun{.operation = operation, .fresh = begun->fresh};
 }

@@ -42,6 +42,8 @@ struct RunnerParts {
     std::function<Result<void>(const Operation& by, const std::string& text)> accept_document = {};
     // Before an operation touches its first node. Null: nothing is kept.
     std::function<boost::asio::awaitable<void>(std::string operation)> keep_inventory = {};
+    // Stores the IDs of the drained brokers in the view, with what `health` says about drains.
+    std::function<void(std::set<std::int32_t>, std::vector<Notice>)> publish_drains = {};
 };
 
 struct RunnerTimes {

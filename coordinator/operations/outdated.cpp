@@ -3,21 +3,14 @@
 #include <algorithm>
 #include "common/document/members.hpp"
 #include "coordinator/model/agentless_errors.hpp"
+#include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/generations.hpp"
 
 namespace ballast::coordinator {
 
-bool changes_desired_state(OperationKind kind) {
-    using enum OperationKind;
-    return kind == apply || kind == settings || kind == migrate || kind == scale ||
-           kind == kraft_migration || kind == finalize_upgrade || kind == add_votes ||
-           kind == remove_votes;
-}
-
 Result<void> check_may_act(OperationKind kind, const ClusterView& view) {
     if (view.agentless) {
-        using enum OperationKind;
-        if (kind != roll && kind != rebalance && kind != disks && kind != drain) {
+        if (!row_of(kind).needs_no_agents) {
             return needs_agents();
         }
         return view.agentless->allows_changes ? Result<void>() : attached_read_only();
@@ -28,7 +21,8 @@ Result<void> check_may_act(OperationKind kind, const ClusterView& view) {
             "the cluster has no nodes yet; `ballast hosts` shows how many hosts must still join",
             "WAITING_FOR_HOSTS");
     }
-    return changes_desired_state(kind) ? check_state_current(view) : check_not_replaced(view);
+    return row_of(kind).changes_desired_state ? check_state_current(view)
+                                              : check_not_replaced(view);
 }
 
 bool is_based_on_older_state(const Operation& operation, const document::Document& current) {

@@ -9,8 +9,6 @@
 
 namespace ballast::coordinator {
 
-// Whether operations of this kind change the configuration or the members.
-bool changes_desired_state(OperationKind kind);
 // An operation of this kind neither starts nor continues while this fails. Errors: as
 // check_state_current().
 Result<void> check_may_act(OperationKind kind, const ClusterView& view);

@@ -1,52 +1,41 @@
 #include "coordinator/operations/replica_orders.hpp"
 
 #include <algorithm>
-#include <unordered_map>
+#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-// A request without an answer can still reach the controller for this long.
-constexpr std::chrono::seconds kLateReorder{60};
 constexpr std::chrono::seconds kRestoreAgain{1};
-constexpr std::size_t kRestoredAtOnce = 500;
-
-class ReorderedPartitions {
-  public:
-    explicit ReorderedPartitions(const PartitionTable& table) : table_(table) {
-        for (const auto& topic : table.topics()) {
-            topics_[topic.name] = &topic;
-        }
-    }
-
-    // Empty if the partition was deleted or is being reassigned. An old list would then move data.
-    std::optional<std::size_t> find(const PartitionMove& move) const {
-        const auto topic = topics_.find(move.topic);
-        const auto number = static_cast<std::uint32_t>(move.partition);
-        if (topic == topics_.end() || number >= topic->second->count) {
-            return std::nullopt;
-        }
-        const std::size_t place = topic->second->first + number;
-        const auto partition = table_.at(place);
-        return (partition.adding | partition.removing) == 0 ? std::optional(place) : std::nullopt;
-    }
-
-  private:
-    const PartitionTable& table_;
-    std::unordered_map<std::string_view, const TopicEntry*> topics_;
-};
-
-// Otherwise Kafka's own leader balancer would end the drain within five minutes.
-bool keeps_changed_orders(const Operation& operation) {
-    using enum OperationState;
-    return operation.work.kind == OperationKind::drain &&
-           (operation.state == running ? !operation.handover.is_drained
-                                       : operation.state == pausing || operation.state == paused);
-}
 
 }  // namespace
+
+ReorderedPartitions::ReorderedPartitions(const PartitionTable& table) : table_(table) {
+    for (const auto& topic : table.topics()) {
+        topics_[topic.name] = &topic;
+    }
+}
+
+std::optional<std::size_t> ReorderedPartitions::place_of(const PartitionMove& move) const {
+    const auto topic = topics_.find(move.topic);
+    const auto number = static_cast<std::uint32_t>(move.partition);
+    if (topic == topics_.end() || number >= topic->second->count) {
+        return std::nullopt;
+    }
+    return topic->second->first + number;
+}
+
+std::optional<std::size_t> ReorderedPartitions::find(const PartitionMove& move) const {
+    const auto place = place_of(move);
+    return place && (table_.at(*place).adding | table_.at(*place).removing) == 0 ? place
+                                                                                 : std::nullopt;
+}
+
+bool is_canary(const PartitionTable& table, std::size_t place) {
+    return table.topics()[table.at(place).topic].name == kafka::kCanaryTopic;
+}
 
 std::vector<std::int32_t> replica_ids(const PartitionTable& table, std::size_t place) {
     std::vector<std::int32_t> ids;
@@ -56,13 +45,12 @@ std::vector<std::int32_t> replica_ids(const PartitionTable& table, std::size_t p
     return ids;
 }
 
-std::size_t count_changed_orders(const Handover& handover, const PartitionTable& table) {
-    const ReorderedPartitions partitions(table);
-    return static_cast<std::size_t>(
-        std::ranges::count_if(handover.reordered, [&](const PartitionMove& move) {
-            const auto place = partitions.find(move);
-            return place && replica_ids(table, *place) == move.to;
-        }));
+std::optional<std::size_t> rotation_between(std::vector<std::int32_t> from,
+                                            const std::vector<std::int32_t>& to) {
+    const auto first = to.empty() ? from.end() : std::ranges::find(from, to.front());
+    const auto steps = static_cast<std::size_t>(first - from.begin());
+    std::ranges::rotate(from, first);
+    return from == to ? std::optional(steps) : std::nullopt;
 }
 
 void restore_replica_orders(Operation& operation, ReorderWatch& watch, const Situation& now,
@@ -70,8 +58,8 @@ void restore_replica_orders(Operation& operation, ReorderWatch& watch, const Sit
     auto& reordered = operation.handover.reordered;
     const auto& kafka = now.view.kafka;
     const auto* const controller = way_to_controller(now.view);
-    if (reordered.empty() || keeps_changed_orders(operation) || controller == nullptr ||
-        !missing_facts(now.view).empty() || *kafka.taken <= watch.restored) {
+    if (reordered.empty() || controller == nullptr || !missing_facts(now.view).empty() ||
+        *kafka.taken <= watch.restored) {
         return;
     }
     watch.since = watch.since.value_or(now.now);
@@ -108,6 +96,22 @@ void restore_replica_orders(Operation& operation, ReorderWatch& watch, const Sit
         watch.restored = now.now;
         orders.push_back(std::move(order));
     }
+}
+
+void leave_to_rebalance(std::vector<Order>& orders, const Operation* worker) {
+    if (orders.empty() || worker == nullptr || !worker->moves.all) {
+        return;
+    }
+    std::set<std::pair<std::string_view, std::int32_t>> planned;
+    for (const auto& move : *worker->moves.all) {
+        planned.emplace(move.topic, move.partition);
+    }
+    for (auto& order : orders) {
+        std::erase_if(order.moves, [&](const PartitionMove& move) {
+            return planned.contains({move.topic, move.partition});
+        });
+    }
+    std::erase_if(orders, [](const Order& order) { return order.moves.empty(); });
 }
 
 }  // namespace ballast::coordinator

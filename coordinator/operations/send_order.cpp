@@ -2,9 +2,9 @@
 
 #include "common/base/utf8.hpp"
 #include "common/kafka/elect_leaders.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/agents/controller_vote.hpp"
-#include "coordinator/agents/relay_channel.hpp"
 #include "coordinator/agents/replica_moves.hpp"
 
 namespace ballast::coordinator {
@@ -19,7 +19,7 @@ constexpr std::chrono::seconds kCanaryLease{30};
 
 net::awaitable<Result<OrderState>> elect(agent_api::Agent& agent, const Order& order,
                                          std::chrono::milliseconds limit) {
-    RelayChannel channel(agent, RelayChannel::Use::changes);
+    BrokerChannel channel(agent, BrokerChannel::Use::changes);
     kafka::Exchange exchange(channel, "ballast-coordinator");
     CO_TRY_VOID(co_await exchange.negotiate({.time = limit}));
     const kafka::ElectLeaders request{.topics = order.partitions, .timeout = limit};

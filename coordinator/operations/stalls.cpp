@@ -10,7 +10,6 @@
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/document/migration.hpp"
-#include "coordinator/operations/draining.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
 
@@ -168,13 +167,7 @@ PlannedRestarts operation_health(const Operation* operation, const Step& last_st
     }
     const auto& id = operation->id;
     const auto stall = std::ranges::find(last_step.waits, kNoProgress, &Blocker::code);
-    if (operation->code == kDrained) {
-        health.trouble = {
-            .code = "BROKER_DRAINED",
-            .message = fmt::format("{} ({}), and other operations wait", operation->message, id),
-            .next_step =
-                fmt::format("run `{}` after the maintenance", undrain_command(*operation))};
-    } else if (operation->state == OperationState::halted) {
+    if (operation->state == OperationState::halted) {
         health.trouble = {
             .code = "OPERATION_HALTED",
             .severity = Severity::warning,

@@ -258,10 +258,8 @@ std::vector<std::string> ending_certificates(const ClusterFolder& folder, WallTi
         std::string next;
     };
     const bool is_workstation = is_on_machines(folder);
-    const std::string renew =
-        is_workstation
-            ? "run `ballast certificates refresh` to renew it"
-            : "run `ballast up` to renew it, which also works while the cluster is running";
+    const std::string renew = is_workstation ? "run `ballast certificates refresh` to renew it"
+                                             : remedy(folder, Remedy::renew_certificate);
     const Row rows[] = {
         {"the cluster's CA certificate", folder.ca_certificate(), kAuthorityToldEarly,
          "all certificates of the cluster expire with it; run `ballast certificates rotate --ca` "

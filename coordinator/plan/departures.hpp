@@ -19,6 +19,9 @@ class Departures {
     // is back, or for kForget: the view is a second behind.
     MayStop ask(const ClusterView& view, const std::string& node, SteadyTime now);
 
+    // The node got a yes, but certainly does not stop.
+    void withdraw(const std::string& node) { leavers_.erase(node); }
+
     // These nodes get a yes whatever the cluster can spare, because waiting cannot save them.
     void set_released(std::set<std::string> nodes) { released_ = std::move(nodes); }
 

@@ -18,42 +18,79 @@
 namespace ballast::coordinator {
 namespace {
 
-// By the beginning of a key; the first that fits counts.
+// For one key, or for a section if it ends with a dot. The first that fits counts.
 struct Rule {
     std::string_view key;
     std::string_view restarts;
     std::string_view refusal;  // empty: the restart is all that it takes
 };
-constexpr std::string_view kWhileDown =
-    "this change requires downtime; run `ballast down`, then `ballast up --file FILE`";
-constexpr std::array<Rule, 22> kRules{{
-    {"name:", "", "a cluster cannot be renamed"},
-    {"kafka.replicas:", "",
+constexpr std::array<std::string_view, 3> kJavaKeys{"kafka.jvm.home", "controllers.jvm.home",
+                                                    "zookeeper.jvm.home"};
+constexpr auto kRules = std::to_array<Rule>({
+    {"name", "", "a cluster cannot be renamed"},
+    {"kafka.replicas", "",
      "change the number of brokers with `ballast scale kafka N`, or with `ballast apply` and no "
      "other change"},
-    {"kafka.jvm.home:", "", kWhileDown},
-    {"zookeeper.replicas:", "",
+    {"zookeeper.replicas", "",
      "run `ballast scale zookeeper N`, which adds or removes servers one at a time"},
-    {"zookeeper.jvm.home:", "", kWhileDown},
-    {"controllers.replicas:", "",
+    {"controllers.replicas", "",
      "run `ballast scale controllers N`, which adds or removes voters one at a time"},
-    {"controllers.jvm.home:", "", kWhileDown},
     {"controllers.", "controller", ""},
     {"healing.", "none", ""},
-    {"metrics.", "", kWhileDown},
-    {"logging.format:", "", kWhileDown},
+    {"metrics.rules.kafka", "kafka", ""},
+    {"metrics.rules.zookeeper", "zookeeper", ""},
+    {"metrics.", "all", ""},
     {"kafka.", "kafka", ""},
     {"zookeeper.", "zookeeper", ""},
     {"logging.", "all", ""},
     {"authorization.", "kafka", ""},
-    {"tls.zookeeper:", "all", ""},
-    {"tls.zookeeperMoves:", "zookeeper", ""},
+    {"tls.zookeeper", "all", ""},
+    {"tls.zookeeperMoves", "zookeeper", ""},
     {"tls.", "kafka", ""},
     {"kerberos.", "kafka", ""},
     {"oauth.", "kafka", ""},
     {"secrets.", "kafka", ""},
-    {"", "", "this version of Ballast cannot change this key"},
-}};
+});
+
+Rule rule_for(std::string_view key, Deployment deployment) {
+    if (deployment == Deployment::kubernetes && std::ranges::count(kJavaKeys, key) != 0) {
+        return {key, "", "in Kubernetes, the image supplies Java; use another image"};
+    }
+    const auto* const found = std::ranges::find_if(kRules, [&](const Rule& rule) {
+        return rule.key.ends_with('.') ? key.starts_with(rule.key) : key == rule.key;
+    });
+    return found != kRules.end() ? *found
+                                 : Rule{key, "", "this version of Ballast cannot change this key"};
+}
+
+bool restarts_node(const DocumentChange::Difference& difference, const NodeView& node) {
+    return difference.restarts == "all" || difference.restarts == to_string(node.role) ||
+           (node.role == Role::controller && difference.restarts == "kafka" &&
+            is_for_controllers(difference.parts.key));
+}
+
+// An older agent would accept these keys, but go on with the previous values.
+std::optional<Blocker> old_agent_blocker(const DocumentChange& change, const ClusterView& view) {
+    for (const auto& difference : change.differences) {
+        const auto& key = difference.parts.key;
+        if (key != "logging.format" && !key.starts_with("metrics.") &&
+            std::ranges::count(kJavaKeys, key) == 0) {
+            continue;
+        }
+        for (const auto& node : view.nodes) {
+            if (!node.reloads_settings && restarts_node(difference, node)) {
+                return Blocker{
+                    .code = "NOT_WHILE_IT_RUNS",
+                    .message = fmt::format("{}: the agent of {} is too old to change this in a "
+                                           "rolling restart; first {}",
+                                           key, node.name,
+                                           remedy(view.own.deployment, Remedy::upgrade_agents)),
+                    .node = {}};
+            }
+        }
+    }
+    return std::nullopt;
+}
 
 bool is_about(const DocumentChange::Difference& difference, std::string_view setting) {
     return difference.parts.key == fmt::format("kafka.config.{}", setting);
@@ -105,7 +142,7 @@ std::optional<Blocker> zookeeper_blocker(const document::Document& from,
 
 // Voters are known by one listener, which cannot take both ways at once.
 std::optional<Blocker> controllers_blocker(const document::Document& from,
-                                           const document::Document& to) {
+                                           const document::Document& to, Deployment deployment) {
     if ((has_zookeeper(from) && !is_migrating(from)) ||
         from.security.replication_tls == to.security.replication_tls) {
         return std::nullopt;
@@ -113,7 +150,7 @@ std::optional<Blocker> controllers_blocker(const document::Document& from,
     return Blocker{.code = "NOT_WHILE_IT_RUNS",
                    .message = fmt::format(
                        "tls.replication: all KRaft controllers must switch at the same time, so {}",
-                       kWhileDown),
+                       remedy(deployment, Remedy::change_with_downtime)),
                    .node = {}};
 }
 
@@ -153,9 +190,9 @@ bool keeps_min_isr(const document::Document& from, const document::Document& to)
 
 }  // namespace
 
-bool is_for_controllers(std::string_view what) {
-    return what.starts_with("kafka.version:") || what.starts_with("kafka.config.") ||
-           what.starts_with("kafka.plugins:") || what.starts_with("authorization.");
+bool is_for_controllers(std::string_view key) {
+    return key == "kafka.version" || key == "kafka.plugins" || key == "metrics.rules.kafka" ||
+           key.starts_with("kafka.config.") || key.starts_with("authorization.");
 }
 
 bool DocumentChange::may_lose() const {
@@ -169,11 +206,12 @@ bool DocumentChange::is_less_secure() const {
 DocumentChange compare_documents(const document::Document& from, const document::Document& to,
                                  const ClusterView& view, bool is_finalized) {
     DocumentChange change;
+    std::set<std::string> refused_keys;
     for (auto& parts : document::changes(from, to)) {
         auto what = document::to_string(parts);
-        const auto& rule = *std::ranges::find_if(
-            kRules, [&](const Rule& row) { return what.starts_with(row.key); });
+        const auto rule = rule_for(parts.key, view.own.deployment);
         if (!rule.refusal.empty()) {
+            refused_keys.insert(parts.key);
             change.refused.push_back({.code = "NOT_WHILE_IT_RUNS",
                                       .message = fmt::format("{}: {}", what, rule.refusal),
                                       .node = {}});
@@ -186,22 +224,19 @@ DocumentChange compare_documents(const document::Document& from, const document:
             is_about(difference, kMinInsync) || is_about(difference, "default.replication.factor");
         difference.may_lose = sets_min_isr ? !keeps_min_isr(from, to)
                                            : may_lose_records(difference.parts.key, from, to);
-        difference.less_secure = coordinator::is_less_secure(difference.what, from, to);
-        if (difference.what.starts_with("kafka.listeners:")) {
+        difference.less_secure = coordinator::is_less_secure(difference.parts.key, from, to);
+        if (difference.parts.key == "kafka.listeners") {
             difference.cuts_off = cut_off_listeners(from, to);
         }
         change.differences.push_back(std::move(difference));
     }
     for (const auto& problem : document::forbidden_changes(from, to, is_finalized)) {
         for (auto& difference : change.differences) {
-            if (difference.what.starts_with(problem.key + ":")) {
+            if (difference.parts.key == problem.key) {
                 difference.restarts.clear();
             }
         }
-        const auto said = [&](const Blocker& blocker) {
-            return blocker.message.starts_with(problem.key + ":");
-        };
-        if (std::ranges::none_of(change.refused, said)) {
+        if (refused_keys.insert(problem.key).second) {
             change.refused.push_back(
                 {.code = "NOT_WHILE_IT_RUNS",
                  .message = fmt::format("{}: {}; {}", problem.key, problem.message, problem.hint),
@@ -218,17 +253,16 @@ DocumentChange compare_documents(const document::Document& from, const document:
                              listener->name, listener->port),
              .node = {}});
     }
-    for (auto blocker : {protocol_blocker(from, to), version_blocker(from, to),
-                         zookeeper_blocker(from, to), controllers_blocker(from, to)}) {
+    for (auto blocker :
+         {protocol_blocker(from, to), version_blocker(from, to), zookeeper_blocker(from, to),
+          controllers_blocker(from, to, view.own.deployment), old_agent_blocker(change, view)}) {
         if (blocker) {
             change.refused.push_back(*std::move(blocker));
         }
     }
     for (const auto& node : view.nodes) {
-        const auto concerns = [&](const DocumentChange::Difference& difference) {
-            return difference.restarts == "all" || difference.restarts == to_string(node.role) ||
-                   (node.role == Role::controller && difference.restarts == "kafka" &&
-                    is_for_controllers(difference.what));
+        const auto concerns = [&](const auto& difference) {
+            return restarts_node(difference, node);
         };
         if (std::ranges::any_of(change.differences, concerns)) {
             change.nodes.push_back(node.name);

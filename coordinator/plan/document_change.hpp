@@ -35,8 +35,8 @@ struct DocumentChange {
 DocumentChange compare_documents(const document::Document& from, const document::Document& to,
                                  const ClusterView& view, bool is_finalized = true);
 
-// Whether a difference, as in Difference::what, affects controllers as well as brokers.
-bool is_for_controllers(std::string_view what);
+// Whether a change of this key affects controllers as well as brokers.
+bool is_for_controllers(std::string_view key);
 
 // Those of `kafka.config` that differ; one without a value is not in `to` any more.
 BrokerSettings changed_settings(const document::Document& from, const document::Document& to);

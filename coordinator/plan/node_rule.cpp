@@ -92,7 +92,7 @@ std::vector<Blocker> broker_blockers(const ClusterView& view, bool by_role) {
     }
     if (!view.kafka.controller) {
         blockers.push_back({.code = "CONTROLLER_UNKNOWN",
-                            .message = "Kafka has no active controller, so leadership cannot move "
+                            .message = "no active controller is known, so leadership may not move "
                                        "away from a broker that stops",
                             .unknown = true});
     }

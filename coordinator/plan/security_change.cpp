@@ -88,18 +88,16 @@ std::vector<std::string> cut_off_listeners(const Document& from, const Document&
     return names;
 }
 
-bool is_less_secure(std::string_view difference, const Document& from, const Document& to) {
-    return (difference.starts_with("kafka.listeners:") && opens_a_listener(from, to)) ||
-           (difference.starts_with("tls.replication:") && !to.security.replication_tls) ||
-           (difference.starts_with("metrics.web:") && to.metrics.web.empty()) ||
-           (difference.starts_with("tls.zookeeper:") && !to.security.zookeeper_tls) ||
-           (difference.starts_with("kafka.config.authorizer.class.name:") && has_authorizer(from) &&
+bool is_less_secure(std::string_view key, const Document& from, const Document& to) {
+    return (key == "kafka.listeners" && opens_a_listener(from, to)) ||
+           (key == "tls.replication" && !to.security.replication_tls) ||
+           (key == "metrics.web" && to.metrics.web.empty()) ||
+           (key == "tls.zookeeper" && !to.security.zookeeper_tls) ||
+           (key == "kafka.config.authorizer.class.name" && has_authorizer(from) &&
             !has_authorizer(to)) ||
-           (difference.starts_with(
-                fmt::format("kafka.config.{}:", document::kPrincipalMappingKey)) &&
+           (key == fmt::format("kafka.config.{}", document::kPrincipalMappingKey) &&
             has_legacy_mapping(to) && !has_legacy_mapping(from)) ||
-           (difference.starts_with("authorization.") &&
-            allows_more(from.authorization, to.authorization));
+           (key.starts_with("authorization.") && allows_more(from.authorization, to.authorization));
 }
 
 bool changes_principals(const Document& from, const Document& to) {

@@ -15,9 +15,8 @@ namespace ballast::coordinator {
 std::vector<std::string> cut_off_listeners(const document::Document& from,
                                            const document::Document& to);
 
-// Of a difference, by the beginning of its words: somebody gets in, or may do something, who could
-// not before.
-bool is_less_secure(std::string_view difference, const document::Document& from,
+// Whether the change of this key lets somebody in, or do something, who could not before.
+bool is_less_secure(std::string_view key, const document::Document& from,
                     const document::Document& to);
 
 // Whether some client certificate may be mapped to another principal.

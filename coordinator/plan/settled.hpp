@@ -36,4 +36,7 @@ std::optional<Blocker> just_gone_silent(const ClusterView& view);
 // Until every ZooKeeper server serves and follows the leader closely.
 std::vector<Blocker> ensemble_gaps(const ClusterView& view);
 
+// By their agents, and for brokers also by Kafka.
+bool all_serve(const ClusterView& view, const std::vector<std::string>& names);
+
 }  // namespace ballast::coordinator

@@ -172,7 +172,8 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
     if (!is_fresh(view, node.heard)) {
         add("NODE_SILENT", Severity::warning, true, describe_silence(view, node),
             view.agentless ? "check that this host can reach the address that the broker advertises"
-                           : "run `ballast status` to check whether the agent is running");
+                           : "check that its host is up and reachable, and run `ballast status` to "
+                             "check whether the agent is running");
         return;
     }
     if (node.on_hold) {
@@ -253,17 +254,29 @@ void add_snapshot(const ClusterView& view, std::vector<Finding>& findings) {
              .partitions = {}});
     }
     if (has_fresh_metadata(view) && !view.kafka.controller) {
-        findings.push_back({.code = "CONTROLLER_UNKNOWN",
-                            .severity = Severity::warning,
-                            .message = "Kafka has no active controller",
-                            .next_step = view.agentless
-                                             ? "if this persists, check the logs of the controllers"
-                                             : "this clears when a controller is elected; if it "
-                                               "persists, run `ballast logs --grep controller`",
-                            .blocks_restart = true,
-                            .nodes = {},
-                            .partitions = {}});
+        findings.push_back(
+            {.code = "CONTROLLER_UNKNOWN",
+             .severity = Severity::warning,
+             .message = view.kafka.quorum.failure.empty()
+                            ? "Kafka has no active controller"
+                            : "the active controller is unknown: " + view.kafka.quorum.failure,
+             .next_step = view.agentless ? "if this persists, check the logs of the controllers"
+                                         : "this clears when a controller is elected; if it "
+                                           "persists, run `ballast logs --grep controller`",
+             .blocks_restart = true,
+             .nodes = {},
+             .partitions = {}});
     }
+}
+
+std::string describe_members(const Ensemble& ensemble) {
+    if (ensemble.doubts.empty()) {
+        return fmt::format("{} of {} {}s are serving", ensemble.serving, ensemble.wanted,
+                           ensemble.words->member);
+    }
+    return fmt::format("{} of {} {}s {} down, and the state of {} is unknown", ensemble.down.size(),
+                       ensemble.wanted, ensemble.words->member,
+                       ensemble.down.size() == 1 ? "is" : "are", ensemble.doubts.size());
 }
 
 void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
@@ -282,15 +295,14 @@ void add_ensemble(const ClusterView& view, const Ensemble& ensemble,
     const int possible = ensemble.serving + static_cast<int>(ensemble.doubts.size());
     if (possible < ensemble.majority()) {
         add(ensemble.code("NO_MAJORITY"), Severity::critical,
-            fmt::format("{} of {} {}s are serving, but a quorum needs {}", ensemble.serving,
-                        ensemble.wanted, member, ensemble.majority()),
+            fmt::format("{}, but a quorum needs {}", describe_members(ensemble),
+                        ensemble.majority()),
             fmt::format("start the {}s that are down; never start them with empty volumes",
                         ensemble.words == &words_of(Role::zookeeper) ? "server" : "node"));
         return;
     }
     if (!ensemble.down.empty()) {
-        add(ensemble.code("NO_SPARE"), Severity::warning,
-            fmt::format("{} of {} {}s are serving", ensemble.serving, ensemble.wanted, member),
+        add(ensemble.code("NO_SPARE"), Severity::warning, describe_members(ensemble),
             fmt::format("start {}; until then, no other node can be stopped",
                         fmt::join(ensemble.down, ", ")));
     }
@@ -387,8 +399,9 @@ Health judge(const ClusterView& view, const PlannedRestarts& planned) {
                          .next_step = notice.next_step});
     }
     excuse_planned(planned, found);
-    Health health{.findings = tell_planned(view, planned),
-                  .restart_blockers = restart_blockers(view)};
+    Health health{
+        .findings = tell_planned(view, planned),
+        .restart_blockers = view.nodes.empty() ? missing_facts(view) : restart_blockers(view)};
     for (const auto severity :
          {Severity::critical, Severity::warning, Severity::unknown, Severity::info}) {
         std::ranges::copy_if(found, std::back_inserter(health.findings),

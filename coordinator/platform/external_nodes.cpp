@@ -29,7 +29,8 @@ class ExternalNodes final : public NodePlatform {
     Result<void> refusal() const {
         return control_ == NodeControl::bundles
                    ? fail(ErrorKind::refused,
-                          "the nodes of this cluster are added and removed with host bundles",
+                          "not every host has joined (see `ballast hosts`), so nodes can only be "
+                          "added and removed with host bundles",
                           "RUNS_ON_MACHINES")
                    : fail(ErrorKind::refused,
                           "in Kubernetes, the Helm chart adds and removes the pods; change the "

@@ -52,6 +52,12 @@ class NodePlatform {
     virtual Result<void> confirm_started(const std::vector<std::string>& names) = 0;
     // Allows a broker to start although it has lost the only replica of some partitions.
     virtual Result<void> accept_loss(const std::string& name) = 0;
+    // Prepares for the node's restart with this configuration. Errors: timed_out (call it again),
+    // refused.
+    virtual Result<void> prepare_restart(const std::string& /*name*/,
+                                         const document::Document& /*next*/) {
+        return {};
+    }
 };
 
 }  // namespace ballast::coordinator

@@ -19,6 +19,7 @@
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/operations/operation_journal.hpp"
 #include "coordinator/platform/node_platform.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast::coordinator {
 
@@ -68,9 +69,14 @@ class Platform {
         std::function<void(std::set<std::string>)> release;
         // The finalized feature levels, as a serving broker reports them.
         std::function<boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>()> features;
+        // As store_chart_declarations(). Blocks.
+        std::function<Result<void>(const document::Declarations&, ChartValues)> store_declarations =
+            {};
     };
     // For as long as the event loop runs.
     virtual boost::asio::awaitable<void> attend(Coordinator coordinator) = 0;
+    // Runs after the event loop has ended. Blocks. Errors: any.
+    virtual Result<void> shut_down() { return {}; }
 
     // Restarts a node that can be spared, together with what it runs in, where that has changed;
     // `first` is done before. False: it has not, and its agent restarts the JVM. A pod from before

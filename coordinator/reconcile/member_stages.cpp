@@ -9,6 +9,7 @@
 #include "common/document/members.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/settled.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 #include "coordinator/upkeep/former_brokers.hpp"
 
@@ -25,12 +26,6 @@ bool controls_nodes(const StageInput& input) {
     const auto& instances = input.seen.instances;
     return input.operation.work.kind == OperationKind::scale ? instances.can_scale()
                                                              : instances.is_managed();
-}
-
-bool serves(const ClusterView& view, const std::string& name) {
-    const auto* const node = find_node(view, name);
-    return node != nullptr && is_fresh(view, node->heard) && node->state == "SERVING" &&
-           (node->role != Role::kafka || is_registered(view.kafka, node->id));
 }
 
 Names those_in(const std::set<std::string>& set, const Names& names) {
@@ -85,7 +80,7 @@ Decision await_serving(const StageInput& input) {
     const auto& instances = input.seen.instances;
     Names missing;
     for (const auto& name : input.goal.joining) {
-        if (serves(view, name)) {
+        if (all_serve(view, {name})) {
             continue;
         }
         missing.push_back(name);
@@ -188,10 +183,6 @@ document::Document with_goal(const document::Document& present, const Goal& goal
         }
     }
     return with_replicas(present, goal.role, goal.replicas, gaps);
-}
-
-bool all_serve(const ClusterView& view, const Names& names) {
-    return std::ranges::all_of(names, [&](const std::string& name) { return serves(view, name); });
 }
 
 Decision add_joining_nodes(const StageInput& input) {

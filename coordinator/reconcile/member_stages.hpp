@@ -28,8 +28,6 @@ inline constexpr std::string_view kStopStage = "stop";
 // The cluster configuration with the members of the goal.
 document::Document with_goal(const document::Document& present, const Goal& goal);
 
-bool all_serve(const ClusterView& view, const std::vector<std::string>& names);
-
 // Makes the joining nodes members, starts them, and waits until they serve.
 Decision add_joining_nodes(const StageInput& input);
 Decision stop_leaving_nodes(const StageInput& input);

@@ -21,16 +21,12 @@ struct StagedKind {
     Decision (*cancel)(const StageInput& input);
 };
 
-constexpr std::array<StagedKind, 8> kStagedKinds{{
-    {OperationKind::scale, scale_stages, cancel_member_change},
-    {OperationKind::kraft_migration, migration_stages, cancel_member_change},
-    {OperationKind::finalize_upgrade, finalize_stages, cancel_finalize},
-    {OperationKind::replace_node, replace_stages, cancel_replace},
-    {OperationKind::rotate_certificates, certificate_rotation_stages, cancel_rotation},
-    {OperationKind::rotate_ca, ca_rotation_stages, cancel_rotation},
-    {OperationKind::rotate_password, password_stages, cancel_password_rotation},
-    {OperationKind::empty_log_dir, log_dir_stages, cancel_emptying},
-}};
+constexpr std::array kStagedKinds{
+#define BALLAST_KIND(...)
+#define BALLAST_STAGED_KIND(kind, stages, cancel, ...) \
+    StagedKind{OperationKind::kind, stages, cancel},
+#include "coordinator/operations/kinds.def"
+};
 
 const StagedKind& staged_kind(OperationKind kind) {
     return *std::ranges::find(kStagedKinds, kind, &StagedKind::kind);

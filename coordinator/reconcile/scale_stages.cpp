@@ -10,6 +10,7 @@
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/migration.hpp"
 #include "coordinator/plan/rack_coverage.hpp"
+#include "coordinator/plan/settled.hpp"
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"

@@ -10,24 +10,10 @@
 
 namespace ballast::coordinator {
 
-std::vector<Stage> scale_stages(const Goal& goal);
-std::vector<Stage> migration_stages(const Goal& goal);
-Decision cancel_member_change(const StageInput& input);
-
-std::vector<Stage> finalize_stages(const Goal& goal);
-Decision cancel_finalize(const StageInput& input);
-
-std::vector<Stage> replace_stages(const Goal& goal);
-Decision cancel_replace(const StageInput& input);
-
-std::vector<Stage> certificate_rotation_stages(const Goal& goal);
-std::vector<Stage> ca_rotation_stages(const Goal& goal);
-Decision cancel_rotation(const StageInput& input);
-
-std::vector<Stage> password_stages(const Goal& goal);
-Decision cancel_password_rotation(const StageInput& input);
-
-std::vector<Stage> log_dir_stages(const Goal& goal);
-Decision cancel_emptying(const StageInput& input);
+#define BALLAST_KIND(...)
+#define BALLAST_STAGED_KIND(kind, stages, cancel, ...) \
+    std::vector<Stage> stages(const Goal& goal);       \
+    Decision cancel(const StageInput& input);
+#include "coordinator/operations/kinds.def"
 
 }  // namespace ballast::coordinator

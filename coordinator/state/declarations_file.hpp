@@ -17,6 +17,9 @@ inline constexpr const char* kRestoredDeclarations = "coordinator/declarations.r
 // In Kubernetes, it has the declarations of the chart's values, even if those are refused.
 inline constexpr const char* kChartDeclarations = "chart-declarations.yaml";
 
+// How the chart's values compare with those that were applied last.
+enum class ChartValues : std::uint8_t { unchanged, changed, from_earlier_release };
+
 // `name` is for messages. Errors: invalid.
 Result<document::Declarations> parse_declarations(std::string_view text, const std::string& name);
 

@@ -44,8 +44,8 @@ std::string helm_command(const HelmRelease& release, LocalCommand command) {
 std::string machines_command(const std::string& name, LocalCommand command) {
     switch (command) {
         case LocalCommand::up:
-            return "to change it, create new host bundles with `ballast nodes prepare`, then run "
-                   "`ballast node install` on each host";
+            return "to change it, run `ballast apply FILE`; " +
+                   remedy(Deployment::hosts, Remedy::start_node);
         case LocalCommand::down:
             return fmt::format(
                 "to stop it, run `systemctl disable --now 'ballast-{}-*'` on each host, and stop "
@@ -61,15 +61,6 @@ std::string machines_command(const std::string& name, LocalCommand command) {
 }
 
 }  // namespace
-
-bool is_on_machines(const ClusterFolder& folder) {
-    std::error_code error;
-    return std::filesystem::exists(folder.hosts(), error);
-}
-
-bool runs_elsewhere(const ClusterFolder& folder) {
-    return is_on_machines(folder) || read_release(folder).value_or(std::nullopt).has_value();
-}
 
 Result<void> write_release(const ClusterFolder& folder, const HelmRelease& release) {
     Json::Value root;

@@ -8,6 +8,7 @@
 
 #include "common/base/result.hpp"
 #include "coordinator/state/cluster_folder.hpp"
+#include "coordinator/state/cluster_site.hpp"
 
 namespace ballast {
 
@@ -21,12 +22,6 @@ Result<void> write_release(const ClusterFolder& folder, const HelmRelease& relea
 
 // Empty where this machine runs the cluster. Errors: invalid, io.
 Result<std::optional<HelmRelease>> read_release(const ClusterFolder& folder);
-
-// Whether it has machines of its own, those of hosts.yaml.
-bool is_on_machines(const ClusterFolder& folder);
-
-// Whether others start its nodes: Kubernetes, or the machines of hosts.yaml.
-bool runs_elsewhere(const ClusterFolder& folder);
 
 enum class LocalCommand : std::uint8_t { up, down, purge };
 

@@ -26,7 +26,8 @@ constexpr std::array kNotState{// Kafka data, and what earlier commands set asid
                                "archives/*.jsa", "up.lock", "state.lock", "users/.lock",
                                "coordinator/run", "coordinator/stopped.json", "nodes/*/run",
                                "nodes/*/config", "nodes/*/environment.json", "nodes/*/rack.json",
-                               "nodes/*/pki/replication.password", "coordinator/declarations.*",
+                               "nodes/*/installed-java", "nodes/*/pki/replication.password",
+                               "coordinator/declarations.*",
                                // Dashboard sessions, which must stay ended once they have ended.
                                "coordinator/sessions.json",
                                // The journal, which is exported instead.
@@ -115,9 +116,12 @@ bool is_state_path(const std::string& path) {
     });
 }
 
-Result<StateFiles> read_state_files(const ClusterFolder& folder) {
+Result<StateFiles> read_state_files(const ClusterFolder& folder,
+                                    const std::vector<std::string>& subdirectories) {
     StateReader reader(folder.root);
-    TRY_VOID(reader.read_directory(""));
+    for (const auto& prefix : subdirectories) {
+        TRY_VOID(reader.read_directory(prefix));
+    }
     return reader.take();
 }
 

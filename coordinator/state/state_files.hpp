@@ -25,6 +25,7 @@ inline constexpr const char* kReplacedState = "replaced";
 bool is_state_path(const std::string& path);
 
 // Follows symbolic links. A missing directory has no files. Errors: io, refused (too large).
-Result<StateFiles> read_state_files(const ClusterFolder& folder);
+Result<StateFiles> read_state_files(const ClusterFolder& folder,
+                                    const std::vector<std::string>& subdirectories = {""});
 
 }  // namespace ballast

@@ -1,10 +1,12 @@
 #include "coordinator/store/sqlite_journal.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <json/value.h>
 #include <sqlite3.h>
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -76,6 +78,7 @@ class SqliteJournal final : public OperationJournal {
                                 sqlite3_column_int64(rows.get(), 0), operation.error().message),
                     "JOURNAL_DAMAGED");
             }
+            note_whether_kept(*operation);
             kept.operations.push_back(*std::move(operation));
         }
     }
@@ -83,7 +86,9 @@ class SqliteJournal final : public OperationJournal {
     Result<void> save(const Operation& operation) override {
         const auto number = static_cast<std::int64_t>(operation.number);
         // As many as the book has. First: what was written must not be called a failure.
-        TRY(const auto forget, prepare("DELETE FROM operations WHERE number <= ?1"));
+        TRY(const auto forget,
+            prepare(fmt::format("DELETE FROM operations WHERE number <= ?1 AND number NOT IN ({})",
+                                fmt::join(must_stay_, ","))));
         sqlite3_bind_int64(forget.get(), 1,
                            number - static_cast<std::int64_t>(OperationBook::kMost));
         TRY_VOID(step(forget));
@@ -94,6 +99,7 @@ class SqliteJournal final : public OperationJournal {
         sqlite3_bind_text(write.get(), 2, document.data(), static_cast<int>(document.size()),
                           SQLITE_STATIC);
         TRY_VOID(step(write));
+        note_whether_kept(operation);
         return {};
     }
 
@@ -108,6 +114,15 @@ class SqliteJournal final : public OperationJournal {
   private:
     std::filesystem::path file_;
     Database database_;
+    std::set<std::uint64_t> must_stay_;  // the numbers of operations
+
+    void note_whether_kept(const Operation& operation) {
+        if (must_be_kept(operation)) {
+            must_stay_.insert(operation.number);
+        } else {
+            must_stay_.erase(operation.number);
+        }
+    }
 
     std::unexpected<Error> error(int code) const {
         const auto words =

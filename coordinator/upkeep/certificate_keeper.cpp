@@ -52,8 +52,7 @@ OwnCertificate review_own_certificate(const AdminCluster& cluster, WallTime now)
     return own;
 }
 
-boost::asio::awaitable<void> keep_own_certificate(UpkeepParts parts,
-                                                  decltype(GateParts::administer) administer) {
+boost::asio::awaitable<void> keep_own_certificate(UpkeepParts parts, Administer administer) {
     boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
     for (;;) {
         OwnCertificate own;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "coordinator/admin/admin_cluster.hpp"
-#include "coordinator/reconcile/gate/gate.hpp"
+#include "coordinator/admin/admin_work.hpp"
 #include "coordinator/upkeep/upkeep_parts.hpp"
 
 namespace ballast::coordinator {
@@ -17,7 +17,6 @@ struct OwnCertificate {
 OwnCertificate review_own_certificate(const AdminCluster& cluster, WallTime now);
 
 // Runs for as long as the event loop.
-boost::asio::awaitable<void> keep_own_certificate(UpkeepParts parts,
-                                                  decltype(GateParts::administer) administer);
+boost::asio::awaitable<void> keep_own_certificate(UpkeepParts parts, Administer administer);
 
 }  // namespace ballast::coordinator

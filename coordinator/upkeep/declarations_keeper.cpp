@@ -96,10 +96,11 @@ net::awaitable<void> start_reassignment(const DeclarationParts& parts, Declarati
                              .accepts_fewer_replicas = replicas < approved->from};
         request.by = kByDeclarations;
         request.reason = fmt::format("topic {} is declared with {} replicas", topic, replicas);
+        request.subject = fmt::format("replicas {} {}", topic, replicas);
         const auto subject = request.reason + ", ";
         const auto& all = parts.book.all();
         const auto last = std::find_if(all.rbegin(), all.rend(), [&](const Operation& operation) {
-            return operation.reason == request.reason;
+            return has_subject_of(operation, request);
         });
         if (last != all.rend() && last->state == OperationState::cancelled) {
             // An earlier release started it, or the coordinator ended before it recorded the start.

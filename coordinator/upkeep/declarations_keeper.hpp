@@ -5,6 +5,7 @@
 #include <boost/asio/awaitable.hpp>
 
 #include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/admin/admin_work.hpp"
 #include "coordinator/upkeep/upkeep_parts.hpp"
 
 namespace ballast::coordinator {
@@ -13,10 +14,7 @@ struct DeclarationParts {
     UpkeepParts upkeep;
     ClusterFolder folder;
     const OperationBook& book;
-    // Runs the work on a thread that may block, and records the text that it returns as an event.
-    std::function<boost::asio::awaitable<Result<void>>(
-        std::function<std::string(const AdminCluster&)>)>
-        administer;
+    Administer administer;
     std::function<boost::asio::awaitable<Result<Operation>>(OperationRequest)> begin;
 };
 

@@ -55,8 +55,7 @@ std::string healing_objection(const ClusterView& view, const NodeView& dead,
 const Operation* last_healing(const OperationBook& book, const OperationRequest& request,
                               WallTime since) {
     for (const auto& operation : book.all() | std::views::reverse) {
-        if (operation.by == request.by && operation.reason == request.reason &&
-            operation.ended.value_or(since) >= since) {
+        if (has_subject_of(operation, request) && operation.ended.value_or(since) >= since) {
             return &operation;
         }
     }
@@ -83,7 +82,8 @@ HealingStep decide_healing(HealingWatch& watch, const ClusterView& view, const O
         OperationRequest request{.work = {.kind = OperationKind::rebalance},
                                  .rebalance = {.leave = {node->name}, .only_required = true},
                                  .reason = node->name + " is dead",
-                                 .by = kByHealing};
+                                 .by = kByHealing,
+                                 .subject = "heal " + node->name};
         const auto* const last = last_healing(
             book, request,
             view.wall - std::chrono::duration_cast<WallTime::duration>(view.now - absence.since));

@@ -10,7 +10,7 @@
 #include "common/kafka/broker_registrations.hpp"
 #include "common/net/await.hpp"
 #include "common/net/blocking.hpp"
-#include "coordinator/agents/relay_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/upkeep/former_brokers.hpp"
@@ -38,7 +38,7 @@ class Registrations {
         if (agent == nullptr) {
             co_return Result<void>{};
         }
-        RelayChannel channel(*agent, RelayChannel::Use::changes);
+        BrokerChannel channel(*agent, BrokerChannel::Use::changes);
         kafka::Exchange exchange(channel, "ballast-coordinator");
         CO_TRY_VOID(co_await exchange.negotiate(kLimit));
         CO_TRY(const auto listed, co_await kafka::ask_fenced_brokers(exchange, kLimit));

@@ -60,7 +60,7 @@ bool has_started_with(const std::string& key, const NodeView& node, const Settin
 // Whether `apply` restarts this node for that difference.
 bool affects(const DocumentChange::Difference& difference, Role role) {
     const auto& key = difference.parts.key;
-    if (is_for_controllers(difference.what)) {
+    if (is_for_controllers(key)) {
         return role != Role::zookeeper;
     }
     if (key == "kafka.storage.dirs") {  // `restarts` is empty if a directory goes

@@ -124,10 +124,13 @@ std::vector<GroupLag> LagTracker::update(const std::vector<Group>& groups, Stead
                      .state = group.state,
                      .members = group.members.size(),
                      .records = lag_of(group).records};
-        for (const auto& partition : group.partitions) {
-            if (lag.topics.empty() || lag.topics.back() != partition.topic) {
-                lag.topics.push_back(partition.topic);
-            }
+        for (auto first = group.partitions.begin(); first != group.partitions.end();) {
+            const auto last = std::find_if(first, group.partitions.end(), [&](const auto& one) {
+                return one.topic != first->topic;
+            });
+            lag.topics.push_back(first->topic);
+            lag.topic_lags.push_back(lag_of(Group{.partitions = {first, last}}));
+            first = last;
         }
         auto& tracked = groups_[group.name];
         tracked.seen = now;

@@ -31,6 +31,7 @@ struct GroupLag {
     std::vector<LagPoint> trend = {};  // one point for each minute of the last hour, and the latest
     // `records` does not include these partitions, in which a member has not committed yet.
     std::int64_t uncommitted_partitions = 0;
+    std::vector<Lag> topic_lags = {};  // These are in the order of `topics`.
 };
 
 // What lies between a group's position and the log end. An unchecked tail is asked for again.

@@ -21,7 +21,8 @@ Result<std::string> fetch_tail(AskedBrokers& brokers, const GroupPartition& part
             kafka::ApiKey::fetch, kafka::encode_fetch(partition.topic, partition.partition, offset),
             kafka::decode_fetch, limit);
     };
-    return std::move(brokers.ask_each<std::string>({leader}, fetch).front());
+    TRY(auto fetched, std::move(brokers.ask_each<kafka::Fetched>({leader}, fetch).front()));
+    return std::move(fetched.batches);
 }
 
 LogTail read_tail(AskedBrokers& brokers, const GroupPartition& partition, std::int64_t offset) {

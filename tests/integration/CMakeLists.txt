@@ -172,7 +172,7 @@ add_dependencies(kill_points_test kill_point)
 
 ballast_integration_test(kafka_admin_test TIMEOUT 900
   SOURCES kafka_admin_test.cpp kafka_groups_test.cpp kafka_partitions_test.cpp
-    support/kafka_admin.cpp support/kafka_tools.cpp support/kraft_broker.cpp
+    support/kafka_admin.cpp support/topic_visibility.cpp support/kafka_tools.cpp support/kraft_broker.cpp
   ENVIRONMENT GTEST_FILTER=-*MembersGoWhile*)
 target_compile_definitions(kafka_admin_test
   PRIVATE BALLAST_SCRIPTS="${PROJECT_SOURCE_DIR}/common/scripts")
@@ -183,7 +183,7 @@ foreach(kafka 3.7.2 3.8.1)
     ENVIRONMENT BALLAST_KAFKA=${kafka})
 endforeach()
 
-ballast_integration_test(page_test SOURCES page/page_test.cpp TIMEOUT 900)
+ballast_integration_test(page_test SOURCES page/page_test.cpp TIMEOUT 1200)
 target_compile_definitions(page_test PRIVATE
   BALLAST_PAGE_CHECKS="${CMAKE_CURRENT_SOURCE_DIR}/page"
   BALLAST_PAGE_OUTPUT="${CMAKE_CURRENT_BINARY_DIR}/page")

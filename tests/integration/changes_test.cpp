@@ -54,7 +54,7 @@ const std::vector<Change> kChanges{
     {"zookeeper.config.maxClientCnxns=100", "zookeeper"},
     {"zookeeper.jvm.heap=200m", "zookeeper"},
     {"logging.level=WARN", "all"},
-    {"logging.format=json", "refused"},
+    {"logging.format=json", "all"},
     {"name=other", "refused"},
     {"kafka.replicas=2", "refused"},
     {"kafka.storage.dirs=[other]", "refused"},

@@ -9,10 +9,10 @@
 
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/delete_topics.hpp"
-#include "common/kafka/describe_cluster.hpp"
 #include "common/kafka/describe_log_dirs.hpp"
 #include "tests/integration/support/kafka_admin.hpp"
 #include "tests/integration/support/records.hpp"
+#include "tests/unit/kafka/describe_brokers.hpp"
 
 namespace ballast::test {
 namespace {

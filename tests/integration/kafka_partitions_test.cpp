@@ -8,10 +8,10 @@
 #include "common/kafka/describe_topic_partitions.hpp"
 #include "common/kafka/elect_leaders.hpp"
 #include "common/kafka/list_partition_reassignments.hpp"
-#include "common/kafka/topic_visibility.hpp"
 #include "tests/integration/support/frozen.hpp"
 #include "tests/integration/support/kafka_admin.hpp"
 #include "tests/integration/support/kraft_broker.hpp"
+#include "tests/integration/support/topic_visibility.hpp"
 
 namespace ballast::test {
 namespace {

@@ -104,9 +104,9 @@ refused() { # TEXT command...
   [ "$code" -eq 4 ] && grep -q -- "$text" "$work/refusal"
 }
 
-# eventually_prints PATTERN command...: within a minute, and whatever its exit code is.
+# eventually_prints PATTERN command...: within $patience seconds (default 60), and whatever its exit code is.
 eventually_prints() {
-  local end=$((SECONDS + 60))
+  local end=$((SECONDS + ${patience:-60}))
   until { "${@:2}" 2>&1 || true; } | tee "$work/printed" | grep -E -- "$1"; do
     [ "$SECONDS" -lt "$end" ] || { cat "$work/printed"; return 1; }
     sleep 0.5

@@ -10,13 +10,18 @@ import sys
 
 INCLUDE = re.compile(r'^\s*#\s*include\s+[<"]([^>"]+)[>"]')
 
+# A directory of coordinator/ may include only itself and those before it.
+LAYERS = ["model", "state", "pki", "credentials", "guard|inventory", "plan", "agents", "operations", "store", "direct",
+          "platform", "admin", "upkeep", "reconcile", "usage", "web", "api", "doctor", "cli"]
+
 # (files, what they may not include, except for files, why)
 INCLUDES = [
     (r"common/", r"(agent|coordinator)/", None, "common knows neither agent nor coordinator"),
     (r"agent/", r"coordinator/", None, "agent and coordinator never know each other"),
     (r"coordinator/", r"agent/", None, "agent and coordinator never know each other"),
     (r"coordinator/(?!cli/)", r"coordinator/cli/", None, "the server must not include the command line"),
-    (r"coordinator/reconcile/", r"coordinator/api/", None, "the API calls the gate and the reconciler, not the reverse"),
+    *((rf"coordinator/({layer})/", rf"coordinator/(?!({'|'.join(LAYERS[:place + 1])})/)\w+/", None,
+       "this directory is not a lower layer (see LAYERS)") for place, layer in enumerate(LAYERS)),
     (r"(agent/init/|common/init_protocol/protocol\.)", r"(common/(?!init_protocol/protocol\.)|agent/(?!init/)|boost|fmt|json)", None,
      "init is POSIX and std only"),
     (r"agent/(?!(api|commands|start|stop|watch)/|[^/]+$)", r"agent/api/", None, "only api/ and the program know api/"),
@@ -96,6 +101,10 @@ def check(name, text):
 
 
 PLANTED = [
+    ("coordinator/admin/a.cpp", '#include "coordinator/api/a.hpp"'),
+    ("coordinator/platform/a.cpp", '#include "coordinator/admin/a.hpp"'),
+    ("coordinator/platform/a.cpp", '#include "coordinator/reconcile/a.hpp"'),
+    ("coordinator/upkeep/a.cpp", '#include "coordinator/reconcile/a.hpp"'),
     ("common/a.cpp", '#include "agent/node/node.hpp"'),
     ("agent/a.cpp", '#include "coordinator/cli/frame/args.hpp"'),
     ("coordinator/a.cpp", '#include "agent/node/node.hpp"'),

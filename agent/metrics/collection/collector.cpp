@@ -241,6 +241,13 @@ Collector::Collector(net::any_io_executor loop, const Clock& clock, Inputs input
 
 Collector::~Collector() = default;
 
+void Collector::set_rules(Role role, const std::filesystem::path& rules) {
+    auto next = std::make_shared<Worker>(state_->thread.get_executor(), state_->clock,
+                                         Inputs{.role = role, .rules = rules});
+    // The previous worker's connection must be closed on its own thread.
+    net::post(state_->thread, [previous = std::exchange(state_->worker, std::move(next))] {});
+}
+
 net::thread_pool& Collector::thread() {
     return state_->thread;
 }

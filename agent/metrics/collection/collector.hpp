@@ -59,6 +59,8 @@ class Collector {
     boost::asio::awaitable<Answer> collect(JvmId jvm, std::chrono::milliseconds limit);
     // For what else takes long with ten thousand samples: writing and compressing them.
     boost::asio::thread_pool& thread();
+    // They apply from the next collection on.
+    void set_rules(Role role, const std::filesystem::path& rules);
 
   private:
     struct State;

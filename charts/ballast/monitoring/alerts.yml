@@ -129,6 +129,13 @@ groups:
         annotations:
           summary: A certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: The agent and the coordinator cannot communicate once it has expired. Run `ballast certificates` to see the expiration dates.
+      - alert: BallastBackupOutdated
+        expr: ballast_coordinator_backup_usable == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The newest scheduled backup of {{ $labels.instance }} is too old or cannot be restored
+          description: If the coordinator's host is lost now, the CA key or credentials can be lost with it. Run `ballast health` to see the cause.
       - alert: BallastAgentDown
         expr: up{job=~"ballast.*"} == 0
         for: 2m

@@ -14,8 +14,8 @@
 #include "common/cluster/roles.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/temporary_folder.hpp"
-#include "coordinator/admin/users/client_config.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/credentials/client_config.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/hosts/host_certificates.hpp"
@@ -25,8 +25,6 @@
 
 namespace ballast {
 namespace {
-
-using coordinator::is_host_installation;
 
 constexpr const char* kLocksOut = "WOULD_LOCK_OUT";
 
@@ -255,10 +253,6 @@ Result<int> replace_keys_once(const AdminCluster& cluster, const Rotation& rotat
 
 bool Rotation::concerns(const std::string& node) const {
     return nodes.empty() || std::ranges::count(nodes, node) != 0;
-}
-
-bool runs_in_pods(const ClusterFolder& folder) {
-    return read_release(folder).value_or(std::nullopt).has_value();
 }
 
 Result<tls::Authority> signing_authority(const ClusterFolder& folder) {

@@ -10,6 +10,7 @@
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/certificates/served_certificates.hpp"
 #include "coordinator/pki/authorities.hpp"
+#include "coordinator/state/cluster_site.hpp"
 
 namespace ballast {
 
@@ -63,8 +64,5 @@ RotationProgress compare_certificates(const std::vector<KeptCertificate>& certif
                                       const RotationBaseline& baseline);
 Result<RotationProgress> rotation_progress(const AdminCluster& cluster, const Rotation& rotation,
                                            const RotationBaseline& baseline);
-
-// Whether the nodes are pods, which copy their certificates from a Secret when they are created.
-bool runs_in_pods(const ClusterFolder& folder);
 
 }  // namespace ballast

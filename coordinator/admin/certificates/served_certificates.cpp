@@ -135,13 +135,12 @@ Result<std::vector<NodeIdentity>> described_nodes(const AdminCluster& cluster) {
 }
 
 std::filesystem::path trusted_authorities(const ClusterFolder& folder) {
-    return (coordinator::is_host_installation(folder) ? folder_with_ca(folder) : folder)
-        .ca_certificate();
+    return (is_host_installation(folder) ? folder_with_ca(folder) : folder).ca_certificate();
 }
 
 Result<std::vector<KeptCertificate>> inspect_certificates(const AdminCluster& cluster) {
     const auto& folder = cluster.folder;
-    const bool on_hosts = coordinator::is_host_installation(folder);
+    const bool on_hosts = is_host_installation(folder);
     TRY(const auto document, cluster.document());
     TRY(const auto nodes, described_nodes(cluster));
     auto certificates = kept_certificates(folder, nodes, document);

@@ -97,6 +97,23 @@ Result<void> submit_if_changed(const ClusterFolder& folder, const document::Decl
     return submit_declarations(*store, wanted, SystemClock().wall());
 }
 
+Result<void> store_chart_declarations(const AdminCluster& cluster,
+                                      const document::Declarations& declared, ChartValues values) {
+    TRY(const auto store, open_declarations(cluster, StoreUse::changes));
+    // A new pod first gets the file that the previous one had.
+    if (values != ChartValues::changed && !declared.empty()) {
+        TRY_VOID(store->write_declarations(
+            fmt::format("{}\n{}", values == ChartValues::unchanged ? kRecordedDeclarations : "",
+                        document::to_yaml(declared))));
+    }
+    if (values == ChartValues::unchanged && !declared.empty()) {
+        TRY(auto state, DeclaredState::load(*store));
+        return state.save();
+    }
+    return submit_declarations(*store, declared, SystemClock().wall(),
+                               values == ChartValues::changed);
+}
+
 Result<void> check_topic_not_declared(const ClusterFolder& folder, const std::string& name) {
     return check_not_declared(folder, &document::Declarations::topics, "topic", name);
 }

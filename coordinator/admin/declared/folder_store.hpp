@@ -5,6 +5,7 @@
 
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/declared/declared_state.hpp"
+#include "coordinator/state/declarations_file.hpp"
 
 namespace ballast {
 
@@ -23,6 +24,10 @@ Result<std::unique_ptr<DeclarationStore>> open_used_declarations(const AdminClus
 // As submit_declarations(), unless exactly these are stored already: a boot script passes the same
 // file at every start.
 Result<void> submit_if_changed(const ClusterFolder& folder, const document::Declarations& wanted);
+
+// Changed values count as a newly applied file. Errors: as open_declarations().
+Result<void> store_chart_declarations(const AdminCluster& cluster,
+                                      const document::Declarations& declared, ChartValues values);
 
 // Errors: refused (DECLARED) if the coordinator would create the topic or user again.
 Result<void> check_topic_not_declared(const ClusterFolder& folder, const std::string& name);

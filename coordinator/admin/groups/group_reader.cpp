@@ -133,7 +133,9 @@ Result<std::vector<Group>> GroupReader::list(const std::vector<std::string>& sta
         }
     }
     std::ranges::sort(groups, {}, &Group::name);
-    find_ends(brokers_, groups, gaps_);
+    if (reads_log_offsets_) {
+        find_ends(brokers_, groups, gaps_);
+    }
     return groups;
 }
 

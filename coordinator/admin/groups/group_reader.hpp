@@ -28,6 +28,8 @@ class GroupReader {
     Result<std::vector<Group>> list(const std::vector<std::string>& states,
                                     const std::optional<std::string>& after = {},
                                     std::size_t most = std::numeric_limits<std::size_t>::max());
+    // list() then returns only committed offsets, without a lag.
+    void skip_log_offsets() { reads_log_offsets_ = false; }
     // The `after` that continues the last list, if more groups remain.
     const std::optional<std::string>& next() const { return next_; }
     // Errors also: not_found; unreachable where its coordinator does not answer, or there is none.
@@ -49,6 +51,7 @@ class GroupReader {
     AskedBrokers brokers_;
     std::vector<std::string> gaps_;
     std::optional<std::string> next_;
+    bool reads_log_offsets_ = true;
 
     Result<AskedBrokers::List> find_coordinators();
     // A broker must have answered before.

@@ -16,6 +16,7 @@
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/platform/hosts/first_nodes.hpp"
+#include "coordinator/platform/hosts/host_certificates.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/hosts/host_placement.hpp"
 
@@ -173,16 +174,16 @@ Result<JoinedHost> calling_host(const ClusterFolder& folder, const AdminRequest&
     return host;
 }
 
-std::vector<std::string> certificate_names(const document::Document& document,
-                                           const ClusterNode& node) {
-    NodeIdentity identity;
-    identity.role = node.role;
-    identity.id = node.id;
-    identity.name = node.name;
-    identity.address = node.address;
-    auto names = names_for_clients(document, {identity})[node.name];
-    names.insert(names.begin(), {node.name, node.address});
-    std::ranges::transform(names, names.begin(), certificate_name);
+std::vector<std::string> names_to_certify(const document::Document& document,
+                                          const ClusterNode& node, const JoinedHost& host) {
+    auto names = certificate_names(document, node);
+    if (const auto requests = host.requests.find(node.name); requests != host.requests.end()) {
+        for (const auto& name : requests->second.new_names) {
+            if (std::ranges::count(names, name) == 0) {
+                names.push_back(name);
+            }
+        }
+    }
     return names;
 }
 
@@ -218,7 +219,8 @@ Result<Json::Value> assignment_of(const AdminCluster& cluster, const JoinedHost&
     for (const auto& name : own) {
         auto& node = out["nodes"].append(Json::objectValue);
         node["name"] = name;
-        node["certificate_names"] = text_array(certificate_names(document, *members.named(name)));
+        node["certificate_names"] =
+            text_array(names_to_certify(document, *members.named(name), host));
     }
     out["members"] = to_json(members);
     out["members_changed"] = is_present(folder.root / kMembersChanged);
@@ -239,7 +241,7 @@ bool forget_removed_nodes(JoinedHost& host) {
 }  // namespace
 
 Result<void> check_runs_on_hosts(const ClusterFolder& folder) {
-    return coordinator::is_host_installation(folder)
+    return is_host_installation(folder)
                ? Result<void>()
                : fail(ErrorKind::refused,
                       "this cluster does not run on several hosts, so it has no hosts to "
@@ -377,7 +379,7 @@ Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminReques
     TRY(out["certificate"], sign_request(folder,
                                          {.name = name,
                                           .role = tls::Role::node,
-                                          .addresses = certificate_names(document, *node)},
+                                          .addresses = names_to_certify(document, *node, host)},
                                          view));
     return AdminAnswer{.body = std::move(out)};
 }

@@ -1,11 +1,10 @@
 // Reads and sets the schedule of the coordinator's backups.
 #include <fmt/format.h>
-#include <unistd.h>
 #include "common/base/json.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/admin/admin_route.hpp"
-#include "coordinator/admin/certificates/rotation.hpp"
 #include "coordinator/state/backup_schedule.hpp"
+#include "coordinator/state/cluster_site.hpp"
 #include "coordinator/state/owned_files.hpp"
 
 namespace ballast {
@@ -20,41 +19,27 @@ Result<AdminAnswer> get_backup_schedule(const AdminCluster& cluster,
     out["keep"] = schedule.keep;
     out["encrypted"] = !schedule.passphrase.empty();
     out["backups"] = Json::arrayValue;
-    for (const auto& [time, file] : scheduled_backups(schedule, cluster.name)) {
+    const auto listed = scheduled_backups(schedule, cluster.name);
+    out["problem"] = listed ? "" : listed.error().message;
+    const auto written = read_written_backup(cluster.folder);
+    bool has_last = false;
+    for (const auto& [time, file] : listed.value_or(ScheduledBackups())) {
         out["backups"].append(file.string());
+        has_last |= file == written.file && SystemClock().wall() - time < schedule.period;
     }
+    out["current"] = has_last && essential_state(cluster.folder) == written.state;
     return AdminAnswer{.body = std::move(out)};
-}
-
-// A missing directory is not created, because it is often a file system that is not mounted.
-Result<void> check_backup_directory(const std::filesystem::path& directory,
-                                    const ClusterFolder& folder) {
-    if (runs_in_pods(folder)) {
-        return fail(
-            ErrorKind::refused,
-            "in Kubernetes, back up the coordinator's Secrets and ConfigMaps with your usual tool",
-            "RUNS_IN_KUBERNETES");
-    }
-    if ((canonical_folder(directory) / "")
-            .string()
-            .starts_with((canonical_folder(folder.root) / "").string())) {
-        return fail(
-            ErrorKind::refused,
-            directory.string() +
-                " is inside the cluster directory and would be lost with it; choose another place");
-    }
-    if (::access((directory / ".").c_str(), W_OK) != 0) {
-        return fail(
-            ErrorKind::refused,
-            system_error("the coordinator cannot write to " + directory.string(), errno).message +
-                "; create that directory on its host, for the user that it runs as");
-    }
-    return {};
 }
 
 Result<AdminAnswer> put_backup_schedule(const AdminCluster& cluster, const AdminRequest& request) {
     TRY(const auto schedule, parse_backup_schedule(request.body));
     if (!schedule.directory.empty()) {
+        if (runs_in_pods(cluster.folder)) {
+            return fail(ErrorKind::refused,
+                        "in Kubernetes, back up the coordinator's Secrets and ConfigMaps with your "
+                        "usual tool",
+                        "RUNS_IN_KUBERNETES");
+        }
         TRY_VOID(check_backup_directory(schedule.directory, cluster.folder));
     }
     {

@@ -10,7 +10,7 @@
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/own_changes.hpp"
 #include "coordinator/admin/support/log_entry.hpp"
-#include "coordinator/agents/relay_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 
 namespace ballast {
 
@@ -46,7 +46,7 @@ Result<std::string> check_logger_level(const std::string& word) {
 }
 
 net::awaitable<Result<Loggers>> read_loggers(agent_api::Agent& agent, std::int32_t broker) {
-    coordinator::RelayChannel channel(agent, coordinator::RelayChannel::Use::reads);
+    BrokerChannel channel(agent, BrokerChannel::Use::reads);
     kafka::Exchange exchange(channel, "ballast");
     CO_TRY_VOID(co_await exchange.negotiate(kLoggerLimit));
     const kafka::DescribeConfigs request{
@@ -67,7 +67,7 @@ net::awaitable<Result<Loggers>> read_loggers(agent_api::Agent& agent, std::int32
 net::awaitable<Result<void>> set_loggers(agent_api::Agent& agent, std::int32_t broker,
                                          const std::vector<std::string>& loggers,
                                          const std::optional<std::string>& level) {
-    coordinator::RelayChannel channel(agent, coordinator::RelayChannel::Use::changes);
+    BrokerChannel channel(agent, BrokerChannel::Use::changes);
     kafka::Exchange exchange(channel, "ballast");
     CO_TRY_VOID(co_await exchange.negotiate(kLoggerLimit));
     using enum kafka::ConfigOperation;

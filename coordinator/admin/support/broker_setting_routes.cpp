@@ -2,26 +2,31 @@
 #include <fmt/format.h>
 #include <json/value.h>
 #include <algorithm>
-#include "common/document/secrets.hpp"
 #include "common/kafka/api.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "coordinator/admin/admin_route.hpp"
+#include "coordinator/admin/topics/topic_json.hpp"
 
 namespace ballast {
 namespace {
 
-Json::Value broker_setting_json(const kafka::ConfigEntry& entry) {
-    using enum kafka::ConfigSource;
-    Json::Value out;
-    out["name"] = entry.name;
-    out["value"] =
-        entry.value ? Json::Value(document::shown_value(entry.name, *entry.value)) : Json::Value();
-    out["is_secret"] = entry.sensitive;
-    out["source"] = entry.source == static_broker            ? "file"
-                    : entry.source == dynamic_broker         ? "broker"
-                    : entry.source == dynamic_broker_default ? "cluster"
-                                                             : "default";
-    return out;
+// Kafka hides the settings of its authorizer, because it does not know their types. While an
+// operation runs, the broker may have another value than the cluster configuration.
+void reveal_acl_default(const AdminCluster& cluster, kafka::ConfigEntry& entry) {
+    if (entry.name != "allow.everyone.if.no.acl.found" || entry.value ||
+        entry.source != kafka::ConfigSource::static_broker || !cluster.active_operation.empty()) {
+        return;
+    }
+    const auto document = cluster.document();
+    if (!document) {
+        return;
+    }
+    if (document->authorization.is_on) {
+        entry.value = fmt::to_string(document->authorization.allow_everyone);
+    } else if (document->kafka.config.contains(entry.name)) {
+        entry.value = document->kafka.config.at(entry.name);
+    }
+    entry.sensitive = !entry.value;
 }
 
 Result<AdminAnswer> get_broker_settings(const AdminCluster& cluster, const AdminRequest& request) {
@@ -45,8 +50,9 @@ Result<AdminAnswer> get_broker_settings(const AdminCluster& cluster, const Admin
     for (auto& resource : resources) {
         TRY_VOID(kafka::check_error(resource.error, resource.message));
         std::ranges::sort(resource.entries, {}, &kafka::ConfigEntry::name);
-        for (const auto& entry : resource.entries) {
-            answer.body["settings"].append(broker_setting_json(entry));
+        for (auto& entry : resource.entries) {
+            reveal_acl_default(cluster, entry);
+            answer.body["settings"].append(config_entry_json(entry));
         }
     }
     return answer;

@@ -94,8 +94,7 @@ std::vector<std::string> collect_cluster_support(const ClusterFolder& folder,
 
 Result<WrittenBundle> write_support_bundle(const BundleOrder& order) {
     if (order.nodes.empty()) {
-        return fail(ErrorKind::not_found,
-                    "the cluster has no nodes yet; run `ballast up` to create them");
+        return fail(ErrorKind::not_found, "the cluster has no nodes yet; see `ballast status`");
     }
     const SystemClock clock;
     const NodeIdentity& first = order.nodes.front();

@@ -17,8 +17,7 @@ Result<NodeIdentity> broker_in_path(const AdminCluster& cluster, const AdminRequ
     if (nodes.front().role != Role::kafka) {
         return fail(ErrorKind::refused,
                     fmt::format("{} is not a broker, and only brokers can change log levels at run "
-                                "time; set `logging:` in the cluster configuration instead, then "
-                                "stop the cluster and start it with `ballast up --file`",
+                                "time; set `logging:` in the cluster configuration instead",
                                 nodes.front().name),
                     "WRONG_ROLE");
     }

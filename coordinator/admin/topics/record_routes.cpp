@@ -1,169 +1,287 @@
-// The route that reads the records of a topic.
+// The routes that read, search and follow the records of a topic.
 #include <fmt/format.h>
 #include <json/value.h>
 #include <algorithm>
-#include "common/base/base64.hpp"
-#include "common/base/utf8.hpp"
-#include "common/kafka/api.hpp"
-#include "common/kafka/fetch.hpp"
+#include <memory>
+#include <semaphore>
+#include "common/base/bytes.hpp"
+#include "common/base/plural.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
-#include "coordinator/admin/groups/group_questions.hpp"
+#include "coordinator/admin/topics/partition_logs.hpp"
+#include "coordinator/admin/topics/record_scan.hpp"
+#include "coordinator/admin/topics/request_numbers.hpp"
 
 namespace ballast {
 namespace {
 
 constexpr std::int64_t kUsualRecords = 20;
+constexpr std::int64_t kMostPageRecords = 100;
 
+// A negative number was not given.
 struct RecordQuery {
-    std::string topic;
-    std::int32_t partition = 0;
+    std::int64_t partition = -1;
     std::int64_t offset = -1;
     std::int64_t timestamp = -1;
-    std::int64_t limit = 0;
+    ScanOptions options = {};
+    std::map<std::int64_t, ScanRange> ranges = {};
+    std::optional<std::string> follow = {};
 };
 
-// Collects records as JSON within a budget of bytes.
-class RecordPage {
+using ReadSlots = std::counting_semaphore<2>;
+struct ReleaseReadSlot {
+    void operator()(ReadSlots* slots) const { slots->release(); }
+};
+using ReadSlot = std::unique_ptr<ReadSlots, ReleaseReadSlot>;
+
+// Reading records must not occupy all of the coordinator's worker threads.
+Result<ReadSlot> take_read_slot() {
+    static ReadSlots slots{2};
+    if (!slots.try_acquire()) {
+        return fail(ErrorKind::refused,
+                    "two other requests are reading records; try again in a few seconds",
+                    "TOO_MANY_READS");
+    }
+    return ReadSlot(&slots);
+}
+
+class RecordReader {
   public:
-    explicit RecordPage(std::int64_t limit) : limit_(limit) {}
+    explicit RecordReader(const AdminCluster& cluster)
+        : brokers_(broker_agents(cluster), std::chrono::seconds{2}) {}
 
-    bool has_room() const { return records.size() < limit_ && bytes_ < kPageBytes; }
-
-    void add(const kafka::FetchedRecord& record) {
-        auto& out = records.append(Json::objectValue);
-        out["offset"] = record.offset;
-        out["timestamp"] = record.timestamp;
-        out["transactional"] = record.transactional;
-        out["key"] = shortened(record.key, kValueBytes);
-        out["value"] = shortened(record.value, kValueBytes);
-        out["headers"] = Json::arrayValue;
-        for (const auto& [name, value] : record.headers) {
-            auto& header = out["headers"].append(Json::objectValue);
-            header["name"] = valid_utf8(name.substr(0, kHeaderBytes));
-            header["value"] = shortened(value, kHeaderBytes);
-            bytes_ += name.size();
+    Result<void> open(const http::Request& request, const RecordQuery& query) {
+        if (!request.peer.reads_records) {
+            return fail(
+                ErrorKind::refused,
+                "reading records needs a token from `ballast token create NAME --role viewer "
+                "--read-records`",
+                "RECORDS_NOT_ALLOWED");
         }
+        if (query.offset >= 0 && query.timestamp >= 0) {
+            return fail(ErrorKind::invalid, "give either an offset or a timestamp, not both");
+        }
+        TRY(slot_, take_read_slot());
+        topic.name = request.parameters.at("topic");
+        if (coordinator::is_name(topic.name)) {
+            brokers_.ask_each<void>(brokers_.all(), [](auto& broker, auto limit) {
+                return broker.exchange.negotiate(limit);
+            });
+            brokers_.set_limit(std::chrono::seconds{5});
+            TRY(auto metadata, read_topics(brokers_, {topic.name}));
+            if (!metadata.topics.empty()) {
+                topic = std::move(metadata.topics.front());
+            }
+        }
+        TRY_VOID(select_partition(topic, query.partition));
+        logs = read_partition_logs(brokers_, topic, query.timestamp);
+        return {};
     }
 
-    Json::Value records{Json::arrayValue};
+    // Fails if no partition can be read.
+    Result<ScanResult> scan(const RecordQuery& query) {
+        const auto fetch = [&](std::int32_t partition, std::int64_t offset,
+                               kafka::FetchOptions options) {
+            const auto ask = [&](AskedBroker& broker, kafka::CallLimit limit) {
+                return broker.exchange.ask(
+                    kafka::ApiKey::fetch,
+                    kafka::encode_fetch(topic.name, partition, offset, options),
+                    kafka::decode_fetch, limit);
+            };
+            return std::move(
+                brokers_.ask_each<kafka::Fetched>({brokers_.find(logs.at(partition).leader)}, ask)
+                    .front());
+        };
+        auto result = scan_records(ranges_of(query), query.options, fetch, SystemClock());
+        const bool has_searched = !query.options.text.empty() && result.bytes > 0;
+        if (!has_searched && result.records.empty() &&
+            std::ranges::all_of(result.remaining,
+                                [](const auto& range) { return range.failure.has_value(); })) {
+            return std::unexpected(*result.remaining.front().failure);
+        }
+        return result;
+    }
+
+    kafka::Topic topic;
+    PartitionLogs logs;
 
   private:
-    static constexpr std::size_t kHeaderBytes = 1024;
-    static constexpr std::size_t kValueBytes = std::size_t{64} << 10U;
-    static constexpr std::size_t kPageBytes = std::size_t{2} << 20U;
+    ReadSlot slot_;
+    AskedBrokers brokers_;
 
-    std::int64_t limit_;
-    std::size_t bytes_ = 0;
-
-    Json::Value shortened(kafka::FetchedRecord::Bytes bytes, std::size_t most) {
-        Json::Value out;
-        if (bytes) {
-            out["base64"] = to_base64(bytes->substr(0, most));
-            out["size"] = bytes->size();
-            bytes_ += std::min(bytes->size(), most);
+    std::vector<ScanRange> ranges_of(const RecordQuery& query) const {
+        std::vector<ScanRange> ranges;
+        for (const auto& [partition, log] : logs) {
+            const auto given = query.ranges.find(partition);
+            auto range = given == query.ranges.end()
+                             ? ScanRange{.from = std::max(query.offset, log.at_time), .to = log.end}
+                             : given->second;
+            range.partition = partition;
+            range.from = std::clamp(range.from, log.start, log.end);
+            range.to = query.follow ? log.end : std::clamp(range.to, range.from, log.end);
+            if (!log.problem.empty()) {
+                range.failure = fail(ErrorKind::unreachable, log.problem).error();
+            }
+            ranges.push_back(std::move(range));
         }
-        return out;
+        // Partitions that the last request did not reach come first.
+        std::ranges::sort(ranges, {}, [&](const ScanRange& range) {
+            const auto& log = logs.at(range.partition);
+            const auto done = query.options.newest_first
+                                  ? log.end - range.to
+                                  : range.from - std::max(query.offset, log.at_time);
+            return std::pair(done, range.partition);
+        });
+        return ranges;
     }
 };
 
-boost::asio::awaitable<Result<std::int64_t>> ask_one_offset(kafka::Exchange& leader,
-                                                            RecordQuery query, std::int64_t which,
-                                                            kafka::CallLimit limit) {
-    const std::vector<kafka::TopicPartitions> asked{{query.topic, {query.partition}}};
-    CO_TRY(const auto listed, co_await ask_offsets(leader, asked, which, limit));
-    if (listed.empty()) {
-        co_return fail(ErrorKind::unreachable, "the leader returned no offset");
+std::string read_event(const std::string& topic, const Json::Value& records) {
+    std::map<int, std::set<std::int64_t>> offsets;
+    for (const auto& record : records) {
+        offsets[record["partition"].asInt()].insert(record["offset"].asInt64());
     }
-    CO_TRY_VOID(kafka::check_error(listed.front().error, {}));
-    co_return listed.front().offset;
-}
-
-boost::asio::awaitable<Result<Json::Value>> ask_records(kafka::Exchange& leader, RecordQuery query,
-                                                        kafka::CallLimit limit) {
-    constexpr int kMostFetches = 6;  // A fetch ends at the end of a segment.
-    CO_TRY(const auto start, co_await ask_one_offset(leader, query, kafka::kEarliestOffset, limit));
-    CO_TRY(const auto end, co_await ask_one_offset(leader, query, kafka::kLatestOffset, limit));
-    auto next = query.offset >= 0 ? query.offset : end - query.limit;
-    if (query.timestamp >= 0) {
-        CO_TRY(next, co_await ask_one_offset(leader, query, query.timestamp, limit));
-        next = next < 0 ? end : next;
+    if (offsets.size() != 1) {
+        return offsets.empty() ? ""
+                               : fmt::format("read {} records in {} partitions of {}",
+                                             records.size(), offsets.size(), topic);
     }
-    next = std::max(start, std::min(next, end));
-    RecordPage page(query.limit);
-    const auto add = [&page](const kafka::FetchedRecord& record) {
-        page.add(record);
-        return page.has_room();
-    };
-    for (int i = 0; i < kMostFetches && next < end && page.has_room(); ++i) {
-        CO_TRY(const auto batches,
-               co_await leader.ask(kafka::ApiKey::fetch,
-                                   kafka::encode_fetch(query.topic, query.partition, next),
-                                   kafka::decode_fetch, limit));
-        CO_TRY(next, kafka::visit_records(batches, next, add));
-    }
-    Json::Value out;
-    out["records"] = std::move(page.records);
-    out["log_start_offset"] = start;
-    out["log_end_offset"] = end;
-    out["next_offset"] = next;
-    co_return out;
-}
-
-Result<AskedBroker*> find_leader(AskedBrokers& brokers, const RecordQuery& query) {
-    const auto missing = fail(
-        ErrorKind::not_found,
-        fmt::format("there is no topic '{}' with a partition {}", query.topic, query.partition));
-    if (!coordinator::is_name(query.topic)) {
-        return missing;
-    }
-    brokers.ask_each<void>(
-        brokers.all(), [](auto& broker, auto limit) { return broker.exchange.negotiate(limit); });
-    TRY(const auto metadata, read_topics(brokers, {query.topic}));
-    for (const auto& topic : metadata.topics) {
-        const auto found =
-            std::ranges::find(topic.partitions, query.partition, &kafka::Partition::index);
-        if (found == topic.partitions.end()) {
-            continue;
-        }
-        if (auto* const leader = brokers.find(found->leader)) {
-            return leader;
-        }
-        return fail(ErrorKind::unreachable,
-                    fmt::format("{}-{} has no leader", query.topic, query.partition));
-    }
-    return missing;
+    const auto& [partition, read] = *offsets.begin();
+    return fmt::format("read offsets {} to {} of {}-{}", *read.begin(), *read.rbegin(), topic,
+                       partition);
 }
 
 Result<AdminAnswer> get_records(const AdminCluster& cluster, const AdminRequest& request) {
     using coordinator::integer_or;
     const auto& http = request.http;
-    if (!http.peer.reads_records) {
-        return fail(ErrorKind::refused,
-                    "reading records needs a token from `ballast token create NAME --role viewer "
-                    "--read-records`",
-                    "RECORDS_NOT_ALLOWED");
+    const auto limit = integer_or(http, "limit", kUsualRecords);
+    RecordQuery query{.partition = integer_or(http, "partition", 0),
+                      .offset = integer_or(http, "offset", -1),
+                      .timestamp = integer_or(http, "timestamp", -1),
+                      .options = {.records = static_cast<std::size_t>(limit)}};
+    RecordReader reader(cluster);
+    TRY_VOID(reader.open(http, query));
+    const auto& log = reader.logs.begin()->second;
+    if (query.offset < 0 && query.timestamp < 0) {
+        query.offset = log.end - limit;
     }
-    const RecordQuery query{
-        .topic = http.parameters.at("topic"),
-        .partition = static_cast<std::int32_t>(integer_or(http, "partition", 0)),
-        .offset = integer_or(http, "offset", -1),
-        .timestamp = integer_or(http, "timestamp", -1),
-        .limit = integer_or(http, "limit", kUsualRecords)};
-    if (query.offset >= 0 && query.timestamp >= 0) {
-        return fail(ErrorKind::invalid, "give either an offset or a timestamp, not both");
+    TRY(auto result, reader.scan(query));
+    AdminAnswer answer{.body = {}, .event = read_event(reader.topic.name, result.records)};
+    answer.body["records"] = std::move(result.records);
+    answer.body["log_start_offset"] = log.start;
+    answer.body["log_end_offset"] = log.end;
+    answer.body["next_offset"] = result.remaining.front().from;
+    return answer;
+}
+
+Result<RecordQuery> parse_scan(const JsonView& body) {
+    constexpr std::size_t kLongestText = 1000;
+    TRY_VOID(body.only({"partition", "offset", "timestamp", "text", "limit", "ranges", "follow"}));
+    RecordQuery query;
+    TRY(query.partition, non_negative_or(body, "partition", -1));
+    TRY(query.offset, non_negative_or(body, "offset", -1));
+    TRY(query.timestamp, non_negative_or(body, "timestamp", -1));
+    TRY(query.options.text, body.string_or("text", ""));
+    TRY(const auto limit, body.integer_or("limit", kUsualRecords));
+    if (limit < 1 || limit > kMostPageRecords || query.options.text.size() > kLongestText) {
+        return fail(ErrorKind::invalid,
+                    "the limit must be from 1 to 100, and the text can have at most 1,000 bytes");
     }
-    AskedBrokers brokers(broker_agents(cluster), std::chrono::seconds{5});
-    TRY(auto* const leader, find_leader(brokers, query));
-    auto answers = brokers.ask_each<Json::Value>({leader}, [&](auto& broker, auto limit) {
-        return ask_records(broker.exchange, query, limit);
-    });
+    query.options.records = static_cast<std::size_t>(limit);
+    query.options.newest_first = query.offset < 0 && query.timestamp < 0;
+    TRY(const auto ranges, body.objects("ranges"));
+    for (const auto& range : ranges) {
+        TRY(const auto partition, non_negative(range, "partition"));
+        TRY(query.ranges[partition].from, non_negative(range, "from"));
+        TRY(query.ranges[partition].to,
+            non_negative_or(range, "to", std::numeric_limits<std::int64_t>::max()));
+    }
+    if (body.has("follow")) {
+        TRY(query.follow, body.string("follow"));
+        query.options.time = std::chrono::seconds{2};
+        if (!query.options.newest_first || !query.options.text.empty()) {
+            return fail(ErrorKind::invalid,
+                        "following cannot be combined with an offset, a time or a search");
+        }
+    }
+    return query;
+}
+
+// A ticket proves that an event of the last hour says that this caller follows this topic. It
+// grants no right. Returns `given` if it is valid, and a new ticket otherwise.
+std::string follow_ticket(const std::string& given, const http::Peer& peer,
+                          const kafka::Topic& topic) {
+    static const auto kKey = random_bytes(32);
+    const auto ticket_until = [&](std::int64_t minute) {
+        const auto subject =
+            fmt::format("{} {} {} {}", minute, topic.id.text(), topic.name, peer.name);
+        return fmt::format("{}.{}", minute, sha256_hex(kKey + sha256(subject)));
+    };
+    const auto now = SystemClock().steady().time_since_epoch() / std::chrono::minutes{1};
+    const auto until = parse_integer(given.substr(0, given.find('.'))).value_or(0);
+    return until > now && sha256(given) == sha256(ticket_until(until)) ? given
+                                                                       : ticket_until(now + 60);
+}
+
+Json::Value scan_json(ScanResult result, const PartitionLogs& logs, const ScanOptions& options) {
+    Json::Value out;
+    out["records"] = std::move(result.records);
+    out["bytes"] = result.bytes;
+    out["at_limit"] = result.is_at_limit;
+    out["limit_bytes"] = options.bytes;
+    out["limit_seconds"] = options.time.count();
+    out["ranges"] = Json::arrayValue;
+    out["failed"] = Json::arrayValue;
+    out["warnings"] = Json::arrayValue;
+    std::vector<std::string> failures;
+    for (const auto& range : result.remaining) {
+        const auto& log = logs.at(range.partition);
+        if (range.failure) {
+            out["failed"].append(range.partition);
+        }
+        if (!log.problem.empty()) {
+            failures.push_back(log.problem);
+            continue;
+        }
+        if (range.failure) {
+            failures.push_back(
+                fmt::format("partition {}: {}", range.partition, range.failure->message));
+        }
+        auto& entry = out["ranges"].append(Json::objectValue);
+        entry["partition"] = range.partition;
+        entry["from"] = range.from;
+        entry["to"] = range.to;
+        entry["log_start_offset"] = log.start;
+        entry["log_end_offset"] = log.end;
+    }
+    if (!failures.empty()) {
+        out["warnings"].append(fmt::format("{} could not be read: {}",
+                                           counted(std::ssize(failures), "partition"),
+                                           failures.front()));
+    }
+    return out;
+}
+
+Result<AdminAnswer> post_scan(const AdminCluster& cluster, const AdminRequest& request) {
+    TRY(const auto query, parse_scan(JsonView(request.body)));
+    RecordReader reader(cluster);
+    TRY_VOID(reader.open(request.http, query));
+    const bool searching = !query.options.text.empty();
+    TRY(auto result, reader.scan(query));
+    const auto& topic = reader.topic.name;
     AdminAnswer answer;
-    TRY(answer.body, std::move(answers.front()));
-    if (const auto& records = answer.body["records"]; !records.empty()) {
-        answer.event = fmt::format("read offsets {} to {} of {}-{}", records[0]["offset"].asInt64(),
-                                   records[records.size() - 1]["offset"].asInt64(), query.topic,
-                                   query.partition);
+    // The event omits the text, because viewers without the right to read records see events.
+    answer.event = searching
+                       ? fmt::format("searched {} of {} and found {}", rounded_size(result.bytes),
+                                     topic, counted(result.records.size(), "record"))
+                       : read_event(topic, result.records);
+    answer.body = scan_json(std::move(result), reader.logs, query.options);
+    answer.body["topic_id"] = reader.topic.id.text();
+    if (query.follow) {
+        const auto ticket = follow_ticket(*query.follow, request.http.peer, reader.topic);
+        answer.body["follow"] = ticket;
+        answer.event = ticket == *query.follow ? "" : "began to follow the records of " + topic;
     }
     return answer;
 }
@@ -189,8 +307,17 @@ std::vector<AdminRoute> record_routes() {
                         .type = kInteger,
                         .description = "The maximum number of records. The default is 20.",
                         .least = 1,
-                        .most = 100}};
-    return {std::move(route)};
+                        .most = kMostPageRecords}};
+    auto scan = admin_route("POST", "/v1/topics/{topic}/scan", post_scan, "scanRecords",
+                            "Reads, searches or follows the records of all partitions, by default "
+                            "the newest first. The token needs the right `read_records`",
+                            "Scan", "ScanRequest");
+    scan.api.path = route.api.path;
+    scan.api.is_body_optional = true;
+    scan.api.route.least = http::Role::viewer;
+    scan.api.route.only_reads = true;
+    scan.api.route.body_limit = kMebi;
+    return {std::move(route), std::move(scan)};
 }
 
 }  // namespace ballast

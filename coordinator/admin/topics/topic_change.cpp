@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "common/base/plural.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/guard/risky_settings.hpp"
 
 namespace ballast {
@@ -16,6 +18,17 @@ std::string value_or(const std::map<std::string, std::string>& values, const std
 }
 
 }  // namespace
+
+std::string in_kafka_units(std::string_view key, const std::string& value) {
+    auto text = trim(value);
+    if (key.ends_with(".ms")) {
+        const auto duration = parse_duration(text);
+        return duration ? std::to_string(duration->count()) : value;
+    }
+    text.remove_suffix(text.ends_with('B') ? 1 : 0);
+    const auto size = parse_size(text);
+    return key.ends_with(".bytes") && size ? std::to_string(*size) : value;
+}
 
 Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterOptions& options) {
     const auto now = static_cast<std::int32_t>(topic.topic.partitions.size());

@@ -101,8 +101,7 @@ Result<void> TopicClient::reach() {
     }
     const auto all = brokers_.all();
     if (all.empty()) {
-        return fail(ErrorKind::not_found,
-                    "the cluster has no brokers yet; run `ballast up` to create them");
+        return fail(ErrorKind::not_found, "the cluster has no brokers yet; see `ballast status`");
     }
     reached_ = greet(all, true);
     if (reached_.empty()) {
@@ -208,7 +207,9 @@ void TopicClient::add_config(TopicDescription& description) {
                       .message;
         return;
     }
-    for (const auto& entry : answer->front().entries) {
+    description.settings = answer->front().entries;
+    std::ranges::sort(description.settings, {}, &kafka::ConfigEntry::name);
+    for (const auto& entry : description.settings) {
         description.in_force[entry.name] = entry.value.value_or("");
         if (entry.source == kafka::ConfigSource::topic) {
             description.config[entry.name] = entry.value.value_or("");
@@ -254,6 +255,17 @@ void TopicClient::add_config(TopicDescription& description) {
 Result<AskedBroker*> TopicClient::controller() {
     TRY(const auto found, metadata({}));
     auto* const broker = brokers_.find(found.controller_id);
+    // In KRaft mode, every broker forwards to the controller. Metadata names a random one, which
+    // may be dead.
+    if (broker == nullptr || broker->silence) {
+        for (const auto& registered : found.brokers) {
+            auto* const other = brokers_.find(registered.id);
+            if (other != nullptr && !other->silence &&
+                other->exchange.version(ApiKey::describe_quorum)) {
+                return other;
+            }
+        }
+    }
     if (broker == nullptr) {
         return std::unexpected(
             to_error({kNotController, ""}, Deed::read, "cannot find the controller"));
@@ -329,6 +341,7 @@ Result<void> TopicClient::ask_to_alter(const guard::TopicChange& wanted,
                                 kafka::decode_create_partitions));
     if (!added && applies && !wanted.settings.empty()) {
         added.error().message += "; the new settings were already applied";
+        added.error().is_partial = true;
     }
     return added;
 }

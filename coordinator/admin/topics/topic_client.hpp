@@ -14,6 +14,7 @@
 
 #include "common/base/result.hpp"
 #include "common/kafka/create_topics.hpp"
+#include "common/kafka/describe_configs.hpp"
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/metadata.hpp"
 #include "common/kafka/replication_factors.hpp"
@@ -29,8 +30,9 @@ struct TopicDescription {
     std::map<std::string, std::string> in_force;  // all, with the defaults
     // min.insync.replicas in force, by the broker that leads partitions of it and applies it.
     std::map<std::int32_t, int> min_isr;
-    std::string config_failure;         // why not all of these two is known
-    bool has_eligible_leaders = false;  // The cluster has this feature.
+    std::string config_failure;                     // why not all of these two is known
+    bool has_eligible_leaders = false;              // The cluster has this feature.
+    std::vector<kafka::ConfigEntry> settings = {};  // This is `in_force` with the sources.
 
     // Empty: not known.
     std::optional<int> min_isr_of(const kafka::Partition& partition) const;
@@ -67,6 +69,9 @@ class TopicClient {
     // Until each broker that answers lists the topic, with a leader for every partition, or none of
     // them does (not `wanted`). False: not within `patience`.
     bool wait_until_known(const std::string& name, bool wanted, std::chrono::milliseconds patience);
+
+    // Allows further requests about a topic that was read.
+    AskedBrokers& brokers() { return brokers_; }
 
     // No agent answered, so that brokers show only what everybody may see.
     bool is_without_agents() const { return without_agents_; }

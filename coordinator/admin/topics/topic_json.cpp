@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/document/secrets.hpp"
 
 namespace ballast {
 namespace {
@@ -27,7 +28,41 @@ bool is_wanted(const kafka::Partition& partition, std::optional<int> min_isr,
            (filter.at_min_isr && none_to_spare) || (filter.unavailable && partition.leader < 0);
 }
 
+void add_log_members(const PartitionLogs& logs, std::int32_t partition, Json::Value& out) {
+    const auto found = logs.find(partition);
+    const bool is_known = found != logs.end() && found->second.problem.empty();
+    out["log_start_offset"] = is_known ? Json::Value(found->second.start) : Json::Value();
+    out["log_end_offset"] = is_known ? Json::Value(found->second.end) : Json::Value();
+    out["bytes"] =
+        is_known && found->second.bytes ? Json::Value(*found->second.bytes) : Json::Value();
+}
+
+const char* config_source_name(kafka::ConfigSource source) {
+    switch (source) {
+        case kafka::ConfigSource::topic:
+            return "topic";
+        case kafka::ConfigSource::dynamic_broker:
+            return "broker";
+        case kafka::ConfigSource::dynamic_broker_default:
+            return "cluster";
+        case kafka::ConfigSource::static_broker:
+            return "file";
+        default:
+            return "default";
+    }
+}
+
 }  // namespace
+
+Json::Value config_entry_json(const kafka::ConfigEntry& entry) {
+    Json::Value out;
+    out["name"] = entry.name;
+    out["value"] =
+        entry.value ? Json::Value(document::shown_value(entry.name, *entry.value)) : Json::Value();
+    out["is_secret"] = entry.sensitive;
+    out["source"] = config_source_name(entry.source);
+    return out;
+}
 
 Json::Value topic_summary_json(const kafka::Topic& topic,
                                const kafka::ReplicationFactors& targets) {
@@ -40,7 +75,7 @@ Json::Value topic_summary_json(const kafka::Topic& topic,
 }
 
 Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter,
-                       const kafka::ReplicationFactors& targets) {
+                       const kafka::ReplicationFactors& targets, const PartitionLogs& logs) {
     auto out = topic_summary_json(description.topic, targets);
     out["id"] = description.topic.id.text();
     out["partition_count"] = Json::Int64{std::ssize(description.topic.partitions)};
@@ -56,11 +91,16 @@ Json::Value topic_json(const TopicDescription& description, const PartitionFilte
         entry["replicas"] = broker_id_array(partition.replicas);
         entry["isr"] = broker_id_array(partition.isr);
         entry["min_isr"] = min_isr ? Json::Value(*min_isr) : Json::Value();
+        add_log_members(logs, partition.index, entry);
         out["partitions"].append(std::move(entry));
     }
     out["config"] = Json::objectValue;
     for (const auto& [name, value] : description.config) {
         out["config"][name] = value;
+    }
+    out["settings"] = Json::arrayValue;
+    for (const auto& entry : description.settings) {
+        out["settings"].append(config_entry_json(entry));
     }
     out["config_error"] = description.config_failure;
     return out;

@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "coordinator/admin/topics/partition_logs.hpp"
 #include "coordinator/admin/topics/topic_change.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
 
@@ -22,7 +23,10 @@ struct PartitionFilter {
 Json::Value topic_summary_json(const kafka::Topic& topic,
                                const kafka::ReplicationFactors& targets = {});
 Json::Value topic_json(const TopicDescription& description, const PartitionFilter& filter,
-                       const kafka::ReplicationFactors& targets = {});
+                       const kafka::ReplicationFactors& targets = {},
+                       const PartitionLogs& logs = {});
+// Describes a setting of a topic or a broker, without secrets.
+Json::Value config_entry_json(const kafka::ConfigEntry& entry);
 Json::Value topic_change_json(const std::string& topic, const TopicChange& change, bool done);
 
 }  // namespace ballast

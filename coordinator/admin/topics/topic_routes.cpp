@@ -19,6 +19,7 @@
 #include "coordinator/admin/topics/inventory_routes.hpp"
 #include "coordinator/admin/topics/refusals.hpp"
 #include "coordinator/admin/topics/topic_json.hpp"
+#include "coordinator/admin/topics/truncation_routes.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast {
@@ -54,7 +55,8 @@ Result<std::map<std::string, std::string>> requested_config(const Json::Value& b
     }
     TRY(const auto settings, JsonView(body).object("config"));
     for (const auto& name : body["config"].getMemberNames()) {
-        TRY(config[name], settings.string(name.c_str()));
+        TRY(const auto value, settings.string(name.c_str()));
+        config[name] = in_kafka_units(name, value);
     }
     return config;
 }
@@ -139,8 +141,11 @@ Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& r
         return fail(ErrorKind::unreachable, topic.config_failure);
     }
     auto warnings = visibility_warnings(client);
-    AdminAnswer answer{
-        .body = topic_json(topic, filter, target_factors(client, {&topic.topic, 1}, warnings))};
+    const auto targets = target_factors(client, {&topic.topic, 1}, warnings);
+    client.brokers().set_limit(std::chrono::seconds{3});
+    auto logs = read_partition_logs(client.brokers(), topic.topic);
+    add_log_sizes(client.brokers(), name, logs);
+    AdminAnswer answer{.body = topic_json(topic, filter, targets, logs)};
     answer.body["warnings"] = std::move(warnings);
     return answer;
 }
@@ -332,6 +337,7 @@ std::vector<AdminRoute> topic_routes() {
         row.api.route.deadline = std::chrono::minutes{2};
     }
     std::ranges::move(inventory_routes(), std::back_inserter(rows));
+    std::ranges::move(truncation_routes(), std::back_inserter(rows));
     return rows;
 }
 

@@ -14,8 +14,8 @@
 #include "common/net/address.hpp"
 #include "common/tls/node_files.hpp"
 #include "common/tls/server_pair.hpp"
-#include "coordinator/admin/users/client_config.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/credentials/client_config.hpp"
 
 namespace ballast {
 namespace {
@@ -177,8 +177,7 @@ Result<Json::Value> client_settings(const AdminCluster& cluster,
     }
     const auto first = std::ranges::find(cluster.nodes, Role::kafka, &NodeIdentity::role);
     if (first == cluster.nodes.end()) {
-        return fail(ErrorKind::not_found,
-                    "the cluster has no brokers yet; run `ballast up` to create them");
+        return fail(ErrorKind::not_found, "the cluster has no brokers yet; see `ballast status`");
     }
     Json::Value out;
     out["warnings"] = Json::Value(Json::arrayValue);

@@ -10,7 +10,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/clock.hpp"
 #include "common/tls/node_files.hpp"
-#include "coordinator/admin/users/client_config.hpp"
+#include "coordinator/credentials/client_config.hpp"
 #include "coordinator/guard/requests.hpp"
 #include "coordinator/pki/certificates.hpp"
 

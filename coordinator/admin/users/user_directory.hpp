@@ -7,14 +7,10 @@
 #include <string>
 
 #include "coordinator/admin/admin_cluster.hpp"
-#include "coordinator/admin/users/user_accounts.hpp"
+#include "coordinator/credentials/user_accounts.hpp"
 #include "coordinator/guard/guard.hpp"
 
 namespace ballast {
-
-inline std::filesystem::path users_folder(const ClusterFolder& folder) {
-    return folder.root / "users";
-}
 
 // The names of the user directories in `folder`, sorted.
 std::vector<std::string> stored_users(const ClusterFolder& folder);

@@ -53,6 +53,11 @@ int run_coordinator_backups(const Reader& read, const ClusterChoice& choice, Ter
     for (const auto& file : schedule["backups"]) {
         terminal.write("  " + printable(file.asString()) + "\n");
     }
+    if (const auto problem = schedule["problem"].asString(); !problem.empty()) {
+        print_warning(terminal, "the backups cannot be listed: " + printable(problem));
+    } else if (schedule["current"] == false) {
+        terminal.write("a new backup is due; if that lasts, `ballast health` says why\n");
+    }
     if (!schedule["encrypted"].asBool()) {
         print_warning(terminal,
                       "the backups are not encrypted and contain the CA key: restrict access to "
@@ -70,9 +75,10 @@ std::vector<CommandSpec> backup_schedule_rows() {
          .run = run_coordinator_backups,
          .summary = "Let the coordinator write backups on a schedule",
          .text = "Without arguments, shows the schedule and its backups. With DIR, replaces the "
-                 "schedule; the first backup follows within seconds. Choose a directory that "
+                 "schedule; the first backup follows within seconds, and so does one after each "
+                 "change of the configuration, members, CA or credentials. Choose a directory that "
                  "outlives the coordinator's host, such as a network file system. `ballast health` "
-                 "reports a backup that fails.",
+                 "reports a backup that fails or is outdated.",
          .arguments = {{.value = value(ValueKind::text, "DIR"),
                         .help =
                             "An existing directory on the coordinator's host, as an absolute path",

@@ -58,7 +58,8 @@ Result<RestoredJournal> without_unfinished_operations(const std::string& journal
     TRY(auto kept, coordinator::read_kept_operations(journal));
     RestoredJournal restored;
     for (auto& operation : kept.operations) {
-        if (!is_over(operation.state)) {
+        // The nodes tell whether a drain has ended since.
+        if (is_in_foreground(operation)) {
             const std::string why = "it was unfinished in the backup that was restored";
             coordinator::apply(operation, coordinator::OperationEvent::cancel, at, why);
             coordinator::apply(operation, coordinator::OperationEvent::idle, at, why);

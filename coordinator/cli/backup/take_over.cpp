@@ -15,6 +15,7 @@
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificate_look.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
+#include "coordinator/state/backup_schedule.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/owned_files.hpp"
 #include "coordinator/state/revisions.hpp"
@@ -131,6 +132,16 @@ Result<void> choose_hosts(TakeOverPlan& plan) {
     return {};
 }
 
+Result<void> check_schedule_works(const StateFiles& owned, const ClusterFolder& home) {
+    if (!owned.contains(kBackupScheduleFile)) {
+        return {};
+    }
+    TRY(const auto json, parse_json(owned.at(kBackupScheduleFile)));
+    TRY(const auto schedule, parse_backup_schedule(json));
+    return schedule.directory.empty() ? Result<void>()
+                                      : check_backup_directory(schedule.directory, home);
+}
+
 }  // namespace
 
 Result<TakeOverPlan> plan_take_over(const Backup& backup, const ClusterFolder& home, WallTime now) {
@@ -163,6 +174,9 @@ Result<TakeOverPlan> plan_take_over(const Backup& backup, const ClusterFolder& h
     plan.notes = credential_notes({}, plan.owned);
     if (plan.owned.contains(kDeclarationsFile)) {
         plan.notes.emplace_back(kDeclarationsNote);
+    }
+    if (const auto works = check_schedule_works(plan.owned, home); !works) {
+        plan.notes.push_back("scheduled backups will fail on this host: " + works.error().message);
     }
     TRY_VOID(choose_state(plan, backup, home));
     TRY_VOID(choose_hosts(plan));

@@ -4,7 +4,9 @@
 
 #include <algorithm>
 
+#include "common/agent_api/at_once.hpp"
 #include "common/base/text.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
 #include "coordinator/cli/client/cluster_status.hpp"
@@ -37,13 +39,41 @@ Result<void> copy_changed_members(const ClusterFolder& folder) {
     return write_placed_cluster(folder, present.document, members);
 }
 
+// The agents' list can be older than the workstation's, so this removes and stores nothing.
+std::vector<NodeIdentity> with_members_from_agents(std::vector<NodeIdentity> nodes,
+                                                   const agent_api::Agents& agents) {
+    const auto ask = [](agent_api::Agent& agent, std::size_t /*index*/) {
+        return agent_api::ask_desired_state(agent, std::chrono::seconds{1});
+    };
+    DesiredState newest;
+    for (auto& state : agent_api::ask_each<DesiredState>(agents, nodes, ask)) {
+        if (state && state->generation > newest.generation) {
+            newest = *std::move(state);
+        }
+    }
+    const auto members = parse_cluster_nodes(newest.members);
+    if (!members) {
+        return nodes;
+    }
+    for (auto& member : node_identities(*members)) {
+        if (std::ranges::find(nodes, member.name, &NodeIdentity::name) == nodes.end()) {
+            nodes.push_back(std::move(member));
+        }
+    }
+    std::ranges::sort(
+        nodes, {}, [](const auto& node) { return std::pair(node.role == Role::kafka, node.id); });
+    return nodes;
+}
+
 }  // namespace
 
 Result<std::vector<NodeIdentity>> current_nodes(const ClusterFolder& folder) {
-    if (is_on_machines(folder)) {
-        (void)copy_changed_members(folder);  // without a coordinator, the last copy has to do
+    if (!is_on_machines(folder) || copy_changed_members(folder)) {
+        return read_nodes(folder);
     }
-    return read_nodes(folder);
+    TRY(auto known, read_nodes(folder));
+    const auto agents = agents_of(folder);
+    return agents ? with_members_from_agents(std::move(known), *agents) : known;
 }
 
 Result<ChosenNodes> find_nodes(const ClusterChoice& choice, const std::vector<std::string>& names) {

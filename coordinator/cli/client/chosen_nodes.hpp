@@ -18,6 +18,7 @@ struct ChosenNodes {
 };
 
 // read_nodes(). On a workstation, it first copies the members if the coordinator has changed them.
+// Without a coordinator, it adds the members that the agents know.
 Result<std::vector<NodeIdentity>> current_nodes(const ClusterFolder& folder);
 
 // Errors: as find_cluster(), read_nodes() and choose_nodes().

@@ -38,7 +38,8 @@ NodeStatus to_status(const NodeIdentity& node, const agent_api::NodeReport& repo
                    .heap_bytes = report.heap_bytes,
                    .rss_bytes = report.rss_bytes,
                    .config_revision = report.config_revision,
-                   .warnings = report.conditions};
+                   .warnings = report.conditions,
+                   .drained = report.drained.value_or(false)};
     // A node on its way has words of its own.
     if (row.ready && row.code.empty() && !row.warnings.empty()) {
         row.code = row.warnings.front().finding.code;

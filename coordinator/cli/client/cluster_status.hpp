@@ -30,6 +30,7 @@ struct NodeStatus {
     std::string config_revision;
     // Not in the JSON contract, where only the first one's code is.
     std::vector<agent_api::ActiveCondition> warnings;
+    bool drained = false;
 
     bool operator==(const NodeStatus&) const = default;
     // By the word of its agent.

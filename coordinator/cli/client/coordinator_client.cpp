@@ -103,20 +103,31 @@ Error explain(Error error, const Coordinator& coordinator) {
     const bool silent = error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timed_out;
     if (silent && error.code != kStrangerListens) {
         error.kind = ErrorKind::unreachable;
-        error.message = fmt::format(
-            "the coordinator of {0} does not answer ({1}); {2}", coordinator.cluster, error.message,
-            coordinator.context
-                ? fmt::format("on its host, run `systemctl status ballast-{}-coordinator`; if that "
-                              "host is lost, run `ballast restore FILE --take-over` on another one",
-                              coordinator.cluster)
-                : fmt::format("`ballast {} {}` starts it",
-                              coordinator.folder.root.empty() ? "up --name" : "attach",
-                              coordinator.cluster));
+        error.message = fmt::format("the coordinator of {0} does not answer ({1}); {2}",
+                                    coordinator.cluster, error.message, how_to_start(coordinator));
     }
     return error;
 }
 
 }  // namespace
+
+std::string how_to_start(const Coordinator& coordinator) {
+    const auto& name = coordinator.cluster;
+    switch (coordinator.deployment) {
+        case Deployment::hosts:
+            return fmt::format(
+                "on its host, run `systemctl status ballast-{}-coordinator`; if that host is lost, "
+                "run `ballast restore FILE --take-over` on another one",
+                name);
+        case Deployment::kubernetes:
+            return "check its pod with `kubectl logs`";
+        case Deployment::attached:
+            return fmt::format("`ballast attach {}` starts it", name);
+        case Deployment::local:
+            break;
+    }
+    return fmt::format("`ballast up --name {}` starts it", name);
+}
 
 std::string url_of(const Coordinator& coordinator) {
     return (coordinator.context ? "https://" : "http://") +
@@ -152,14 +163,14 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder) {
         return std::unexpected(in_context(std::move(done).error(), file.string()));
     }
     coordinator.endpoint.port = ports::kCoordinator;
-    if (is_on_machines(folder)) {
+    const auto site = site_of(folder);
+    coordinator.deployment = site.deployment;
+    if (site.is_workstation) {
         coordinator.endpoint = {.address = address, .port = ports::kCoordinatorTls};
         TRY(coordinator.context, operator_context(folder));
         coordinator.folder = folder;
     }
-    if (is_attached(folder)) {
-        coordinator.folder = folder;
-    }
+
     // The coordinator takes no token file but its own user's, or root's.
     const auto token = folder.coordinator_token();
     TRY(coordinator.token, read_token(token));

@@ -39,7 +39,11 @@ struct Coordinator {
     std::string stopped;           // when `ballast down` stopped the cluster; empty: it did not
     bool has_named_token = false;  // `token` comes from cli_token_file()
     ClusterFolder folder = {};     // of a workstation, which follows the coordinator if it moves
+    Deployment deployment = Deployment::local;
 };
+
+// Says what to do about a coordinator that does not answer.
+std::string how_to_start(const Coordinator& coordinator);
 
 // Holds the secret that `ballast token use` stored. It takes precedence over the default token.
 inline std::filesystem::path cli_token_file(const ClusterFolder& folder) {

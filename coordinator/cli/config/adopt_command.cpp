@@ -95,7 +95,7 @@ Result<void> adopt_from_node(const Reader& read, const ClusterChoice& choice, Te
     terminal.result()["number"] = state.generation;
     terminal.write(
         fmt::format("the configuration and members of {} are now revision {}; the coordinator "
-                    "adopts it within seconds, or at the next `ballast up`\n",
+                    "adopts it within seconds, or at its next start\n",
                     read.argument(), state.generation));
     return {};
 }

@@ -164,7 +164,7 @@ void list_changed_defaults(ImportedCluster& out) {
     const auto& kafka = out.document.kafka;
     for (const auto& setting : document::broker_defaults(kafka)) {
         if (setting.value != setting.of_kafka && !kafka.config.contains(std::string(setting.key)) &&
-            (!setting.needs_zookeeper || has_zookeeper(out.document))) {
+            !(has_zookeeper(out.document) ? setting.needs_kraft : setting.needs_zookeeper)) {
             out.changed_defaults.push_back(
                 fmt::format("{}: {} instead of {}", setting.key, setting.value, setting.of_kafka));
         }

@@ -3,7 +3,7 @@
 #include <json/value.h>
 
 #include "common/kafka/acls.hpp"
-#include "coordinator/cli/client/any_broker.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/plan/security_change.hpp"
 
 namespace ballast::cli {
@@ -11,8 +11,12 @@ namespace {
 
 std::optional<std::set<std::string>> principals_with_acls(const ClusterChoice& choice) {
     using Listed = std::optional<std::vector<kafka::Acl>>;
-    const auto acls =
-        ask_any_broker<Listed>(choice, [](kafka::Exchange& exchange, kafka::CallLimit limit) {
+    const auto cluster = direct_cluster(choice);
+    if (!cluster) {
+        return std::nullopt;
+    }
+    const auto acls = ask_any_broker<Listed>(
+        broker_agents(*cluster), [](kafka::Exchange& exchange, kafka::CallLimit limit) {
             return exchange.ask(kafka::ApiKey::describe_acls, kafka::encode_describe_acls(),
                                 kafka::decode_describe_acls, limit);
         });

@@ -173,7 +173,8 @@ std::unexpected<Error> not_finished(const std::string& operation) {
     return fail(ErrorKind::refused,
                 operation +
                     " has not finished, or still has a throttle or a replica order to restore; "
-                    "wait for it, or run `ballast operations cancel`",
+                    "wait for it, or run `ballast operations cancel " +
+                    operation + "`",
                 "OPERATION_ACTIVE");
 }
 
@@ -181,8 +182,12 @@ Result<void> clean_up_cluster(const ClusterFolder& folder) {
     TRY(const auto journal, coordinator::open_journal(folder.coordinator().root / "operations.db"));
     TRY(const auto kept, journal->load());
     for (const auto& operation : kept.operations) {
+        // A drain ends without a code only after it has seen its replica orders restored.
+        const bool has_orders_restored =
+            operation.handover.reordered.empty() ||
+            (operation.work.kind == coordinator::OperationKind::drain && operation.code.empty());
         if (!is_over(operation.state) || operation.moves.limited_topics ||
-            !operation.moves.limited_brokers.empty() || !operation.handover.reordered.empty()) {
+            !operation.moves.limited_brokers.empty() || !has_orders_restored) {
             return not_finished(operation.id);
         }
     }

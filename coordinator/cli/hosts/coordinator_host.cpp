@@ -15,6 +15,7 @@
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/pki/authorities.hpp"
 #include "coordinator/pki/certificates.hpp"
+#include "coordinator/pki/host_operator.hpp"
 #include "coordinator/platform/hosts/admin_files.hpp"
 #include "coordinator/platform/hosts/first_nodes.hpp"
 #include "coordinator/platform/hosts/host_placement.hpp"
@@ -152,7 +153,11 @@ Result<void> start_as_coordinator(const JoinOutcome& site, JoinedHost host, Mach
             "the coordinator did not start; see " + home.coordinator().agent_log().string()));
     }
     TRY_VOID(start_host_service(site));
-    return with_privileges([&] { return add_cluster_from(operator_files_in(files)); });
+    return with_privileges([&]() -> Result<void> {
+        TRY_VOID(add_cluster_from(operator_files_in(files)));
+        TRY(const auto folder, find_cluster(members.cluster, {}));
+        return link_to_host(folder, home);
+    });
 }
 
 Result<std::filesystem::path> find_home(const std::string& cluster,

@@ -64,8 +64,9 @@ std::string hosts_page(const Json::Value& answer, const Terminal& terminal) {
     const char* const next =
         answer["node_control"].asString() == "coordinator" ? ""
         : answer["has_ca_key"].asBool()
-            ? "\nNodes are added and removed with host bundles until every host with a node has "
-              "joined. Run `ballast join-token create` for each.\n"
+            ? "\nThe coordinator cannot add or remove nodes until every host with a node has "
+              "joined. Run `ballast join-token create` for each, and the printed command on that "
+              "host.\n"
             : "\nHosts cannot join until the coordinator has the CA key. Run `ballast secrets "
               "import` where you created the host bundles.\n";
     return table.render(terminal) + terminal.suggested(next);

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "common/document/role_settings.hpp"
 #include "coordinator/cli/hosts/host_setup.hpp"
 #include "coordinator/cli/install/machine_departures.hpp"
 #include "coordinator/cli/install/machine_install.hpp"
+#include "coordinator/platform/hosts/bundle_keys.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
@@ -41,17 +43,21 @@ Result<document::Document> HostNodeControl::document_for(const std::string& node
             }
         }
         document.kafka.version = accepted->kafka.version;
+        document = with_startup_keys(std::move(document), *accepted);
     }
     return document;
 }
 
-Result<MachinePrograms> HostNodeControl::programs_for(const document::Document& document) const {
+Result<MachinePrograms> HostNodeControl::programs_for(const document::Document& document,
+                                                      Role role) const {
     const auto recorded = previous_homes(folder_.root, document);
     const auto& version = document.kafka.version;
     TRY(const auto kafka,
         find_kafka_home(version, {.recorded = find_kafka_homes(recorded)[version],
                                   .cache = user_folders().value_or(UserFolders{}).cache}));
-    TRY(const auto java, find_java({.flag = recorded.java, .document = document.kafka.jvm.home}));
+    const auto own = settings_of(document, role).jvm.home;
+    TRY(const auto java, find_java({.flag = recorded.java,
+                                    .document = own.empty() ? document.kafka.jvm.home : own}));
     return MachinePrograms{.programs = program_folder(),
                            .kafka_home = kafka,
                            .java_home = java.home,
@@ -64,7 +70,8 @@ Result<void> HostNodeControl::start(const MachineRecord& part) {
     if (!part.nodes.empty()) {
         const auto& node = part.nodes.front();
         TRY(const auto document, document_for(node));
-        TRY(programs, programs_for(document));
+        TRY(const auto role, parse_role(node.substr(0, node.rfind('-'))));
+        TRY(programs, programs_for(document, role));
         log_dirs = document.kafka.storage_dirs;
         if (!is_present(folder_.node(node).identity())) {
             make_machine_archives(part, programs, processes_);

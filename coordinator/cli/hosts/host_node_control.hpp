@@ -37,7 +37,7 @@ class HostNodeControl {
     std::map<std::string, pid_t> told_to_stop_;
 
     Result<document::Document> document_for(const std::string& node) const;
-    Result<MachinePrograms> programs_for(const document::Document& document) const;
+    Result<MachinePrograms> programs_for(const document::Document& document, Role role) const;
 };
 
 }  // namespace ballast::cli

@@ -28,9 +28,9 @@ std::string in_words(const InstalledMachine& made) {
     }
     if (!made.outdated.empty()) {
         out += fmt::format(
-            "still running with the earlier jvm.home, logging.format or metrics: {}\nTo change "
-            "that, stop one node at a time when `ballast may-stop NODE` allows it, and run this "
-            "command again.\n",
+            "running with another jvm.home, logging.format or metrics than this bundle has: "
+            "{}\n`ballast diff` shows whether they differ from the cluster configuration, and "
+            "`ballast apply` restarts them with it.\n",
             join(made.outdated, ", "));
     }
     if (!made.has_part) {

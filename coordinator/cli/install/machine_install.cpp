@@ -17,6 +17,7 @@
 #include "coordinator/platform/hosts/bundle_keys.hpp"
 #include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/hosts/node_unit.hpp"
+#include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
 #include "coordinator/platform/local/node_layout.hpp"
@@ -63,6 +64,7 @@ struct Installation {
     std::filesystem::path programs;
     HostUser user;
     std::int64_t generation = 0;
+    bool is_repeated = false;
 };
 
 }  // namespace
@@ -172,12 +174,19 @@ Result<std::vector<std::string>> deliver_startup_keys(const MachineRecord& recor
                                                       const std::filesystem::path& home,
                                                       const document::Document& bundle,
                                                       const std::filesystem::path& programs,
-                                                      Processes& processes) {
+                                                      Processes& processes, bool is_repeated) {
+    const auto states =
+        is_repeated ? coordinator::read_node_states({home}) : coordinator::NodeStates();
     std::vector<std::string> running;
     for (const auto& name : record.nodes) {
         const auto node = ClusterFolder{home}.node(name);
         const auto accepted = stored_document(node.accepted());
         if (!accepted || to_yaml(with_startup_keys(*accepted, bundle)) == to_yaml(*accepted)) {
+            continue;
+        }
+        if (const auto desired = states.find(name);
+            desired != states.end() && desired->second.state.generation > 0 &&
+            to_yaml(with_startup_keys(bundle, desired->second.document)) != to_yaml(bundle)) {
             continue;
         }
         if (processes.find_init(node).state != InitFact::State::none) {
@@ -246,6 +255,7 @@ Result<Installation> put_in_place(const InstallInputs& inputs) {
     TRY(files, files_to_install(std::move(files), made.home, inputs.replace_ca));
     TRY(const auto set, parse_bundle_set(files.at(kBundleFile)));
     made.generation = set.generation;
+    made.is_repeated = read_bundle_set(made.home).value_or(BundleSet{}).id == set.id;
     TRY(made.user, choose_host_user(made.home, inputs.user, has_systemd()));
     TRY(const auto folders, user_folders());
     const auto previous = previous_homes(made.home, document);
@@ -300,8 +310,8 @@ Result<InstalledMachine> update_nodes(const Installation& made, Processes& proce
     TRY(done.ended, end_former_nodes(made.home, made.cluster, made.document, processes));
     TRY_VOID(end_former_coordinator(made.home, made.record, processes));
     if (made.generation > 0) {  // nobody confirmed the settings of an earlier release's bundle
-        TRY(done.outdated,
-            deliver_startup_keys(made.record, made.home, made.document, made.programs, processes));
+        TRY(done.outdated, deliver_startup_keys(made.record, made.home, made.document,
+                                                made.programs, processes, made.is_repeated));
     }
     return done;
 }

@@ -54,12 +54,14 @@ Result<std::vector<std::string>> start_services(const std::vector<MachineService
                                                 Processes& processes);
 
 // Gives the bundle's startup keys (bundle_keys.hpp) to the stopped nodes that lack them, and
-// returns the running nodes that lack them. Errors: refused, io.
+// returns the running nodes that lack them. A repeated installation does not undo a later `ballast
+// apply`. Errors: refused, io.
 Result<std::vector<std::string>> deliver_startup_keys(const MachineRecord& record,
                                                       const std::filesystem::path& home,
                                                       const document::Document& bundle,
                                                       const std::filesystem::path& programs,
-                                                      Processes& processes);
+                                                      Processes& processes,
+                                                      bool is_repeated = false);
 
 struct InstallInputs {
     std::filesystem::path archive;

@@ -8,8 +8,9 @@
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/kafka/canary_topic_name.hpp"
+#include "coordinator/admin/topics/topic_client.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/output/table.hpp"
-#include "coordinator/cli/topics/topic_access.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -69,11 +70,9 @@ Json::Value bundles_result(const PreparedMachines& made) {
 
 Result<void> release_brokers(const ClusterFolder& folder, const document::Document& after) {
     constexpr std::size_t kListed = 5;
-    auto client = open_topic_client({.name = {}, .dir = folder.root});
-    if (!client) {
-        return std::unexpected(client.error());
-    }
-    TRY(const auto topics, client->list());
+    TRY(const auto cluster, direct_cluster({.name = {}, .dir = folder.root}));
+    TopicClient client(broker_agents(cluster), {});
+    TRY(const auto topics, client.list());
     auto names = partitions_outside(ids_of(after, Role::kafka), topics);
     if (!names.empty()) {
         const auto count = names.size();
@@ -85,7 +84,7 @@ Result<void> release_brokers(const ClusterFolder& folder, const document::Docume
                                 after.kafka.replicas));
     }
     return std::ranges::count(topics, kafka::kCanaryTopic, &kafka::Topic::name) != 0
-               ? client->remove_canary()
+               ? client.remove_canary()
                : Result<void>();
 }
 

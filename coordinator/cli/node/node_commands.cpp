@@ -7,7 +7,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/admin/topics/topic_client.hpp"
-#include "coordinator/cli/client/broker_agents.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
@@ -58,9 +58,9 @@ Result<std::vector<std::string>> node_names(const ClusterChoice& choice) {
 
 Result<std::vector<std::string>> topic_names(const ClusterChoice& choice) {
     constexpr std::chrono::seconds kLimit{1};  // of each of two rounds
-    TRY(auto agents, broker_agents(choice));
+    TRY(const auto cluster, direct_cluster(choice));
     TRY(const auto topics,
-        TopicClient(std::move(agents), {.first = kLimit, .each = kLimit}).list());
+        TopicClient(broker_agents(cluster), {.first = kLimit, .each = kLimit}).list());
     std::vector<std::string> names;
     std::ranges::transform(topics, std::back_inserter(names), &kafka::Topic::name);
     return names;
@@ -68,8 +68,8 @@ Result<std::vector<std::string>> topic_names(const ClusterChoice& choice) {
 
 Result<std::vector<std::string>> group_names(const ClusterChoice& choice) {
     constexpr std::chrono::seconds kLimit{1};  // of each of two rounds
-    TRY(auto agents, broker_agents(choice));
-    return GroupReader(std::move(agents), kLimit).names();
+    TRY(const auto cluster, direct_cluster(choice));
+    return GroupReader(broker_agents(cluster), kLimit).names();
 }
 
 // bash expands the words that it is offered, so a name may hold nothing that it would act on.

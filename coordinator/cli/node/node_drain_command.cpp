@@ -10,90 +10,128 @@
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/operations/draining.hpp"
+#include "coordinator/operations/drained_brokers.hpp"
 
 namespace ballast::cli {
 namespace {
 
-// Null if there is none. Errors also: refused, if it drains other brokers than these.
-Result<Json::Value> find_drain(const Coordinator& coordinator,
-                               const std::vector<std::string>& names) {
+// Returns the unfinished drains of these brokers, and removes the brokers of those from `names`.
+Result<std::vector<Json::Value>> find_drains(const Coordinator& coordinator,
+                                             std::set<std::string>& names, bool undrains) {
     TRY(const auto answer, ask_coordinator(coordinator, {.target = "/v1/operations"}));
+    const auto named = names;
+    std::vector<Json::Value> drains;
     for (const auto& listed : answer["operations"]) {
-        if (listed["kind"] != "drain" || listed["state"] == "DONE" ||
-            listed["state"] == "CANCELLED") {
+        const bool has_ended = !listed["ended"].isNull();
+        if (listed["kind"] != "drain" || (has_ended && (!undrains || listed["message"] == ""))) {
             continue;
         }
         TRY(auto drain,
             ask_coordinator(coordinator, {.target = "/v1/operations/" + listed["id"].asString()}));
-        std::set<std::string> drained;
+        std::set<std::string> brokers;
         for (const auto& node : drain["nodes"]) {
-            drained.insert(node["name"].asString());
+            if (node["note"] == "") {
+                brokers.insert(node["name"].asString());
+            }
         }
-        if (drained != std::set(names.begin(), names.end())) {
+        const bool is_ending =
+            drain["state"] == "CANCELLING" ||
+            (drain["nodes_done"] == drain["nodes_total"] && drain["code"] != coordinator::kDrained);
+        if (std::ranges::find_first_of(brokers, named) == brokers.end() ||
+            (is_ending && !undrains) ||
+            (has_ended && drain["code"] != coordinator::kOrderNotRestored)) {
+            continue;
+        }
+        if (undrains && !has_ended && !std::ranges::includes(named, brokers)) {
             return fail(ErrorKind::refused,
-                        fmt::format("{} drains {}, and only one group of brokers can be drained at "
-                                    "a time; end it with `ballast node undrain {}`",
-                                    drain["id"].asString(), fmt::join(drained, ", "),
-                                    fmt::join(drained, " ")),
+                        fmt::format("{} drained {} together, so they are undrained together; run "
+                                    "`ballast node undrain {}`",
+                                    drain["id"].asString(), fmt::join(brokers, ", "),
+                                    fmt::join(brokers, " ")),
                         "OPERATION_ACTIVE");
         }
-        return drain;
+        std::erase_if(names, [&](const std::string& name) { return brokers.contains(name); });
+        drains.push_back(std::move(drain));
     }
-    return Json::Value();
+    return drains;
 }
 
-// Returns the operation to wait for, or null if there is nothing to undrain.
-Result<Json::Value> request_drain_change(const Coordinator& coordinator, const Reader& read,
-                                         Terminal& terminal) {
-    TRY(auto drain, find_drain(coordinator, read.all_arguments()));
-    const bool drains = read.path() == "node drain";
-    if (drains && drain.isNull()) {
+// Returns the operations to wait for.
+Result<std::vector<Json::Value>> request_drain_change(const Coordinator& coordinator,
+                                                      const Reader& read, Terminal& terminal) {
+    const auto& arguments = read.all_arguments();
+    std::set others(arguments.begin(), arguments.end());
+    const bool undrains = read.path() == "node undrain";
+    TRY(auto drains, find_drains(coordinator, others, undrains));
+    for (const auto& drain : drains) {
+        // Resuming ends a complete drain, and continues any other.
+        const bool is_complete = drain["code"] == coordinator::kDrained;
+        if (undrains ? drain["ended"].isNull() : !is_complete && drain["state"] == "PAUSED") {
+            TRY_VOID(ask_coordinator(
+                coordinator, {.method = "POST",
+                              .target = fmt::format("/v1/operations/{}/{}", drain["id"].asString(),
+                                                    undrains && !is_complete ? "cancel" : "resume"),
+                              .body = "{}"}));
+        }
+    }
+    if (undrains) {
+        for (const auto& name : others) {
+            terminal.write(name + " is not drained\n");
+        }
+    } else if (!others.empty()) {
         Json::Value request;
         request["kind"] = "drain";
-        request["nodes"] = text_array(read.all_arguments());
+        request["nodes"] = text_array({others.begin(), others.end()});
         request["reason"] = read.text("reason").value_or("");
-        return begin_operation(coordinator, request, terminal);
+        TRY(drains.emplace_back(), begin_operation(coordinator, request, terminal));
     }
-    if (drains || drain.isNull()) {
-        return drain;
+    return drains;
+}
+
+int report_drain_end(const Json::Value& end, bool undrains, Terminal& terminal) {
+    std::vector<std::string> names;
+    for (const auto& node : end["nodes"]) {
+        names.push_back(node["name"].asString());
     }
-    return ask_coordinator(
-        coordinator,
-        {.method = "POST",
-         .target = fmt::format("/v1/operations/{}/{}", drain["id"].asString(),
-                               drain["code"] == coordinator::kDrained ? "resume" : "cancel"),
-         .body = "{}"});
+    const auto code = end["code"].asString();
+    if (code == coordinator::kDrained && end["nodes"][0]["turn"] != "waiting") {
+        terminal.write(fmt::format("{}\nnext: ballast node undrain {}\n", end["message"].asString(),
+                                   join(names, " ")));
+        return kExitDone;
+    }
+    if (code == coordinator::kDrained || code == coordinator::kDrainIncomplete ||
+        code == coordinator::kOrderNotRestored) {
+        print_problem(terminal, end["message"].asString());
+        terminal.write_error(
+            "next: fix the cause; the coordinator keeps trying, and `ballast health` shows the "
+            "result\n");
+        return kExitNo;
+    }
+    if (undrains && end["state"] != "PAUSED" && code.empty()) {
+        terminal.write(fmt::format("{} can lead partitions again\n", join(names, ", ")));
+        return kExitDone;
+    }
+    return std::max(report_end(end, terminal), kExitNo);
 }
 
 int run_node_drain(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto deadline = read_deadline(read);
     const auto coordinator = coordinator_of(choice);
-    const auto begun = coordinator ? request_drain_change(*coordinator, read, terminal)
-                                   : std::unexpected(coordinator.error());
-    if (!begun) {
-        return report_not_begun(begun.error(), terminal);
+    const auto drains = coordinator ? request_drain_change(*coordinator, read, terminal)
+                                    : std::unexpected(coordinator.error());
+    if (!drains) {
+        return report_not_begun(drains.error(), terminal);
     }
-    if (begun->isNull()) {
-        terminal.write("no broker is drained\n");
-        return kExitDone;
+    int code = kExitDone;
+    for (const auto& drain : *drains) {
+        const auto end = watch_operation(
+            *coordinator, drain["id"].asString(), terminal, [](const Json::Value&) {}, deadline);
+        if (!end) {
+            return end.error();
+        }
+        code = std::max(code, report_drain_end(*end, read.path() == "node undrain", terminal));
     }
-    const auto end = watch_operation(
-        *coordinator, (*begun)["id"].asString(), terminal, [](const Json::Value&) {}, deadline);
-    if (!end) {
-        return end.error();
-    }
-    if ((*end)["code"] == coordinator::kDrained) {
-        terminal.write(fmt::format("{}\nnext: ballast node undrain {}\n",
-                                   (*end)["message"].asString(), join(read.all_arguments(), " ")));
-        return kExitDone;
-    }
-    if (read.path() == "node undrain" && (*end)["state"] != "PAUSED" && (*end)["code"] == "") {
-        terminal.write(
-            fmt::format("{} can lead partitions again\n", join(read.all_arguments(), ", ")));
-        return kExitDone;
-    }
-    return std::max(report_end(*end, terminal), kExitNo);
+    return code;
 }
 
 }  // namespace
@@ -108,18 +146,20 @@ std::vector<CommandSpec> node_drain_rows() {
         .text =
             "Other brokers take over the leadership, a few partitions at a time. No data is "
             "copied. A drained broker keeps replicating, and it stays drained when you stop and "
-            "start it. Other operations cannot start until you undrain it.\nTo move the replicas "
+            "start it. Other operations run meanwhile and give it no leadership.\nTo move the "
+            "replicas "
             "too, use `ballast rebalance --leave NODE`.",
         .arguments = {{.value = value(ValueKind::node, "NODE"),
                        .help = "Broker names, such as kafka-0",
                        .many = true}},
         .options = {operation_reason(), limit, result_output()},
         .examples = {{"ballast node drain kafka-1", "Prepare a broker for work on its host"}},
-        .exit_codes = {{0, "done"},
-                       {1, "the operation was paused or cancelled"},
-                       {3, kNoCoordinator},
-                       {4, "refused; the reason is printed"},
-                       {5, "the wait timed out; the operation continues"}}};
+        .exit_codes = {
+            {0, "done"},
+            {1, "Kafka did not apply the change, or the operation was paused or cancelled"},
+            {3, kNoCoordinator},
+            {4, "refused; the reason is printed"},
+            {5, "the wait timed out; the operation continues"}}};
     return {drain,
             {.path = "node undrain",
              .run = run_node_drain,

@@ -38,8 +38,10 @@ std::string next_step(const NodeIdentity& node, const ClusterFolder& folder,
     }
     return init.lives ? "`ballast events` and `ballast logs` can still read the node's files; "
                         "ballast-init restarts a crashed agent automatically"
-                      : "run `ballast up` to start nodes that are down; `ballast events` can still "
-                        "read the node's files";
+                      : remedy(folder, Remedy::start_node) +
+                            (runs_elsewhere(folder)
+                                 ? ""
+                                 : "; `ballast events` can still read the node's files");
 }
 
 void print(const Answer& answer, OutputFormat format, Terminal& terminal) {

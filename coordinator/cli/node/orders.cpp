@@ -70,7 +70,7 @@ Failure to_failure(const Errand& errand, const Error& error) {
     // Too late an answer is no answer: only the wait for the node itself times out.
     return {silent ? kExitUnreachable : exit_code_of(error),
             silent ? "its agent is not responding: " + error.message : error.message,
-            silent ? show + "; if the node is down, run ballast up" : ""};
+            silent ? show + "; " + remedy(errand.order.node.deployment, Remedy::start_node) : ""};
 }
 
 class Orders {

@@ -25,7 +25,8 @@ bool is_operation(std::string_view id) {
     });
 }
 
-// The one that is not over, else the last one.
+// The one that is not over, else the last one. A drain is chosen only if nothing else has run since
+// it began, so that a late `cancel` of another operation does not end it.
 Result<std::string> find_id(const Coordinator& coordinator, const std::string& given) {
     if (!given.empty()) {
         return is_operation(given)
@@ -39,9 +40,18 @@ Result<std::string> find_id(const Coordinator& coordinator, const std::string& g
     }
     const auto unfinished =
         std::find_if(operations.begin(), operations.end(), [](const Json::Value& operation) {
-            return operation["state"] != "DONE" && operation["state"] != "CANCELLED";
+            return operation["kind"] != "drain" && operation["state"] != "DONE" &&
+                   operation["state"] != "CANCELLED";
         });
-    return (unfinished == operations.end() ? operations[0] : *unfinished)["id"].asString();
+    if (unfinished != operations.end()) {
+        return (*unfinished)["id"].asString();
+    }
+    for (const auto& other : operations) {
+        if (operations[0]["kind"] == "drain" && other["ended"] > operations[0]["created"]) {
+            return other["id"].asString();
+        }
+    }
+    return operations[0]["id"].asString();
 }
 
 struct ChosenOperation {

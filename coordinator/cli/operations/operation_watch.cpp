@@ -60,7 +60,8 @@ bool is_moving(const Json::Value& operation) {
 Result<std::string> active_operation(const ClusterChoice& choice) {
     TRY(const auto answer, ask(choice, {.target = "/v1/operations"}));
     for (const auto& operation : answer["operations"]) {
-        if (operation["state"] != "DONE" && operation["state"] != "CANCELLED") {
+        if (operation["kind"] != "drain" && operation["state"] != "DONE" &&
+            operation["state"] != "CANCELLED") {
             return operation["id"].asString();
         }
     }

@@ -19,7 +19,7 @@ namespace ballast::cli {
 // Neither over, nor waiting for a person.
 bool is_moving(const Json::Value& operation);
 
-// The ID of the operation that has not ended, or empty if there is none. Errors: as ask().
+// The ID of the operation that blocks others, or empty if there is none. Errors: as ask().
 Result<std::string> active_operation(const ClusterChoice& choice);
 
 // POST /v1/operations. One whose answer got lost is asked for again, under the same key: it begins

@@ -9,6 +9,7 @@
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/operations/kinds.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -106,8 +107,12 @@ Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice
     const auto answer = ask(choice, {.target = "/v1/operations"}).value_or(Json::Value());
     for (const auto& operation : answer["operations"]) {
         const auto& state = operation["state"];
-        if (operation["kind"] == request["kind"] && operation["reason"] == request["reason"] &&
-            state != "DONE" && state != "CANCELLED" && state != "CANCELLING") {
+        // Operations of earlier releases have only a reason.
+        const bool is_same = operation.isMember("subject")
+                                 ? operation["subject"] == coordinator::subject_of(request)
+                                 : operation["reason"] == request["reason"];
+        if (operation["kind"] == request["kind"] && is_same && state != "DONE" &&
+            state != "CANCELLED" && state != "CANCELLING") {
             return operation;
         }
     }

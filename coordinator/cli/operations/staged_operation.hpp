@@ -20,7 +20,7 @@ Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice&
 // Why that plan cannot start now: its refusal, or OPERATION_ACTIVE.
 Result<void> check_staged_plan(const Json::Value& plan);
 
-// The unfinished operation that an earlier request of the same kind and reason started, or null.
+// The unfinished operation that an earlier request with the same subject started, or null.
 Json::Value unfinished_operation(const Json::Value& request, const ClusterChoice& choice);
 
 // plan_staged(), but if that unfinished operation exists, the plan has its goal and stages, and no

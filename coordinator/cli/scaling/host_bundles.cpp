@@ -5,7 +5,7 @@
 #include "common/base/json.hpp"
 #include "common/document/members.hpp"
 #include "common/kafka/broker_questions.hpp"
-#include "coordinator/cli/client/any_broker.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command_specs.hpp"
 #include "coordinator/cli/install/prepared_archives.hpp"
@@ -65,10 +65,12 @@ Result<void> write_bundles(const Json::Value& goal, const Placement& placement,
         TRY(const auto leaving, JsonView(goal).strings("leaving"));
         wanted = with_replicas(present, role, goal["replicas"].asInt(), leaving);
     }
-    TRY(const auto metadata, ask_any_broker<kafka::Metadata>(
-                                 choice, [](kafka::Exchange& exchange, kafka::CallLimit limit) {
-                                     return kafka::ask_metadata(exchange, {}, limit);
-                                 }));
+    TRY(const auto cluster, direct_cluster(choice));
+    TRY(const auto metadata,
+        ask_any_broker<kafka::Metadata>(broker_agents(cluster),
+                                        [](kafka::Exchange& exchange, kafka::CallLimit limit) {
+                                            return kafka::ask_metadata(exchange, {}, limit);
+                                        }));
     if (wanted.kafka.replicas < present.kafka.replicas) {
         TRY_VOID(release_brokers(folder, wanted));
     }

@@ -34,7 +34,6 @@ Result<Json::Value> scale_request(const ScaleOptions& options) {
     request["rebalance"] = options.rebalance;
     TRY(request["throttle"], parse_throttle(options.throttle));
     TRY_VOID(put_placement(options.placement, request));
-    // A repeated command finds its unfinished operation by this reason.
     auto reason = fmt::format("scale {} {}", options.role, options.count);
     constexpr std::size_t kMostNamed = 10;
     if (!options.remove.empty() && options.remove.size() <= kMostNamed) {

@@ -8,10 +8,11 @@
 #include "common/base/text.hpp"
 #include "common/document/config_values.hpp"
 #include "common/kafka/canary_topic_name.hpp"
+#include "coordinator/admin/topics/topic_client.hpp"
+#include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
-#include "coordinator/cli/topics/topic_access.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -37,8 +38,9 @@ Result<Json::Value> health_with_settings(const Coordinator& coordinator) {
 void print_topics_with_few_replicas(const ClusterChoice& choice, Terminal& terminal) {
     constexpr std::size_t kShownTopics = 10;
     const auto document = document_in_force(choice);
-    auto client = open_topic_client(choice);
-    const auto topics = client ? client->list() : std::unexpected(client.error());
+    const auto cluster = direct_cluster(choice);
+    const auto topics = cluster ? TopicClient(broker_agents(*cluster), {}).list()
+                                : std::unexpected(cluster.error());
     if (!document || !topics) {
         return;
     }

@@ -126,8 +126,13 @@ std::string authority_step_text(AuthorityStep step, const ClusterFolder& folder,
                     ? "run `ballast certificates refresh` on every other workstation, "
                     : "");
         case AuthorityStep::forget:
-            return "Step 3 of 3: the old CA is no longer trusted. Create a new backup, because "
-                   "older ones may lack the new CA.\n";
+            return fmt::format(
+                "Step 3 of 3: the old CA is no longer trusted. {}Older backups may lack the new "
+                "CA, so create a new one, unless the coordinator writes them on a schedule.\n",
+                runs_in_pods(folder)
+                    ? ""
+                    : "In KRaft mode with inter-broker TLS, run `ballast roll --wait`, because "
+                      "connections to the controllers trust the old CA until a restart. ");
     }
     std::unreachable();
 }
@@ -140,8 +145,7 @@ class RotateCommand {
         : read_(read), choice_(choice), folder_(std::move(folder)), terminal_(terminal) {}
 
     int run() {
-        const bool is_local =
-            !runs_elsewhere(folder_) && !coordinator::is_host_installation(folder_);
+        const bool is_local = site_of(folder_).deployment == Deployment::local;
         const auto found = find_coordinator(folder_);
         const auto alive = check_coordinator_responds(found);
         const auto code = alive      ? through_coordinator(*found)

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <vector>
 
 #include "common/base/display_width.hpp"
@@ -66,12 +67,15 @@ std::string disk(const Json::Value& node) {
 }
 
 std::vector<Cell> common_cells(const Json::Value& node) {
-    const auto state = text_member(node, "state");
-    const bool ready = node["ready"].asBool();
+    constexpr double kFreshSeconds = 5;  // as for the finding NODE_SILENT
+    const bool is_silent = node["heard_seconds_ago"].asDouble() > kFreshSeconds;
+    const auto state = is_silent ? "" : text_member(node, "state");
+    const auto code = is_silent ? "NODE_SILENT" : text_member(node, "code");
+    const bool ready = !is_silent && node["ready"].asBool();
     return {{text_member(node, "name")},
-            {state.empty() ? "UNKNOWN" : state, ready ? Colour::green : Colour::yellow},
-            {text_member(node, "code").empty() ? "-" : text_member(node, "code"),
-             ready ? Colour::plain : Colour::yellow}};
+            {(state.empty() ? "UNKNOWN" : state) + (node["drained"].asBool() ? ",DRAINED" : ""),
+             ready ? Colour::green : Colour::yellow},
+            {code.empty() ? "-" : code, ready ? Colour::plain : Colour::yellow}};
 }
 
 void add_broker(Table& table, const Json::Value& node) {
@@ -116,9 +120,14 @@ std::string quorum_line(const Json::Value& quorum) {
     if (quorum["wanted"].asInt() == 0) {
         return {};
     }
+    const bool has_unknown = quorum["unknown"].asInt() > 0;
+    if (has_unknown && quorum["serving"].asInt() == 0) {
+        return "controller quorum: unknown (`ballast health` shows why)\n";
+    }
     const auto leader = text_member(quorum, "leader");
-    return fmt::format("controller quorum: {} of {} controllers serving, {}{}\n",
+    return fmt::format("controller quorum: {} of {} controllers serving, {}{}{}\n",
                        number(quorum, "serving"), number(quorum, "wanted"),
+                       has_unknown ? number(quorum, "unknown") + " unknown, " : "",
                        leader.empty() ? "no known leader" : "leader " + leader,
                        quorum["synced_followers"].isIntegral()
                            ? ", followers in sync: " + number(quorum, "synced_followers")
@@ -141,11 +150,49 @@ std::string restart_line(const Json::Value& health) {
     if (nodes.empty()) {  // an older coordinator's
         return "some nodes must not be stopped now (check a node with `ballast may-stop NODE`)\n";
     }
+    std::erase(nodes, "");
+    if (nodes.empty()) {
+        return "a rolling restart is not possible now\n";
+    }
     const auto all = nodes.size();
     nodes.resize(std::min(all, kShown));
     return fmt::format("not safe to restart now: {}{} (`ballast plan roll` shows why)\n",
                        fmt::join(nodes, ", "),
                        all > kShown ? fmt::format(" and {} more", all - kShown) : "");
+}
+
+std::string health_finding_lines(const Json::Value& finding, std::string_view indent,
+                                 const Terminal& terminal) {
+    const auto severity = text_member(finding, "severity");
+    const auto next = text_member(finding, "next_step");
+    return fmt::format("{}{}  {}  {}\n", indent,
+                       terminal.paint(severity_colour(severity), severity),
+                       text_member(finding, "code"), text_member(finding, "message")) +
+           (next.empty() ? "" : fmt::format("{}    next: {}\n", indent, next));
+}
+
+// A cause and its consequences take the position of the most severe of them.
+std::string findings_by_cause(const Json::Value& findings, const Terminal& terminal) {
+    std::vector<Json::ArrayIndex> causes;
+    std::map<Json::ArrayIndex, std::string> consequences;
+    for (Json::ArrayIndex i = 0; i < findings.size(); ++i) {
+        const auto& link = findings[i]["caused_by"];
+        const auto cause = link.isUInt() && link.asUInt() < findings.size() ? link.asUInt() : i;
+        if (consequences.try_emplace(cause).second) {
+            causes.push_back(cause);
+        }
+        if (cause != i) {
+            consequences[cause] += health_finding_lines(findings[i], "      ", terminal);
+        }
+    }
+    std::string out;
+    for (const auto cause : causes) {
+        out += "\n" + health_finding_lines(findings[cause], "", terminal);
+        if (!consequences[cause].empty()) {
+            out += "    consequences:\n" + consequences[cause];
+        }
+    }
+    return out;
 }
 
 }  // namespace
@@ -156,18 +203,9 @@ std::string text_member(const Json::Value& value, const char* name) {
 
 std::string health_page(const Json::Value& health, const Terminal& terminal) {
     const auto verdict = text_member(health, "verdict");
-    std::string out =
-        fmt::format("{}: {} ({})\n", text_member(health, "cluster"),
-                    terminal.paint(verdict_colour(verdict), verdict), facts_age(health));
-    for (const auto& finding : health["findings"]) {
-        const auto severity = text_member(finding, "severity");
-        out += fmt::format("\n{}  {}  {}\n", terminal.paint(severity_colour(severity), severity),
-                           text_member(finding, "code"), text_member(finding, "message"));
-        if (const auto next = text_member(finding, "next_step"); !next.empty()) {
-            out += fmt::format("    next: {}\n", next);
-        }
-    }
-    return out + "\n" + restart_line(health);
+    return fmt::format("{}: {} ({})\n{}\n{}", text_member(health, "cluster"),
+                       terminal.paint(verdict_colour(verdict), verdict), facts_age(health),
+                       findings_by_cause(health["findings"], terminal), restart_line(health));
 }
 
 std::string top_page(const Json::Value& nodes, const Terminal& terminal) {

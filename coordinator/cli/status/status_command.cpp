@@ -38,17 +38,15 @@ std::string coordinator_line(const ClusterFolder& folder, const std::string& clu
                             (health.error().kind == ErrorKind::unreachable ||
                              health.error().kind == ErrorKind::timed_out);
         return at + ": " +
-               (silent ? coordinator->context
-                             ? fmt::format("not responding; on that host, run systemctl status "
-                                           "ballast-{}-coordinator",
-                                           cluster)
+               (silent ? coordinator->deployment != Deployment::local
+                             ? "not responding; " + how_to_start(*coordinator)
                              : fmt::format("not responding; run `ballast up{}` to start it",
                                            name_option(cluster))
                        : health.error().message);
     }
     for (const auto& finding : (*health)["findings"]) {
         if ((finding["code"] == kCaRotationOpen && is_on_machines(folder)) ||
-            finding["code"] == "WAITING_FOR_HOSTS") {
+            finding["code"] == "WAITING_FOR_HOSTS" || finding["code"] == "BROKER_DRAINED") {
             notes.push_back(finding["message"].asString());
         }
     }

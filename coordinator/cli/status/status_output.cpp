@@ -40,7 +40,14 @@ std::string headline(const ClusterStatus& status, const Terminal& terminal) {
     }
     const auto ready = std::ranges::count_if(status.nodes, &NodeStatus::ready);
     const auto all = std::ssize(status.nodes);
-    const std::string count = fmt::format("{} of {} nodes ready", ready, all);
+    const auto unknown = std::ranges::count_if(status.nodes, [](const NodeStatus& node) {
+        return node.code == "AGENT_UNREACHABLE" || node.code == "BAD_ANSWER";
+    });
+    auto count = fmt::format("{} of {} nodes ready", ready, all);
+    if (unknown > 0) {
+        count = unknown == all ? "the state of every node is unknown"
+                               : fmt::format("{}, {} unknown", count, unknown);
+    }
     const Colour colour = ready == all ? Colour::green : Colour::yellow;
     return fmt::format("{}: {}, bootstrap {}\n", terminal.paint(Colour::bold, status.cluster),
                        terminal.paint(colour, count), text_or_dash(status.bootstrap));
@@ -75,7 +82,7 @@ std::vector<Cell> row(const NodeStatus& node, bool wide, WallTime now) {
     std::vector<Cell> out{{node.name},
                           {std::string(to_string(node.role))},
                           {fmt::format("{}", node.id)},
-                          {node.state, colour},
+                          {node.drained ? node.state + ",DRAINED" : node.state, colour},
                           {node.ready ? "yes" : "no", node.ready ? Colour::plain : colour},
                           {text_or_dash(node.code), code_colour},
                           {number_or_dash(node.pid)},
@@ -148,7 +155,8 @@ Answer to_answer(const NodeStatus& node) {
                            {"restarts", node.restarts},
                            {"heap_bytes", node.heap_bytes},
                            {"rss_bytes", node.rss_bytes},
-                           {"config_revision", node.config_revision}};
+                           {"config_revision", node.config_revision},
+                           {"drained", node.drained}};
 }
 
 Answer to_answer(const ClusterStatus& status) {

@@ -26,6 +26,7 @@
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
 #include "coordinator/state/cluster_index.hpp"
+#include "coordinator/state/cluster_site.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -184,8 +185,8 @@ Result<std::vector<std::string>> command_line(const Reader& read, const ClusterC
     TRY(const auto* const listed, find_tool(words.front()));
     TRY(const auto cluster, find_nodes(choice, {}));
     if (std::ranges::find(cluster.nodes, Role::kafka, &NodeIdentity::role) == cluster.nodes.end()) {
-        return fail(ErrorKind::not_found,
-                    "the cluster has no brokers yet; run `ballast up` to create them");
+        return fail(ErrorKind::not_found, "the cluster has no brokers yet; " +
+                                              remedy(cluster.folder, Remedy::create_nodes));
     }
     const auto& node = cluster.nodes.front();
     TRY(const auto java, find_java({.flag = {}, .document = {}, .recorded = node.java_home}));

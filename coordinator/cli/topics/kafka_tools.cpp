@@ -84,20 +84,22 @@ struct Refused {
     std::string_view instead;
 };
 constexpr std::array kRefused{
-    Refused{
-        "server-start",
-        "use `ballast up` to start a cluster, or `ballast node start NODE` to start one broker"},
+    Refused{"server-start",
+            "use `ballast up` to start a local cluster, or `ballast node start NODE` to start one "
+            "broker"},
     Refused{"server-stop",
-            "use `ballast down` to stop a cluster, or `ballast node stop NODE` to stop one broker"},
+            "use `ballast down` to stop a local cluster, or `ballast node stop NODE` to stop one "
+            "broker"},
     Refused{"storage", "`ballast up` formats the brokers' log directories"},
     Refused{"metadata-shell",
             "use `ballast topic`, `ballast config` and `ballast top` to inspect the metadata"},
     Refused{"jmx", "use `ballast jmx` to read MBeans"},
-    Refused{
-        "zookeeper-server-start",
-        "use `ballast up` to start a cluster, or `ballast node start NODE` to start one server"},
+    Refused{"zookeeper-server-start",
+            "use `ballast up` to start a local cluster, or `ballast node start NODE` to start one "
+            "server"},
     Refused{"zookeeper-server-stop",
-            "use `ballast down` to stop a cluster, or `ballast node stop NODE` to stop one server"},
+            "use `ballast down` to stop a local cluster, or `ballast node stop NODE` to stop one "
+            "server"},
     Refused{"zookeeper-",
             "use `ballast top` or `ballast node show NODE` to see the state of ZooKeeper"},
     Refused{"connect-", "it is a separate service; run it from the Kafka distribution"},

@@ -15,6 +15,7 @@
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
+#include "coordinator/cli/topics/truncate_command.hpp"
 #include "coordinator/state/cluster_index.hpp"
 
 namespace ballast::cli {
@@ -113,9 +114,18 @@ int run_topic_list(const Reader& read, const ClusterChoice& choice, Terminal& te
     return 0;
 }
 
+// Reading all groups is too costly for one topic, so this uses the coordinator's last measurement.
+Result<Json::Value> measured_groups(const ClusterChoice& choice, const std::string& topic) {
+    TRY(const auto folder, find_cluster(choice.name, choice.dir));
+    TRY(const auto coordinator, find_coordinator(folder));
+    const auto target = http::make_target(
+        "/v1/usage/groups", {{"topic", topic}, {"sort", "topic_lag"}, {"limit", "200"}});
+    return ask_coordinator(coordinator, {.target = target}, std::chrono::seconds{1});
+}
+
 int run_topic_describe(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const auto trouble = read_trouble(read);
-    const auto topic = call_admin(
+    auto topic = call_admin(
         choice, {.path = "/v1/topics/" + read.argument(),
                  .query = {{"under_replicated", fmt::to_string(trouble.under_replicated)},
                            {"at_min_isr", fmt::to_string(trouble.at_min_isr)},
@@ -124,6 +134,10 @@ int run_topic_describe(const Reader& read, const ClusterChoice& choice, Terminal
         return report_error(terminal, topic.error());
     }
     print_each_warning(terminal, (*topic)["warnings"]);
+    if (auto groups = measured_groups(choice, read.argument());
+        groups && !(*groups)["age_seconds"].isNull()) {
+        (*topic)["groups"] = std::move((*groups)["items"]);
+    }
     terminal.write(render_topic(*topic, read.output(), terminal));
     if (const auto problem = (*topic)["config_error"].asString(); !problem.empty()) {
         print_warning(terminal, problem);
@@ -230,22 +244,23 @@ CommandSpec topic_create_spec() {
         .summary = "Create a topic",
         .text = "The broker defaults apply to everything that you do not specify.",
         .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
-        .options = {{.name = "partitions",
-                     .value = integer("N", 1, kMaxTopicPartitions),
-                     .help = "Number of partitions (default: the broker's num.partitions)"},
-                    {.name = "replication-factor",
-                     .value = integer("R", 1, kMaxReplicas),
-                     .help = "Number of replicas of each partition (default: the broker's "
-                             "default.replication.factor)"},
-                    {.name = "config",
-                     .value = value(ValueKind::key_value, "KEY=VALUE"),
-                     .help = "Topic setting; can be repeated",
-                     .repeatable = true},
-                    {.name = "if-not-exists",
-                     .value = flag(),
-                     .help = "Succeed if the topic already exists; its settings are neither "
-                             "compared nor changed"},
-                    output({"text", "json", "yaml"})},
+        .options =
+            {{.name = "partitions",
+              .value = integer("N", 1, kMaxTopicPartitions),
+              .help = "Number of partitions (default: the broker's num.partitions)"},
+             {.name = "replication-factor",
+              .value = integer("R", 1, kMaxReplicas),
+              .help = "Number of replicas of each partition (default: the broker's "
+                      "default.replication.factor)"},
+             {.name = "config",
+              .value = value(ValueKind::key_value, "KEY=VALUE"),
+              .help = "Topic setting, which may have a unit such as 7d or 10GiB; can be repeated",
+              .repeatable = true},
+             {.name = "if-not-exists",
+              .value = flag(),
+              .help = "Succeed if the topic already exists; its settings are neither "
+                      "compared nor changed"},
+             output({"text", "json", "yaml"})},
         .examples = {{"ballast topic create orders --partitions 12",
                       "Create a topic with 12 partitions"},
                      {"ballast topic create audit --config retention.ms=-1",
@@ -291,9 +306,13 @@ CommandSpec topic_describe_spec() {
     return {.path = "topic describe",
             .run = run_topic_describe,
             .summary = "Show a topic's partitions, replicas and settings",
-            .text = "Partitions that have no leader or have out-of-sync replicas are marked.",
+            .text =
+                "Partitions that have no leader or have out-of-sync replicas are marked. Each "
+                "partition has its offsets and its size on the leader. The table omits most of "
+                "Kafka's default settings, and `-o wide` shows all. If the coordinator runs, up to "
+                "200 groups are listed with their last measured lag in this topic.",
             .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},
-            .options = trouble_options({output({"table", "json", "yaml"})}),
+            .options = trouble_options({output({"table", "wide", "json", "yaml"})}),
             .examples = {{"ballast topic describe orders", "Show all partitions of a topic"},
                          {"ballast topic describe orders --under-replicated",
                           "Show only its under-replicated partitions"}},
@@ -341,7 +360,7 @@ CommandSpec topic_alter_spec() {
         .options =
             {{.name = "config",
               .value = value(ValueKind::key_value, "KEY=VALUE"),
-              .help = "Topic setting; can be repeated",
+              .help = "Topic setting, which may have a unit such as 7d or 10GiB; can be repeated",
               .repeatable = true},
              {.name = "unset",
               .value = value(ValueKind::text, "KEY"),
@@ -360,7 +379,7 @@ CommandSpec topic_alter_spec() {
              output({"text", "json", "yaml"})},
         .examples = {{"ballast topic alter orders --partitions 12 --dry-run",
                       "Preview an increase to 12 partitions"},
-                     {"ballast topic alter orders --config retention.ms=86400000",
+                     {"ballast topic alter orders --config retention.ms=1d",
                       "Retain records for one day"},
                      {"ballast topic alter orders --unset retention.ms",
                       "Return to the default retention"}},
@@ -374,8 +393,8 @@ CommandSpec topic_alter_spec() {
 }  // namespace
 
 std::vector<CommandSpec> topic_rows() {
-    return {topic_create_spec(), topic_list_spec(), topic_describe_spec(), topic_alter_spec(),
-            topic_delete_spec()};
+    return {topic_create_spec(), topic_list_spec(),     topic_describe_spec(),
+            topic_alter_spec(),  topic_truncate_spec(), topic_delete_spec()};
 }
 
 }  // namespace ballast::cli

@@ -3,11 +3,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "common/base/display_width.hpp"
 #include "common/base/plural.hpp"
+#include "common/base/units.hpp"
 #include "coordinator/cli/output/answer.hpp"
 #include "coordinator/cli/output/table.hpp"
 #include "coordinator/cli/topics/api_answers.hpp"
@@ -32,10 +34,41 @@ std::vector<Cell> partition_row(const Json::Value& partition) {
             {ids(partition["replicas"])},
             {ids(partition["isr"]), colour},
             {number_cell(partition["min_isr"])},
+            {number_cell(partition["log_start_offset"])},
+            {number_cell(partition["log_end_offset"])},
+            {partition["bytes"].isNull() ? "-" : rounded_size(partition["bytes"].asInt64())},
             {leaderless ? "no leader"
              : in_sync  ? ""
                         : "replicas out of sync",
              colour}};
+}
+
+std::string inherited_settings(const Json::Value& settings, bool shows_all) {
+    const std::set<std::string> basic{"cleanup.policy", "max.message.bytes", "retention.bytes",
+                                      "retention.ms", "segment.bytes"};
+    std::string out;
+    for (const auto& setting : settings) {
+        const auto name = setting["name"].asString();
+        const auto source = setting["source"].asString();
+        if (source != "topic" && (shows_all || source != "default" || basic.contains(name))) {
+            out += fmt::format("  {}={} ({})\n", printable(name),
+                               printable(setting["value"].asString()),
+                               source == "default" ? "default"
+                               : source == "file"  ? "server.properties"
+                                                   : "dynamic broker configuration");
+        }
+    }
+    return out;
+}
+
+std::string topic_group_table(const Json::Value& groups, const Terminal& terminal) {
+    Table table({{.title = "GROUP"}, {.title = "STATE"}, {.title = "LAG", .right = true}});
+    for (const auto& group : groups) {
+        table.add({{printable(group["name"].asString())},
+                   {group["state"].asString()},
+                   {number_cell(group["topic_lag"])}});
+    }
+    return groups.empty() ? "" : "\n" + table.render(terminal);
 }
 
 }  // namespace
@@ -62,14 +95,21 @@ std::string render_topics(const Json::Value& list, OutputFormat format, const Te
 }
 
 std::string render_topic(const Json::Value& topic, OutputFormat format, const Terminal& terminal) {
-    if (format != OutputFormat::table) {
+    if (format != OutputFormat::table && format != OutputFormat::wide) {
         auto answer = pick_members(topic, {"name", "internal", "replication_factor"});
         answer.emplace_back(
             "partitions",
-            pick_from_each(topic["partitions"], {"id", "leader", "replicas", "isr", "min_isr"}));
+            pick_from_each(topic["partitions"], {"id", "leader", "replicas", "isr", "min_isr",
+                                                 "log_start_offset", "log_end_offset", "bytes"}));
         answer.emplace_back("config", topic["config_error"].asString().empty()
                                           ? to_answer(topic["config"])
                                           : Answer(nullptr));
+        answer.emplace_back("settings",
+                            pick_from_each(topic["settings"], {"name", "value", "source"}));
+        answer.emplace_back("groups",
+                            topic["groups"].isNull()
+                                ? Answer(nullptr)
+                                : pick_from_each(topic["groups"], {"name", "state", "topic_lag"}));
         return structured_text(std::move(answer), format);
     }
     std::string out = fmt::format("{}: {}, replication factor {}{}\n",
@@ -80,6 +120,7 @@ std::string render_topic(const Json::Value& topic, OutputFormat format, const Te
     for (const auto& key : topic["config"].getMemberNames()) {
         out += fmt::format("  {}={}\n", printable(key), printable(topic["config"][key].asString()));
     }
+    out += inherited_settings(topic["settings"], format == OutputFormat::wide);
     if (topic["partitions"].empty()) {
         return out + "no partition matches the filter\n";
     }
@@ -88,11 +129,14 @@ std::string render_topic(const Json::Value& topic, OutputFormat format, const Te
                  {.title = "REPLICAS"},
                  {.title = "ISR"},
                  {.title = "MIN-ISR", .right = true},
+                 {.title = "START", .right = true},
+                 {.title = "END", .right = true},
+                 {.title = "SIZE", .right = true},
                  {.title = "NOTE"}});
     for (const auto& partition : topic["partitions"]) {
         table.add(partition_row(partition));
     }
-    return out + table.render(terminal);
+    return out + table.render(terminal) + topic_group_table(topic["groups"], terminal);
 }
 
 std::string render_change(const Json::Value& change, OutputFormat format) {

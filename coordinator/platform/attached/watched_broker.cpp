@@ -10,7 +10,7 @@
 #include "common/base/json.hpp"
 #include "common/kafka/broker_questions.hpp"
 #include "common/net/blocking.hpp"
-#include "coordinator/agents/relay_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/model/agentless_errors.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/platform/attached/command_processes.hpp"
@@ -161,7 +161,7 @@ class WatchedBroker final : public agent_api::Agent {
     }
 
     awaitable<Result<void>> probe(std::chrono::milliseconds limit) {
-        RelayChannel channel(relay_);
+        BrokerChannel channel(relay_);
         kafka::Exchange exchange(channel, "ballast");
         CO_TRY_VOID(co_await exchange.negotiate({.time = limit}));
         CO_TRY(const auto metadata, co_await kafka::ask_metadata(exchange, {}, {.time = limit}));

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/clock.hpp"
 #include "common/base/result.hpp"
 #include "coordinator/state/cluster_folder.hpp"
 
@@ -15,5 +16,15 @@ namespace ballast {
 // (the host of a node has not joined), io.
 Result<void> request_new_certificates(const ClusterFolder& folder,
                                       const std::vector<std::string>& nodes);
+
+// The names that the node's certificate needs with this configuration.
+std::vector<std::string> certificate_names(const document::Document& document,
+                                           const ClusterNode& node);
+
+// Asks the node's host for a certificate that has the names of both the current configuration and
+// `next`. A host that has not joined gets its certificates from bundles. Errors: timed_out until
+// the host has installed it; refused if the host is silent or reports a problem; io.
+Result<void> certify_new_names(const ClusterFolder& folder, const std::string& name,
+                               const document::Document& next, WallTime now);
 
 }  // namespace ballast

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "coordinator/platform/external_nodes.hpp"
+#include "coordinator/platform/hosts/host_certificates.hpp"
 #include "coordinator/platform/hosts/host_placement.hpp"
 #include "coordinator/platform/local/coordinator_process.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
@@ -168,6 +169,10 @@ class HostNodes final : public NodePlatform {
             kPlatformBusy);
     }
 
+    Result<void> prepare_restart(const std::string& name, const document::Document& next) override {
+        return certify_new_names(folder_, name, next, SystemClock().wall());
+    }
+
   private:
     ClusterFolder folder_;
     std::unique_ptr<NodePlatform> bundles_ = make_external_nodes(NodeControl::bundles);
@@ -227,10 +232,6 @@ class HostNodes final : public NodePlatform {
 };
 
 }  // namespace
-
-bool is_host_installation(const ClusterFolder& folder) {
-    return is_present(folder.root / "machine.json");
-}
 
 std::unique_ptr<NodePlatform> make_host_nodes(ClusterFolder folder) {
     return std::make_unique<HostNodes>(std::move(folder));

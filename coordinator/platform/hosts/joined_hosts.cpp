@@ -42,6 +42,9 @@ Json::Value to_json_value(const RequestsByNode& requests) {
         entry["purge"] = one.purge;
         entry["loss_id"] = one.loss_id;
         entry["renewal_id"] = one.renewal_id;
+        if (!one.new_names.empty()) {
+            entry["new_names"] = text_array(one.new_names);
+        }
     }
     return out;
 }
@@ -60,6 +63,9 @@ Result<RequestsByNode> requests_in(const JsonView& object, const char* key) {
         TRY(one.purge, entry.boolean_or("purge", false));
         TRY(one.loss_id, entry.string_or("loss_id", ""));
         TRY(one.renewal_id, entry.string_or("renewal_id", ""));
+        if (entry.has("new_names")) {
+            TRY(one.new_names, entry.strings("new_names"));
+        }
     }
     return requests;
 }

@@ -36,6 +36,8 @@ struct NodeRequests {
     bool purge = false;           // with kWantRemoved
     std::string loss_id = {};     // to accept the loss of partitions that have no other replica
     std::string renewal_id = {};  // to make a new key
+    // Names that the certificate needs for a configuration that is being applied.
+    std::vector<std::string> new_names = {};
 };
 using RequestsByNode = std::map<std::string, NodeRequests>;
 

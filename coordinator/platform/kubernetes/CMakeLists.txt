@@ -5,4 +5,4 @@ ballast_library(platform_kubernetes IO
     pod_templates.cpp quorum_number.cpp time_window.cpp volume_sizes.cpp
     chart_declarations.cpp chart_reader.cpp image_guard.cpp kept_objects.cpp pod_findings.cpp pod_watch.cpp release_keeper.cpp release_status.cpp
     release_verdict.cpp sealed_state.cpp user_secrets.cpp
-  DEPS ballast_admin ballast_coordinator_platform ballast_coordinator_reconcile)
+  DEPS ballast_coordinator_credentials ballast_coordinator_platform)

@@ -1,17 +1,14 @@
 #include "coordinator/platform/kubernetes/chart_declarations.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "common/document/protocol_version.hpp"
 #include "common/net/run_here.hpp"
-#include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/plan/change_gate.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
 #include "coordinator/state/declarations_file.hpp"
-#include "coordinator/store/kept_inventories.hpp"
+#include "coordinator/state/file_lock.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -40,40 +37,20 @@ Result<std::string> ChartDeclarations::record_uid() const {
     return object["metadata"]["uid"].asString();
 }
 
-Result<void> ChartDeclarations::store(const document::Declarations& declared, Values values) const {
-    const std::string key(kAppliedDeclarations);
-    const AdminCluster cluster{
-        .folder = folder_,
-        .applied_declarations = [&] { return kept_inventory(api_, cluster_, key); },
-        .keep_applied_declarations =
-            [&](const std::string& text) { return keep_inventory(api_, cluster_, key, text); }};
-    TRY(const auto store, open_declarations(cluster, StoreUse::changes));
-    // A new pod first gets the file that the previous one had.
-    if (values != Values::changed && !declared.empty()) {
-        TRY_VOID(store->write_declarations(
-            fmt::format("{}\n{}", values == Values::unchanged ? kRecordedDeclarations : "",
-                        document::to_yaml(declared))));
-    }
-    if (values == Values::unchanged && !declared.empty()) {
-        TRY(auto state, DeclaredState::load(*store));
-        return state.save();
-    }
-    return submit_declarations(*store, declared, SystemClock().wall(), values == Values::changed);
-}
-
-Result<void> ChartDeclarations::follow(const ChartReader& chart, bool is_born, bool is_accepted) {
+Result<void> ChartDeclarations::follow(const ChartReader& chart, bool is_born, bool is_accepted,
+                                       const Platform::Coordinator& coordinator) {
     if (chart.digest() != stored_) {
         TRY(const auto mark, run_here(api_.find(kConfigMaps, mark_of(cluster_))));
         const auto& data = mark["data"];
         const bool is_known = data.isMember(kAppliedValues);
-        auto values = Values::changed;
+        auto values = ChartValues::changed;
         if (stored_.empty() && data[kAppliedValues] == chart.digest()) {
-            values = Values::unchanged;
+            values = ChartValues::unchanged;
         } else if (stored_.empty() && !is_known && is_born) {
-            values = Values::from_earlier_release;
+            values = ChartValues::from_earlier_release;
         }
         // This thread also writes the journal, so it does not wait for a running pass.
-        if ((values != Values::unchanged && !is_accepted) ||
+        if ((values != ChartValues::unchanged && !is_accepted) ||
             is_locked(folder_.root / kDeclarationsLock)) {
             return {};
         }
@@ -81,7 +58,7 @@ Result<void> ChartDeclarations::follow(const ChartReader& chart, bool is_born, b
         if (is_known && data[kRecordUid] != uid) {
             TRY_VOID(note_restored_declarations(folder_));
         }
-        TRY_VOID(store(chart.files()->document.declared, values));
+        TRY_VOID(coordinator.store_declarations(chart.files()->document.declared, values));
         stored_ = chart.digest();
     }
     if (is_born) {

@@ -23,7 +23,8 @@ class ChartDeclarations {
         return chart.digest() == (is_born ? recorded_ : stored_);
     }
     // The chart's files must be valid. Blocks. Errors: as KubernetesApi::ask(), and io.
-    Result<void> follow(const ChartReader& chart, bool is_born, bool is_accepted);
+    Result<void> follow(const ChartReader& chart, bool is_born, bool is_accepted,
+                        const Platform::Coordinator& coordinator);
 
   private:
     KubernetesApi api_;
@@ -33,8 +34,6 @@ class ChartDeclarations {
     std::string stored_;
     std::string recorded_;
 
-    enum class Values : std::uint8_t { unchanged, changed, from_earlier_release };
-    Result<void> store(const document::Declarations& declared, Values values) const;
     Result<std::string> record_uid() const;
 };
 

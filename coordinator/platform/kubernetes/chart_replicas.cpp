@@ -4,7 +4,7 @@
 
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
-#include "coordinator/reconcile/member_stages.hpp"
+#include "coordinator/plan/settled.hpp"
 
 namespace ballast::coordinator {
 

@@ -20,7 +20,7 @@ namespace {
 constexpr const char* kEpoch = "epoch";
 constexpr const char* kWriter = "writer";
 constexpr std::string_view kOperation = "operation-";
-constexpr std::size_t kMostOperations = 11;                  // the one that acts and ten before it
+constexpr std::size_t kMostOperations = 11;                  // beside those that must stay
 constexpr std::size_t kMostBytes = std::size_t{900} << 10U;  // of 1 MiB
 
 std::string key_of(std::uint64_t number) {
@@ -59,7 +59,7 @@ class ConfigMapJournal final : public OperationJournal {
                 continue;
             }
             auto text = data[key].asString();
-            sizes_[static_cast<std::uint64_t>(*number)] = text.size();
+            sizes_[static_cast<std::uint64_t>(*number)].bytes = text.size();
             const bool is_sealed = is_sealed_text(text);
             if (is_sealed) {
                 TRY(const auto secret, sealing_key());
@@ -70,6 +70,7 @@ class ConfigMapJournal final : public OperationJournal {
                 exposed.push_back(*operation);
             }
             if (operation) {
+                sizes_[operation->number].must_stay = must_be_kept(*operation);
                 operations.emplace(operation->number, *std::move(operation));
             } else {  // what is under way is seen at the agents
                 fmt::print(stderr, "ConfigMap {}: skipping {}: {}\n", name_, key,
@@ -93,7 +94,7 @@ class ConfigMapJournal final : public OperationJournal {
             text = seal_text(text, secret);
         }
         auto sizes = sizes_;
-        sizes[operation.number] = text.size();
+        sizes[operation.number] = {.bytes = text.size(), .must_stay = must_be_kept(operation)};
         Json::Value data;
         data[key_of(operation.number)] = text;
         for (const auto number : surplus(sizes, operation.number)) {
@@ -112,7 +113,11 @@ class ConfigMapJournal final : public OperationJournal {
     }
 
   private:
-    using Sizes = std::map<std::uint64_t, std::size_t>;
+    struct Size {
+        std::size_t bytes = 0;
+        bool must_stay = false;
+    };
+    using Sizes = std::map<std::uint64_t, Size>;
 
     KubernetesApi api_;
     std::string cluster_;
@@ -125,19 +130,20 @@ class ConfigMapJournal final : public OperationJournal {
 
     static std::vector<std::uint64_t> surplus(const Sizes& sizes, std::uint64_t newest) {
         std::size_t bytes = 0;
+        std::size_t ended = 0;
         for (const auto& [number, size] : sizes) {
-            bytes += size;
+            bytes += size.bytes;
+            ended += size.must_stay ? 0 : 1;
         }
         std::vector<std::uint64_t> numbers;
         for (const auto& [number, size] : sizes) {
-            const bool fits =
-                sizes.size() - numbers.size() <= kMostOperations && bytes <= kMostBytes;
+            const bool fits = ended - numbers.size() <= kMostOperations && bytes <= kMostBytes;
             if (fits) {
                 break;
             }
-            if (number != newest) {
+            if (number != newest && !size.must_stay) {
                 numbers.push_back(number);
-                bytes -= size;
+                bytes -= size.bytes;
             }
         }
         return numbers;

@@ -156,6 +156,10 @@ class KubernetesPlatform final : public Platform {
             : co_await pods_->replace(in_.cluster, *node, std::move(first), not_before);
     }
 
+    Result<void> shut_down() override {
+        return is_replaced_ ? Result<void>() : run_here(pods_->close_budgets());
+    }
+
     bool is_in_maintenance_window() const override {
         return !in_.window || in_.window->is_open(SystemClock().wall());
     }
@@ -374,8 +378,9 @@ class KubernetesPlatform final : public Platform {
             !changes_quorum_ &&
             is_chart_accepted(notices, present_document(), as_wished(chart_->files()->document),
                               coordinator.view());
-        co_return co_await run_blocking(
-            coordinator.disk, [&] { return declarations_->follow(*chart_, is_born, is_accepted); });
+        co_return co_await run_blocking(coordinator.disk, [&] {
+            return declarations_->follow(*chart_, is_born, is_accepted, coordinator);
+        });
     }
 
     // What the chart wants, and the cluster has not.

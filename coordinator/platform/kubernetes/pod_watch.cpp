@@ -131,6 +131,7 @@ net::awaitable<Result<void>> PodWatch::set_budgets(const ClusterNodes& cluster,
             continue;
         }
         const auto name = set_name(cluster.cluster, role);
+        budgets_.insert(name);
         CO_TRY(const auto budget, co_await api_.find(kDisruptionBudgets, name));
         Json::Value patch;
         const auto& wanted = patch["spec"]["maxUnavailable"] =
@@ -140,6 +141,20 @@ net::awaitable<Result<void>> PodWatch::set_budgets(const ClusterNodes& cluster,
         }
     }
     co_return Result<void>{};
+}
+
+net::awaitable<Result<void>> PodWatch::close_budgets() const {
+    Json::Value patch;
+    patch["spec"]["maxUnavailable"] = 0;
+    Result<void> result;
+    for (const auto& name : budgets_) {
+        if (const auto closed = co_await api_.patch(kDisruptionBudgets, name, patch);
+            !closed && closed.error().kind != ErrorKind::not_found) {
+            result = std::unexpected(
+                in_context(closed.error(), "the PodDisruptionBudget " + name + " was not closed"));
+        }
+    }
+    co_return result;
 }
 
 // A StatefulSet cannot create a pod while the previous set's pod of that name terminates, and backs

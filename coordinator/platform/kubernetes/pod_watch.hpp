@@ -30,6 +30,9 @@ class PodWatch {
     boost::asio::awaitable<Result<void>> look(Inputs inputs, PodKeeper& keeper,
                                               const Platform::Coordinator& coordinator);
 
+    // Allows no eviction until the next coordinator has looked. Errors: as KubernetesApi::ask().
+    boost::asio::awaitable<Result<void>> close_budgets() const;
+
     // As of the last look.
     const std::vector<Notice>& notices() const { return notices_; }
     bool has_terminating_pods() const;
@@ -42,6 +45,7 @@ class PodWatch {
     KubernetesApi api_;
     ClusterFolder folder_;
     PodObjects objects_;
+    std::set<std::string> budgets_;  // the names of those that this coordinator manages
     std::map<std::string, WallTime> certificates_;  // when each node's was issued
     std::map<Role, int> abandoned_;                 // how many such pods were left at the last look
     std::function<const OperationBook&()> book_;    // empty until the chart's version was judged

@@ -10,8 +10,7 @@
 #include "common/document/listeners.hpp"
 #include "common/net/address.hpp"
 #include "common/net/blocking.hpp"
-#include "coordinator/admin/users/client_files.hpp"
-#include "coordinator/admin/users/user_directory.hpp"
+#include "coordinator/credentials/client_files.hpp"
 
 namespace ballast::coordinator {
 

@@ -7,6 +7,22 @@
 #include <utility>
 
 namespace ballast::coordinator {
+namespace {
+
+struct KindActions {
+    OperationKind kind;
+    decltype(&prepare_scale) prepare;
+    decltype(&member_actions) actions;
+};
+
+constexpr std::array kKindActions{
+#define BALLAST_KIND(...)
+#define BALLAST_STAGED_KIND(kind, stages, cancel, prepare, actions, ...) \
+    KindActions{OperationKind::kind, prepare, actions},
+#include "coordinator/operations/kinds.def"
+};
+
+}  // namespace
 
 Result<ActionContext> make_action_context(const AdminCluster& cluster, NodePlatform& platform,
                                           const ClusterView& view) {
@@ -17,9 +33,10 @@ Result<ActionContext> make_action_context(const AdminCluster& cluster, NodePlatf
 
 Result<ActionReport> run_action(const ActionContext& context, const Operation& operation,
                                 const Action& action) {
-    for (const auto subject :
-         {member_actions, cordon_actions, ensemble_actions, finalize_actions, replace_actions,
-          rotation_actions, password_actions, log_dir_actions}) {
+    // Kinds share some of their stages.
+    std::vector subjects{cordon_actions, ensemble_actions};
+    std::ranges::transform(kKindActions, std::back_inserter(subjects), &KindActions::actions);
+    for (const auto subject : subjects) {
         const auto rows = subject();
         if (const auto row = std::ranges::find(rows, action.name, &ActionRow::name);
             row != rows.end()) {
@@ -35,18 +52,8 @@ Result<ActionReport> run_action(const ActionContext& context, const Operation& o
 
 Result<PreparedGoal> prepare_goal(OperationKind kind, const ActionContext& context,
                                   const Json::Value& request) {
-    using Row = std::pair<OperationKind, decltype(&prepare_scale)>;
-    constexpr std::array<Row, 8> kRows{{
-        {OperationKind::scale, prepare_scale},
-        {OperationKind::kraft_migration, prepare_migration},
-        {OperationKind::finalize_upgrade, prepare_finalize},
-        {OperationKind::replace_node, prepare_replace},
-        {OperationKind::rotate_certificates, prepare_certificate_rotation},
-        {OperationKind::rotate_ca, prepare_ca_rotation},
-        {OperationKind::rotate_password, prepare_password_rotation},
-        {OperationKind::empty_log_dir, prepare_emptying},
-    }};
-    auto prepared = std::ranges::find(kRows, kind, &Row::first)->second(context, request);
+    auto prepared =
+        std::ranges::find(kKindActions, kind, &KindActions::kind)->prepare(context, request);
     if (!prepared && prepared.error().kind == ErrorKind::refused) {
         return PreparedGoal{.goal = {}, .refusal = prepared.error()};
     }

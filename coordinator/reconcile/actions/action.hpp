@@ -47,9 +47,11 @@ Result<PreparedGoal> prepare_goal(OperationKind kind, const ActionContext& conte
                                   const Json::Value& request);
 
 // Each subject defines these in its own file.
-std::vector<ActionRow> member_actions();
-Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Value& request);
-Result<PreparedGoal> prepare_migration(const ActionContext& context, const Json::Value& request);
+#define BALLAST_KIND(...)
+#define BALLAST_STAGED_KIND(kind, stages, cancel, prepare, actions, ...) \
+    std::vector<ActionRow> actions();                                    \
+    Result<PreparedGoal> prepare(const ActionContext& context, const Json::Value& request);
+#include "coordinator/operations/kinds.def"
 
 std::vector<ActionRow> cordon_actions();
 // Returns those of the brokers that can be cordoned. A cordon that an operator has set stays
@@ -58,22 +60,5 @@ std::vector<std::string> brokers_to_cordon(const ActionContext& context,
                                            const std::vector<std::string>& leaving);
 
 std::vector<ActionRow> ensemble_actions();
-
-std::vector<ActionRow> finalize_actions();
-Result<PreparedGoal> prepare_finalize(const ActionContext& context, const Json::Value& request);
-
-std::vector<ActionRow> replace_actions();
-Result<PreparedGoal> prepare_replace(const ActionContext& context, const Json::Value& request);
-
-std::vector<ActionRow> rotation_actions();
-Result<PreparedGoal> prepare_certificate_rotation(const ActionContext& context,
-                                                  const Json::Value& request);
-Result<PreparedGoal> prepare_ca_rotation(const ActionContext& context, const Json::Value& request);
-
-std::vector<ActionRow> password_actions();
-Result<PreparedGoal> prepare_password_rotation(const ActionContext& context,
-                                               const Json::Value& request);
-std::vector<ActionRow> log_dir_actions();
-Result<PreparedGoal> prepare_emptying(const ActionContext& context, const Json::Value& request);
 
 }  // namespace ballast::coordinator

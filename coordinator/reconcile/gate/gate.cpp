@@ -8,6 +8,7 @@
 #include <boost/asio/use_awaitable.hpp>
 #include "common/base/json.hpp"
 #include "coordinator/guard/effect.hpp"
+#include "coordinator/operations/drained_brokers.hpp"
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/reconcile/gate/configuration_gate.hpp"
 #include "coordinator/reconcile/gate/migration_gate.hpp"
@@ -46,6 +47,15 @@ guard::OperationRisks risks_of(const Work& work, const std::string& body) {
         .runs_program = work.kind == OperationKind::agent_upgrade};
 }
 
+net::awaitable<Gated<void>> check_cordons(GateParts& parts, std::vector<std::string> drained) {
+    const auto disks = co_await parts.disk_use();
+    if (auto blockers = cordons_against_drain(*parts.view(), disks, drained); !blockers.empty()) {
+        co_return refused({ErrorKind::refused, "these nodes cannot be drained", "NOT_SAFE"},
+                          std::move(blockers));
+    }
+    co_return Gated<void>{};
+}
+
 net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationRequest wanted,
                                                   Asker asker, std::string body) {
     const auto kind = wanted.work.kind;
@@ -72,6 +82,8 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
         CO_TRY(wanted, co_await settle_migration(parts, std::move(wanted)));
     } else if (kind == OperationKind::rebalance) {
         CO_TRY(wanted, co_await settle_rebalance(parts, std::move(wanted)));
+    } else if (kind == OperationKind::drain && parts.disk_use) {
+        CO_TRY_VOID(co_await check_cordons(parts, wanted.work.options.nodes));
     }
     CO_TRY(auto begun, co_await parts.operations.begin(std::move(wanted)));
     co_await record_replication_factors(parts, begun.operation);

@@ -8,20 +8,14 @@
 #include <memory>
 #include "common/document/document.hpp"
 #include "common/kafka/features.hpp"
+#include "coordinator/admin/admin_work.hpp"
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/model/revision.hpp"
 #include "coordinator/operations/operation_runner.hpp"
 
-namespace ballast {
-struct AdminCluster;
-}
-
 namespace ballast::coordinator {
 
 class NodePlatform;
-
-// Blocking work on the cluster. It returns the event to record, or an empty string.
-using AdminWork = std::function<std::string(const AdminCluster&)>;
 
 // The coordinator owns all of this. The gate runs on the event loop.
 struct GateParts {
@@ -50,9 +44,7 @@ struct GateParts {
     std::function<boost::asio::awaitable<Result<std::vector<kafka::FeatureLevel>>>()> features = {};
     // The agent of a node in the view. Null: nothing is checked against another Kafka version.
     std::function<agent_api::Agent*(const std::string& node)> agent = {};
-    // Runs the work on another thread, and to its end even if the caller is cancelled. Errors:
-    // those of reading the coordinator's certificate.
-    std::function<boost::asio::awaitable<Result<void>>(AdminWork)> administer = {};
+    Administer administer = {};
     NodePlatform* nodes = nullptr;  // only for use within AdminWork
 };
 

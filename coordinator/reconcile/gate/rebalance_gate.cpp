@@ -8,6 +8,7 @@
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/topics/remaining_metadata.hpp"
+#include "coordinator/operations/drained_brokers.hpp"
 #include "coordinator/reconcile/log_dir_stages.hpp"
 
 namespace ballast::coordinator {
@@ -26,7 +27,10 @@ net::awaitable<RebalancePlan> plan_rebalance_now(GateParts& parts, RebalanceOpti
     for (;;) {
         co_await parts.catch_up();
         const auto disks = co_await parts.disk_use();
-        auto plan = plan_rebalance(*parts.view(), disks, options);
+        const auto& book = parts.operations.book();
+        auto plan = std::ranges::any_of(book.all(), is_open_drain)
+                        ? plan_rebalance(with_original_orders(*parts.view(), book), disks, options)
+                        : plan_rebalance(*parts.view(), disks, options);
         if (std::ranges::none_of(plan.refused, &Blocker::unknown) || parts.clock.steady() >= ends) {
             co_return plan;
         }

@@ -16,7 +16,7 @@ from felt import Cluster, TOPIC, measure, show
 KAFKA_DEFAULTS = {
     "replica.fetch.backoff.ms": 1000, "fetch.purgatory.purge.interval.requests": 1000,
     "principal.builder.class": "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder"}
-KRAFT_DEFAULTS = {"broker.heartbeat.interval.ms": 2000}
+KRAFT_DEFAULTS = {"broker.heartbeat.interval.ms": 2000, "controller.socket.timeout.ms": 30000}
 ZOOKEEPER_DEFAULTS = {"controlled.shutdown.max.retries": 3, "controlled.shutdown.retry.backoff.ms": 5000,
                       "num.recovery.threads.per.data.dir": 1}
 FIGURES = {"stall": "longest stall in a roll", "time": "whole roll", "restart": "slowest clean restart",

@@ -14,6 +14,7 @@
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/delete_groups.hpp"
+#include "common/kafka/delete_records.hpp"
 #include "common/kafka/delete_topics.hpp"
 #include "common/kafka/describe_cluster.hpp"
 #include "common/kafka/describe_configs.hpp"
@@ -89,7 +90,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             static_cast<void>(decode_sasl_handshake(frame));
             break;
         case 8:
-            static_cast<void>(decode_describe_cluster(frame));
             static_cast<void>(decode_fenced_brokers(frame));
             static_cast<void>(decode_unregister_broker(frame));
             static_cast<void>(decode_unregister_controller(frame));
@@ -152,6 +152,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             break;
         case 26:
             static_cast<void>(decode_delete_groups(frame));
+            static_cast<void>(decode_delete_records(frame));
             break;
         case 27:
             static_cast<void>(decode_describe_client_quotas(frame));

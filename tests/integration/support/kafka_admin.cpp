@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "common/base/files.hpp"
-#include "common/kafka/topic_visibility.hpp"
+#include "tests/integration/support/topic_visibility.hpp"
 
 namespace ballast::test {
 

@@ -1,6 +1,6 @@
 ballast_executable(operator_simulation
   SOURCES action_model.cpp cluster_model.cpp coordinator_model.cpp history.cpp main.cpp
-    state_model.cpp view_model.cpp
+    drain_model.cpp state_model.cpp view_model.cpp
   DEPS ballast_coordinator_reconcile ballast_zookeeper CLI11::CLI11)
 
 ballast_simulation(operator_simulation 1000)

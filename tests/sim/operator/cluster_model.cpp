@@ -183,6 +183,7 @@ void ClusterModel::create_topic() {
                 partition.isr.insert(id);
             }
         }
+        partition.original = partition.replicas;
         if (partition.isr.empty()) {
             return;
         }
@@ -377,12 +378,7 @@ Result<OrderState> ClusterModel::ask_kafka(const Order& order) {
     } else if (order.kind == OrderKind::limit) {
         throttled_brokers_.erase(order.broker);
     } else if (order.kind == OrderKind::elect) {
-        for (auto& [name, partitions] : topics_) {
-            for (auto& partition : partitions) {
-                partition.leader = -1;
-                leave_isr(partition);
-            }
-        }
+        elect_preferred(order.partitions);
     } else if (!order.controllers.empty() &&
                !set_voter(order.controllers.front().id, order.kind == OrderKind::add_vote)) {
         return fail(ErrorKind::timed_out, "the controller has not caught up");

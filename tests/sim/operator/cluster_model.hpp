@@ -33,6 +33,8 @@ class ClusterModel {
         int generation = 0;
         std::string desired_revision = {};
         std::int64_t placement = 0;
+        std::string drains = {};
+        std::string drains_digest = {};
 
         bool is_up() const { return runs && starts_in == 0 && stops_in == 0; }
     };
@@ -81,6 +83,14 @@ class ClusterModel {
     void edit_file();
     void confirm(const document::Document& wanted);
 
+    // Drains and replica orders are in drain_model.cpp.
+    void store_drains(const std::string& name, const std::string& record);
+    // As Kafka's leader balancer does. Without partitions, it covers all.
+    void elect_preferred(const std::vector<kafka::TopicPartitions>& only = {});
+    void expect_orders(const std::vector<coordinator::PartitionMove>& moves, bool are_known);
+    void check_leaders(const std::set<std::int32_t>& drained);
+    void check_orders();
+
     // A rotation writes several files, and it must not end between them.
     void set_certificates_complete(bool are_complete) { has_all_certificates_ = are_complete; }
 
@@ -112,6 +122,7 @@ class ClusterModel {
   private:
     struct Partition : KafkaReassignment {
         std::int32_t leader = -1;
+        Ids original = {};  // the order that must return; empty if it is not known
     };
 
     Random random_;

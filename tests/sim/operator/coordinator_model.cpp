@@ -70,9 +70,11 @@ void CoordinatorModel::restart() {
 
 void CoordinatorModel::restore_journal(const CoordinatorModel& backup) {
     stored_epoch_ = backup.stored_epoch_;
+    excuse_handovers();
     journal_ = backup.journal_;
+    excuse_handovers();
     for (auto& [number, text] : journal_) {
-        if (auto operation = read_operation(text).value(); !is_over(operation.state)) {
+        if (auto operation = read_operation(text).value(); is_in_foreground(operation)) {
             coordinator::apply(operation, OperationEvent::cancel, cluster_.wall(), "restored");
             coordinator::apply(operation, OperationEvent::idle, cluster_.wall(), "restored");
             text = to_json(to_json_value(operation));
@@ -83,7 +85,7 @@ void CoordinatorModel::restore_journal(const CoordinatorModel& backup) {
 bool CoordinatorModel::has_work_to_finish() const {
     return std::ranges::any_of(journal_, [](const auto& entry) {
         const auto operation = read_operation(entry.second).value();
-        return (!is_over(operation.state) && operation.work.kind != OperationKind::apply) ||
+        return (is_in_foreground(operation) && operation.work.kind != OperationKind::apply) ||
                operation.moves.limited_topics || !operation.moves.limited_brokers.empty() ||
                (operation.staged && !operation.staged->goal.cordoned.empty());
     });
@@ -92,7 +94,7 @@ bool CoordinatorModel::has_work_to_finish() const {
 // As the state keeper does. Returns false if this coordinator was replaced.
 bool CoordinatorModel::keep_state() {
     if (process_.checked_generation == 0 && setting_.plant != Plant::placement_ignored &&
-        !check_not_replaced(cluster_.view())) {
+        !check_not_replaced(current_view())) {
         ++counts_["coordinator fenced"];
         return false;
     }
@@ -129,6 +131,7 @@ void CoordinatorModel::keep(const Operation& operation) {
         }
         crash_point();
     }
+    note_rebalance_end(operation);
     journal_[operation.number] = to_json(to_json_value(operation));
     crash_point();
 }
@@ -146,7 +149,7 @@ void CoordinatorModel::keep_if_changed(const Operation& before) {
 }
 
 ClusterView CoordinatorModel::view_with_strays() const {
-    auto view = cluster_.view();
+    auto view = current_view();
     if (setting_.plant != Plant::strays_unseen) {
         const auto revision = document::revision(cluster_.document());
         view.strays =
@@ -157,11 +160,12 @@ ClusterView CoordinatorModel::view_with_strays() const {
 }
 
 RebalancePlan CoordinatorModel::plan_moves(const RebalanceOptions& options) const {
-    return plan_rebalance(view_with_strays(), cluster_.disks(), options);
+    return plan_rebalance(with_original_orders(view_with_strays(), book()), cluster_.disks(),
+                          options);
 }
 
 Result<void> CoordinatorModel::begin(OperationRequest request) {
-    TRY_VOID(check_may_act(request.work.kind, cluster_.view()));
+    TRY_VOID(check_may_act(request.work.kind, current_view()));
     if (request.work.kind == OperationKind::rebalance) {
         auto plan = plan_moves(request.rebalance);
         if (!plan.refused.empty()) {
@@ -170,12 +174,13 @@ Result<void> CoordinatorModel::begin(OperationRequest request) {
         if (plan.moves.empty()) {
             return nothing_to_do();
         }
+        excuse_handovers();
         request.work.options.nodes = std::move(plan.nodes);
         request.moves.all =
             std::make_shared<const std::vector<PartitionMove>>(std::move(plan.moves));
     }
     request.by = "alice";
-    const auto begun = process_.book.begin(request, cluster_.view(), cluster_.wall());
+    const auto begun = process_.book.begin(request, current_view(), cluster_.wall());
     if (!begun) {
         return std::unexpected(begun.error().error);
     }
@@ -222,7 +227,7 @@ Result<void> CoordinatorModel::roll_back() {
 
 Result<void> CoordinatorModel::scale(Goal asked) {
     TRY(auto goal,
-        scale_goal(std::move(asked), cluster_.document(), cluster_.view(), cluster_.instances()));
+        scale_goal(std::move(asked), cluster_.document(), current_view(), cluster_.instances()));
     if (goal.role == Role::kafka && !goal.leaving.empty() && book().active() == nullptr) {
         if (const auto plan = plan_moves({.leave = goal.leaving}); !plan.refused.empty()) {
             return refused_by(plan.refused);
@@ -259,7 +264,7 @@ Result<OrderState> CoordinatorModel::send(const Order& order) {
 }
 
 void CoordinatorModel::step_worker(Operation& operation) {
-    const auto view = cluster_.view();
+    const auto view = current_view();
     if (process_.epoch == 0) {
         stored_epoch_ = take_charge(process_.attention, view, stored_epoch_, view.now);
         process_.epoch = stored_epoch_;
@@ -285,7 +290,7 @@ void CoordinatorModel::lift_throttles_left() {
         })) {
         return;
     }
-    const auto view = cluster_.view();
+    const auto view = current_view();
     for (const auto& [id, order] :
          limits_left(book().all(),
                      {.view = view, .epoch = process_.epoch, .now = view.now, .wall = view.wall})) {
@@ -303,7 +308,7 @@ void CoordinatorModel::lift_cordons() {
             known.staged->goal.cordoned.empty()) {
             continue;
         }
-        if (const auto action = cordons_to_lift(known, cluster_.view())) {
+        if (const auto action = cordons_to_lift(known, current_view())) {
             auto& operation = *process_.book.find_to_change(known.id);
             note_uncordoned(operation, change_cordons(*action));
             keep(operation);
@@ -312,7 +317,7 @@ void CoordinatorModel::lift_cordons() {
 }
 
 void CoordinatorModel::step_staged(const std::string& id) {
-    auto view = cluster_.view();
+    auto view = current_view();
     if (setting_.plant == Plant::late_replicas_unseen) {
         view.kafka.partitions = {};
     }
@@ -352,6 +357,8 @@ void CoordinatorModel::step() {
         return;
     }
     run_due_action();
+    step_drains();
+    restore_orders_left();
     auto* const worker = process_.book.worker();
     if (worker != nullptr && acts(worker->state)) {
         step_worker(*worker);

@@ -8,6 +8,8 @@
 #include <optional>
 #include <string>
 
+#include "coordinator/operations/drain_copies.hpp"
+#include "coordinator/operations/draining.hpp"
 #include "coordinator/reconcile/stage.hpp"
 #include "tests/sim/operator/cluster_model.hpp"
 #include "tests/sim/operator/history.hpp"
@@ -54,6 +56,9 @@ class CoordinatorModel {
         std::uint64_t epoch = 0;
         int checked_generation = 0;
         std::optional<DueAction> due = {};  // decided and journaled, but not yet run
+        coordinator::DrainCopies copies = {};
+        coordinator::DrainWatch drains = {};
+        std::map<std::string, coordinator::ReorderWatch> reorders = {};
     };
 
     ClusterModel& cluster_;
@@ -79,6 +84,13 @@ class CoordinatorModel {
     void lift_cordons();
     void step_staged(const std::string& id);
     void run_due_action();
+
+    // These are in drain_model.cpp.
+    coordinator::ClusterView current_view() const;
+    void step_drains();
+    void restore_orders_left();
+    void excuse_handovers();
+    void note_rebalance_end(const coordinator::Operation& operation);
 
     // These are in action_model.cpp.
     Result<coordinator::ActionReport> act(const coordinator::Operation& operation,

@@ -83,6 +83,45 @@ class History {
             {.work = {.kind = kind}, .staged = plan_stages(kind, std::move(goal))});
     }
 
+    // Each of these names one broker.
+    template <OperationKind kind>
+    Result<void> visit(std::uint64_t choice) {
+        const auto ids = ids_of(cluster_.document(), Role::kafka);
+        cluster_.pass_second();  // Drains are told apart by their time.
+        return coordinator_.begin(
+            {.work = {.kind = kind,
+                      .options = {.nodes = {fmt::format("kafka-{}", ids[choice % ids.size()])}}}});
+    }
+
+    // Their stages run, but their actions have no effect on the model.
+    Result<void> other_stages(std::uint64_t choice) {
+        using enum OperationKind;
+        const auto kind =
+            std::array{rotate_password, finalize_upgrade, replace_node, empty_log_dir}.at(choice %
+                                                                                          4);
+        return coordinator_.begin(
+            {.work = {.kind = kind},
+             .staged = plan_stages(kind, {.nodes = {"kafka-0"}, .log_dir = "data"})});
+    }
+
+    Result<void> undrain(std::uint64_t choice) {
+        std::vector<Operation> drains;
+        std::ranges::copy_if(coordinator_.book().all(), std::back_inserter(drains), keeps_drained);
+        if (drains.empty()) {
+            return fail(ErrorKind::not_found, "no broker is drained");
+        }
+        const auto& drain = drains[choice / 2 % drains.size()];
+        drains_[drain.created] = std::max(drains_[drain.created], Drain::ending);
+        return coordinator_.steer(drain.id, choice % 2 == 0 && drain.code == kDrained
+                                                ? OperationEvent::resume
+                                                : OperationEvent::cancel);
+    }
+
+    Result<void> balance_leaders(std::uint64_t /*choice*/) {
+        cluster_.elect_preferred();
+        return {};
+    }
+
     Result<void> down(std::uint64_t choice) {
         cluster_.down();
         coordinator_away_ = 1 + static_cast<int>(choice % 20);
@@ -186,6 +225,56 @@ class History {
     // A restore has dropped an unfinished operation, so nothing cleans up after it.
     bool has_lost_work_ = false;
 
+    // What the operator has been told about each drain.
+    enum class Drain : std::uint8_t { complete, ending, ended };
+    std::map<WallTime, Drain> drains_;
+
+    void watch_drains() {
+        for (const auto& drain : coordinator_.book().all()) {
+            if (drain.code == kDrained) {
+                drains_.try_emplace(drain.created, Drain::complete);
+            } else if (drain.work.kind == OperationKind::drain && is_over(drain.state)) {
+                const bool was_asked = drains_[drain.created] != Drain::complete;
+                const bool was_removed = !has_node(cluster_.document(), Role::kafka,
+                                                   std::stoi(drain.nodes.front().name.substr(6)));
+                cluster_.require(was_asked || was_removed, "drain_kept",
+                                 drain.id + " ended by itself");
+                drains_[drain.created] = drain.code.empty() && drain.nodes.front().note.empty()
+                                             ? Drain::ended
+                                             : Drain::ending;
+            }
+        }
+    }
+
+    void pass_seconds(int seconds) {
+        for (; seconds > 0; --seconds) {
+            pass_second();
+        }
+    }
+
+    void end_drains() {
+        constexpr int kForgotten = 150;
+        const auto& all = coordinator_.book().all();
+        for (const auto& [created, told] : drains_) {
+            const bool lasts = std::ranges::any_of(all, [&](const Operation& drain) {
+                return drain.created == created && keeps_drained(drain);
+            });
+            cluster_.require(told == Drain::ending || lasts == (told == Drain::complete),
+                             "drain_kept", lasts ? "a drain came back" : "a drain was lost");
+        }
+        pass_seconds(30);
+        cluster_.check_leaders(drained_brokers(coordinator_.book()));
+        while (undrain(setting_.seed)) {
+            trace("undrain");
+        }
+        for (int i = 0; i < kForgotten && std::ranges::any_of(all, is_open_drain); ++i) {
+            pass_second();
+        }
+        cluster_.require(std::ranges::none_of(all, is_open_drain), "operations_end",
+                         "a drain is open");
+        cluster_.check_orders();
+    }
+
     void trace(std::string_view what) const {
         if (setting_.traces) {
             fmt::print("{:>6}  {}\n", second_, what);
@@ -212,6 +301,7 @@ class History {
         }
         try {
             coordinator_.step();
+            watch_drains();
         } catch (const CoordinatorModel::Killed&) {
             note_kill();
         }
@@ -260,6 +350,7 @@ class History {
                 const auto repaired = repair();
                 if (!repaired && repaired.error().code == "NOTHING_TO_DO") {
                     cluster_.check_settled();
+                    end_drains();
                     return;
                 }
                 obstacle = repaired ? "" : "the repair is refused: " + repaired.error().message;
@@ -277,7 +368,7 @@ struct EventKind {
     bool needs_coordinator = true;
 };
 
-constexpr std::array<EventKind, 20> kEventKinds{{
+constexpr std::array<EventKind, 28> kEventKinds{{
     {"apply", &History::apply, 3},
     {"rollback", &History::roll_back, 1},
     {"pause", &History::steer<OperationEvent::pause>, 1},
@@ -288,6 +379,14 @@ constexpr std::array<EventKind, 20> kEventKinds{{
     {"scale quorum", &History::scale_quorum, 3},
     {"rebalance", &History::rebalance, 2},
     {"rotate", &History::rotate, 2},
+    {"roll", &History::visit<OperationKind::roll>, 1},
+    {"restart", &History::visit<OperationKind::restart>, 1},
+    {"agent upgrade", &History::visit<OperationKind::agent_upgrade>, 1},
+    {"settings", &History::visit<OperationKind::settings>, 1},
+    {"other stages", &History::other_stages, 1},
+    {"drain", &History::visit<OperationKind::drain>, 4},
+    {"undrain", &History::undrain, 2},
+    {"Kafka balances leaders", &History::balance_leaders, 1, false},
     {"down and up", &History::down, 1, false},
     {"up", &History::up, 1, false},
     {"down and up --file", &History::up_with_file, 1, false},
@@ -319,9 +418,7 @@ void History::happen(const Event& event) {
 
 Violation History::run(const std::vector<Event>& events) {
     for (const auto& event : events) {
-        for (int i = 0; i < event.after; ++i) {
-            pass_second();
-        }
+        pass_seconds(event.after);
         happen(event);
     }
     trace("the faults stop");

@@ -19,6 +19,7 @@ enum class Plant : std::uint8_t {
     nodes_not_compared,
     outdated_operation_continues,
     placement_ignored,
+    drain_records_unread,
 };
 
 struct Setting {

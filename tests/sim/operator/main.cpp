@@ -16,7 +16,7 @@ struct PlantedBug {
     const char* invariant;
 };
 
-constexpr std::array<PlantedBug, 9> kPlantedBugs{{
+constexpr std::array<PlantedBug, 10> kPlantedBugs{{
     {Plant::late_replicas_unseen, "replicas that arrive after the drain are not seen",
      "removed_empty"},
     {Plant::cancel_starts_nothing, "a cancel does not start the stopped nodes", "members_run"},
@@ -29,6 +29,7 @@ constexpr std::array<PlantedBug, 9> kPlantedBugs{{
      "never_back"},
     {Plant::outdated_operation_continues, "an apply continues after `up --file`", "never_back"},
     {Plant::placement_ignored, "a replaced coordinator ignores the placement", "fenced"},
+    {Plant::drain_records_unread, "a restored coordinator ignores the nodes' drains", "drain_kept"},
 }};
 
 int find_planted_bugs() {

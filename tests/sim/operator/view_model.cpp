@@ -87,6 +87,7 @@ ClusterView ClusterModel::view() const {
         seen.state = seen.ready ? "SERVING" : node.stops_in > 0 ? "DRAINING" : "STARTING";
         seen.intent = "running";
         seen.incarnation = std::to_string(node.incarnation);
+        seen.drains_digest = node.drains_digest;
         seen.epoch = node.epoch;
         seen.config_revision = node.revision;
         seen.generation = node.generation;

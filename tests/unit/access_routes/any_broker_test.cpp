@@ -48,5 +48,19 @@ TEST_F(AnyBroker, StopsAtARefusalThatEveryBrokerWouldRepeat) {
     EXPECT_EQ(result.error().code, "POLICY_VIOLATION");
 }
 
+TEST_F(AnyBroker, AsksASilentBrokerLast) {
+    FakeKafka cluster;
+    auto silent = std::make_unique<FakeAgent>(cluster, 0);
+    silent->trouble = Trouble::silent;
+    std::vector<BrokerAgent> agents(2);
+    agents[0].api = std::move(silent);
+    agents[1].api = std::make_unique<FakeAgent>(cluster, 1);
+    const std::chrono::hours limit{1};
+    AskedBrokers brokers(std::move(agents), limit);
+    const auto all = brokers.all();
+    EXPECT_EQ(responsive_first(brokers, limit), (AskedBrokers::List{all[1], all[0]}));
+    EXPECT_FALSE(all[0]->silence);
+}
+
 }  // namespace
 }  // namespace ballast::test

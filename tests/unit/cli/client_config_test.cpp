@@ -1,4 +1,4 @@
-#include "coordinator/admin/users/client_config.hpp"
+#include "coordinator/credentials/client_config.hpp"
 
 #include <gtest/gtest.h>
 

@@ -90,9 +90,10 @@ TEST_F(Orders, RepeatedAreHarmless) {
 
 TEST_F(Orders, ToASilentAgentAreUnreachable) {
     EXPECT_EQ(give(Verb::stop), 3);
-    EXPECT_THAT(fake.err,
-                HasSubstr("error: kafka-0: its agent is not responding: connection refused\nnext: "
-                          "ballast node show kafka-0; if the node is down, run ballast up\n"));
+    EXPECT_THAT(
+        fake.err,
+        HasSubstr("error: kafka-0: its agent is not responding: connection refused\nnext: "
+                  "ballast node show kafka-0; run `ballast up` to start nodes that are down\n"));
     agents.nodes["kafka-0"].reports = {fail(ErrorKind::timed_out, "the deadline passed")};
     EXPECT_EQ(give(Verb::stop), 3);
     EXPECT_TRUE(agents.sent.empty());

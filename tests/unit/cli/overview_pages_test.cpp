@@ -30,6 +30,32 @@ TEST_F(OverviewPages, HealthHasTheVerdictItsReasonsAndWhatToDo) {
               "\nsome nodes must not be stopped now (check a node with `ballast may-stop NODE`)\n");
 }
 
+TEST_F(OverviewPages, HealthShowsACauseAboveItsConsequences) {
+    EXPECT_THAT(health_page(json(R"({"restart_blocked":true,"restart_blockers":[{}],"findings":[
+        {"code":"A","severity":"critical","message":"a","next_step":"wait","caused_by":2},
+        {"code":"B","severity":"warning","message":"b","caused_by":4},
+        {"code":"C","severity":"warning","message":"c","next_step":"start","caused_by":null},
+        {"code":"D","severity":"info","message":"d","caused_by":2}]})"),
+                            terminal_),
+                testing::EndsWith(")\n\nwarning  C  c\n"
+                                  "    next: start\n"
+                                  "    consequences:\n"
+                                  "      critical  A  a\n"
+                                  "          next: wait\n"
+                                  "      info  D  d\n"
+                                  "\nwarning  B  b\n"
+                                  "\na rolling restart is not possible now\n"));
+}
+
+TEST_F(OverviewPages, TopSaysUnknownForWhatTheCoordinatorCannotSee) {
+    auto nodes = json(R"({"controllers":{"wanted":3,"serving":0,"unknown":3},
+        "nodes":[{"name":"kafka-0","role":"kafka","state":"SERVING","heard_seconds_ago":6}]})");
+    EXPECT_THAT(top_page(nodes, terminal_), AllOf(HasSubstr("controller quorum: unknown"),
+                                                  HasSubstr("kafka-0  UNKNOWN  NODE_SILENT")));
+    nodes["controllers"] = json(R"({"wanted":3,"serving":2,"unknown":1})");
+    EXPECT_THAT(top_page(nodes, terminal_), HasSubstr("2 of 3 controllers serving, 1 unknown, "));
+}
+
 TEST_F(OverviewPages, HealthNamesWhomAPlanRefuses) {
     EXPECT_THAT(health_page(json(R"({"restart_blocked":false,"restart_blockers":[]})"), terminal_),
                 HasSubstr("\na rolling restart is safe now (`ballast plan roll`"));

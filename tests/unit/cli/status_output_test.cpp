@@ -70,6 +70,17 @@ TEST(StatusOutput, SaysOnceThatAClusterIsStopped) {
     EXPECT_THAT(table, Not(HasSubstr("ballast-init")));
 }
 
+TEST(StatusOutput, CountsUnreachableNodesAsUnknown) {
+    FakeTerminal fake;
+    auto status = sample_status();
+    status.nodes.back().code = "AGENT_UNREACHABLE";
+    EXPECT_THAT(render_status(status, OutputFormat::table, fake.make(), now()),
+                HasSubstr("demo: 1 of 3 nodes ready, 1 unknown, "));
+    status.nodes = {status.nodes.back()};
+    EXPECT_THAT(render_status(status, OutputFormat::table, fake.make(), now()),
+                HasSubstr("demo: the state of every node is unknown, "));
+}
+
 TEST(StatusOutput, TellsWhatTheClusterItselfNeedsSoon) {
     FakeTerminal fake;
     auto status = sample_status();
@@ -172,7 +183,7 @@ TEST(StatusOutput, JsonIsTheContract) {
               R"({"name":"zookeeper-1","role":"zookeeper","id":1,"state":"SERVING","ready":true,)"
               R"("code":"","reason":"","since":"2026-01-31T09:00:00Z","pid":120,"agent_pid":119,)"
               R"("address":"127.10.1.1","restarts":0,"heap_bytes":268435456,"rss_bytes":84000000,)"
-              R"("config_revision":"0123456789ab"}]})"
+              R"("config_revision":"0123456789ab","drained":false}]})"
               "\n");
 }
 
@@ -199,6 +210,7 @@ nodes:
     heap_bytes: 268435456
     rss_bytes: 84000000
     config_revision: "0123456789ab"
+    drained: false
 )");
 }
 

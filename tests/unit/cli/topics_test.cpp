@@ -32,13 +32,26 @@ TopicDescription sample_topic() {
 
 TEST(TopicOutput, MarksWhatIsNotWell) {
     FakeTerminal fake;
-    EXPECT_EQ(render_topic(topic_json(sample_topic(), {}), OutputFormat::table, fake.make()),
+    auto described = sample_topic();
+    described.settings = {{.name = "flush.ms", .value = "9"},
+                          {.name = "retention.bytes", .value = "-1"}};
+    auto topic =
+        topic_json(described, {}, {},
+                   {{0, {.start = 5, .end = 90, .bytes = 4096}}, {2, {.problem = "no leader"}}});
+    topic["groups"][0]["name"] = "billing";
+    topic["groups"][0]["state"] = "Empty";
+    topic["groups"][0]["topic_lag"] = 7;
+    EXPECT_TRUE(
+        render_topic(topic, OutputFormat::wide, fake.make()).contains("flush.ms=9 (default)"));
+    EXPECT_EQ(render_topic(topic, OutputFormat::table, fake.make()),
               "orders: 3 partitions, replication factor 2\n"
               "  retention.ms=60000\n"
-              "PARTITION  LEADER  REPLICAS  ISR  MIN-ISR  NOTE\n"
-              "        0       1  1,2       1,2        2\n"
-              "        1       2  2,1       2          -  replicas out of sync\n"
-              "        2    none  1,2       -          2  no leader\n");
+              "  retention.bytes=-1 (default)\n"
+              "PARTITION  LEADER  REPLICAS  ISR  MIN-ISR  START  END   SIZE  NOTE\n"
+              "        0       1  1,2       1,2        2      5   90  4 KiB\n"
+              "        1       2  2,1       2          -      -    -      -  replicas out of sync\n"
+              "        2    none  1,2       -          2      -    -      -  no leader\n"
+              "\nGROUP    STATE  LAG\nbilling  Empty    7\n");
 }
 
 TEST(TopicOutput, ShowsOnlyWhatIsAskedFor) {
@@ -71,7 +84,8 @@ TEST(TopicOutput, IsYamlAndJson) {
         "name: orders\ninternal: false\nreplication_factor: 2\npartitions:\n  - id: 0\n    leader: "
         "1\n"
         "    replicas:\n      - 1\n      - 2\n    isr:\n      - 1\n      - 2\n    min_isr: 2\n"
-        "config:\n  retention.ms: \"60000\"\n");
+        "    log_start_offset: null\n    log_end_offset: null\n    bytes: null\n"
+        "config:\n  retention.ms: \"60000\"\nsettings: []\ngroups: null\n");
     EXPECT_EQ(render_topics({}, OutputFormat::json, fake.make()), "{\n  \"topics\": []\n}\n");
 }
 
@@ -143,6 +157,14 @@ TEST_F(TopicClientTest, AsksTheControllerForChanges) {
     EXPECT_TRUE(
         client().remove(guard::approve(guard::TopicDeletion{"orders"}, {.loss = true}).value()));
     EXPECT_EQ(agents_[1]->asked[std::to_underlying(kafka::ApiKey::delete_topics)], 1);
+}
+
+TEST_F(TopicClientTest, IgnoresADeadBrokerThatKraftNamesAsTheController) {
+    kafka_.is_kraft = true;
+    agents_[1]->trouble = test::Trouble::unreachable;
+    agents_[0]->bodies[std::to_underlying(kafka::ApiKey::delete_topics)] = verdict(0, {});
+    EXPECT_TRUE(
+        client().remove(guard::approve(guard::TopicDeletion{"orders"}, {.loss = true}).value()));
 }
 
 TEST_F(TopicClientTest, NeverSendsAnExcessivePartitionCount) {

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "common/base/files.hpp"
+#include "common/cluster/desired_state.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
 namespace ballast::cli {
@@ -99,6 +100,14 @@ TEST(MachineInstall, GivesStartupKeysOnlyToStoppedNodes) {
     agent.state = InitFact::State::none;
     EXPECT_TRUE(deliver().empty());
     EXPECT_THAT(agent.accepted, AllOf(HasSubstr("json"), Not(HasSubstr("num.io.threads"))));
+
+    for (const auto& desired : {document::Document(), bundle}) {
+        agent.accepted.clear();
+        const bool is_current = desired.logging.format == "json";
+        ASSERT_TRUE(store_desired_state(node, {is_current ? 3 : 2, to_yaml(desired), ""}));
+        ASSERT_TRUE(deliver_startup_keys(kRecord, home.path(), bundle, "/bin", agent, true));
+        EXPECT_EQ(agent.accepted.contains("json"), is_current);
+    }
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "coordinator/admin/users/user_accounts.hpp"
+#include "coordinator/credentials/user_accounts.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -126,6 +126,13 @@ TEST(ServerProperties, Kafka4BrokersSendFrequentHeartbeatsAndKeepKafkasSessionTi
     EXPECT_EQ(tuned.at("broker.heartbeat.interval.ms"), "500");
 }
 
+TEST(ServerProperties, OnlyKraftBrokersGiveUpOnASilentControllerEarly) {
+    const std::string key = "controller.socket.timeout.ms";
+    EXPECT_EQ(rendered_for(without_zookeeper(Role::kafka, 1, false)).at(key), "4500");
+    EXPECT_FALSE(rendered_for(without_zookeeper(Role::controller, 100, true)).contains(key));
+    EXPECT_FALSE(rendered("kafka: {version: 3.9.2}").contains(key));
+}
+
 // Controllers copy what ZooKeeper has; brokers have their metadata from there still.
 TEST(ServerProperties, OnTheWayFromZooKeeper) {
     auto broker = without_zookeeper(Role::kafka, 1, true);

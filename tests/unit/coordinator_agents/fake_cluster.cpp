@@ -55,10 +55,11 @@ auto requested_topics(const FakeKafka& kafka, std::string_view request) {
     return shuffled(requested);
 }
 
-// Of a broker with ZooKeeper.
-std::string api_versions() {
+std::string api_versions(bool is_kraft) {
     std::vector<kafka::Api> known(kafka::apis().begin(), kafka::apis().end());
-    std::erase_if(known, [](const auto& api) { return api.key == kafka::ApiKey::describe_quorum; });
+    std::erase_if(known, [&](const auto& api) {
+        return !is_kraft && api.key == kafka::ApiKey::describe_quorum;
+    });
     Writer out;
     out.int16(0);
     out.compact_elements(known, [&](const auto& api) {
@@ -151,7 +152,7 @@ std::string FakeAgent::body_of(std::int16_t key, std::string_view request) {
     }
     switch (key) {
         case kApiVersions:
-            return api_versions();
+            return api_versions(kafka_.is_kraft);
         case kMetadata:
             return metadata(request);
         case kListReassignments:

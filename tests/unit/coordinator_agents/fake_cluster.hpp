@@ -65,6 +65,7 @@ struct FakeKafka {
     std::map<std::int32_t, std::string> racks;  // of the brokers that are registered
     std::map<std::string, FakeTopic> topics;
     std::map<std::int32_t, std::string> min_isr = {};  // of brokers, where it is not "2"
+    bool is_kraft = false;                             // Its brokers offer DescribeQuorum.
 };
 // In FakeAgent's lists, for DescribeConfigs of the broker itself.
 constexpr std::int16_t kDescribeBroker = -32;

@@ -80,6 +80,21 @@ class Reader : public ::testing::Test {
     KafkaView view_;
 };
 
+TEST_F(Reader, MakesEveryBrokerTryASilentControllerOnceAndLeavesADeadHost) {
+    constexpr std::int16_t kDescribeQuorum = 55;
+    kafka_.is_kraft = true;
+    for (const auto& agent : agents_) {
+        agent->silent_keys = {kDescribeQuorum};
+    }
+    agents_[0]->on_asked = [&](std::int16_t) { nodes_[0].silence = "timed out"; };
+    take();
+    EXPECT_EQ(view_.from, "kafka-1");
+    EXPECT_EQ(asked(0, kMetadata), 0);
+    EXPECT_EQ(asked(2, kDescribeQuorum), 1);
+    take();
+    EXPECT_EQ(view_.from, "kafka-2") << "kafka-1 could not reach the controller";
+}
+
 TEST_F(Reader, TakesASnapshotOfOneBroker) {
     take();
     EXPECT_EQ(view_.failure, "");

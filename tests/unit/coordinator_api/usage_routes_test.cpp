@@ -25,7 +25,7 @@ TEST(UsageRoutes, FilterSortAndPageAsTheirSchemasSay) {
     EXPECT_TRUE(
         json(api.get("/v1/usage/groups", {{"offset", "9223372036854775807"}}))["items"].empty());
     EXPECT_EQ(message_of(api.get("/v1/usage/groups", {{"sort", "size"}})),
-              "sort=size: must be one of name, lag, lag_seconds, members");
+              "sort=size: must be one of name, lag, lag_seconds, members, topic_lag");
 
     const auto topics = json(api.get("/v1/usage/topics"));
     EXPECT_EQ(topics["items"][0]["groups"], 60);
@@ -39,6 +39,23 @@ TEST(UsageRoutes, FilterSortAndPageAsTheirSchemasSay) {
         EXPECT_THAT(mismatches(document, document["components"]["schemas"][schema], value),
                     testing::IsEmpty());
     }
+}
+
+TEST(UsageRoutes, ReportTheLagInOneTopic) {
+    Api api;
+    const auto behind = [](const char* topic, int partition, int lag) {
+        return GroupPartition{.topic = topic, .partition = partition, .committed = 0, .end = lag};
+    };
+    api.parts.usage.lag.groups = LagTracker().update(
+        {{.name = "a",
+          .partitions = {behind("audit", 0, 900), behind("orders", 0, 1), behind("orders", 1, 2)}},
+         {.name = "b", .partitions = {behind("orders", 0, 50)}}},
+        api.clock.steady());
+    const auto items =
+        json(api.get("/v1/usage/groups", {{"topic", "orders"}, {"sort", "topic_lag"}}))["items"];
+    EXPECT_EQ(items[0]["topic_lag"], 50);
+    EXPECT_EQ(items[1]["topic_lag"], 3);
+    EXPECT_EQ(items[1]["lag"], 903);
 }
 
 }  // namespace

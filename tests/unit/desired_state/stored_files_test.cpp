@@ -68,7 +68,7 @@ TEST(ScheduledBackups, ACrashAtEachWriteLeavesAWholeBackupAndOtherFiles) {
         backup.created = "2026-01-31T09:00:00Z";
         test::CrashingCalls calls(step);
         (void)write_scheduled_backup(schedule, backup, calls);
-        const auto files = scheduled_backups(schedule, "demo");
+        const auto files = scheduled_backups(schedule, "demo").value();
         ASSERT_FALSE(files.empty());
         const auto oldest = decode_backup(read_file(files.begin()->second).value(), "");
         ASSERT_TRUE(oldest);

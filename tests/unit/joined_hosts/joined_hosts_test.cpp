@@ -7,6 +7,7 @@
 
 #include "common/document/members.hpp"
 #include "common/tls/signing_request.hpp"
+#include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/hosts/host_requests.hpp"
 #include "coordinator/admin/hosts/join_tokens.hpp"
 #include "coordinator/cli/backup/take_over.hpp"
@@ -16,10 +17,13 @@
 #include "coordinator/cli/install/machine_install.hpp"
 #include "coordinator/cli/install/machine_prepare.hpp"
 #include "coordinator/pki/authorities.hpp"
+#include "coordinator/pki/certificate_look.hpp"
+#include "coordinator/pki/host_operator.hpp"
 #include "coordinator/platform/hosts/host_certificates.hpp"
 #include "coordinator/platform/hosts/host_nodes.hpp"
 #include "coordinator/platform/hosts/stored_state.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
+#include "coordinator/upkeep/backup_keeper.hpp"
 #include "coordinator/upkeep/certificate_keeper.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 
@@ -198,7 +202,7 @@ TEST_F(JoinedHosts, AnUnchangedAssignmentIsNotSentAgain) {
 }
 
 TEST_F(JoinedHosts, BundlesControlTheNodesUntilAllHostsHaveJoined) {
-    EXPECT_TRUE(coordinator::is_host_installation(home_));
+    EXPECT_TRUE(is_host_installation(home_));
     join_all({"a", "b"});
     EXPECT_EQ(platform_->observe().value().control, coordinator::NodeControl::bundles);
     EXPECT_FALSE(platform_->set_members(brokers(4)));
@@ -346,6 +350,88 @@ TEST_F(JoinedHosts, ACoordinatorAdoptsTheMembersOfANewerState) {
     ASSERT_EQ(error_of(coordinator::adopt_state(restored, newer, {})), "");
     EXPECT_EQ(read_file(restored.document()), read_file(home_.document()).value());
     EXPECT_THAT(read_file(restored.coordinator_identity()).value(), HasSubstr("d.example"));
+}
+
+TEST_F(JoinedHosts, ABrokerRestartsOnlyWhenItsCertificateHasTheNewName) {
+    const auto advertising = [](const std::string& domain) {
+        return document::read_accepted(
+                   "apiVersion: ballast/v1\nname: demo\nkafka: {listeners: [{name: outside, port: "
+                   "9103, type: name, tls: true, advertised: \"b{id}." +
+                       domain + ":9103\"}]}\n",
+                   "")
+            .value();
+    };
+    const auto current = advertising("old.example");
+    const auto next = advertising("new.example");
+    ASSERT_TRUE(write_cluster_document(home_, current));
+    join_all({"b"});
+    EXPECT_TRUE(platform_->prepare_restart("kafka-2", next)) << "its host has not joined";
+    EXPECT_THAT(error_of(platform_->prepare_restart("kafka-1", next)), HasSubstr("b1.new.example"));
+    EXPECT_THAT(error_of(certify_new_names(home_, "kafka-1", next,
+                                           SystemClock().wall() + std::chrono::hours{1})),
+                HasSubstr("ballast hosts"));
+    serve("b");
+    EXPECT_TRUE(platform_->prepare_restart("kafka-1", next));
+    EXPECT_TRUE(has_names(key_file("b", "kafka-1/node.crt"), {"b1.old.example", "b1.new.example"}));
+
+    EXPECT_TRUE(platform_->prepare_restart("kafka-1", current));
+    ASSERT_TRUE(request_new_certificates(home_, {"kafka-1"}));
+    serve("b");
+    EXPECT_FALSE(has_names(key_file("b", "kafka-1/node.crt"), {"b1.new.example"}));
+}
+
+TEST_F(JoinedHosts, TheCliOnTheCoordinatorsHostFollowsACaRotation) {
+    const ClusterFolder cli{root_.path() / "operator"};
+    const auto follows_rotation = [&] {
+        for (int step = 0; step < 3; ++step) {
+            EXPECT_TRUE(take_authority_step(home_, "demo", SystemClock().wall()));
+        }
+        EXPECT_TRUE(operator_context(cli));
+        const auto trusted = read_file(home_.ca_certificate()).value();
+        return read_file(cli.ca_certificate()) == trusted &&
+               is_of_any(read_file(cli.operator_certificate()).value(), {trusted});
+    };
+    ASSERT_TRUE(link_to_host(cli, home_));
+    EXPECT_TRUE(follows_rotation());
+    const auto key = read_file(cli.operator_key()).value();
+    EXPECT_TRUE(operator_context(cli));
+    ASSERT_TRUE(store_placement(home_.root, {.number = 9, .address = "b.example"}));
+    EXPECT_FALSE(follows_rotation()) << "that coordinator was replaced";
+    EXPECT_EQ(read_file(cli.operator_key()), key);
+}
+
+TEST_F(JoinedHosts, TheNewestScheduledBackupAllowsATakeoverAfterEachStepOfACaRotation) {
+    join_all({"a", "b", "c"});
+    const auto directory = root_.path() / "backups";
+    ASSERT_TRUE(make_folders(directory));
+    std::ofstream(home_.root / kBackupScheduleFile) << R"({"directory":)" << directory << "}";
+    coordinator::BackupKeeper keeper(home_, "demo");
+    auto now = SystemClock().wall();
+    Backup newest;
+    for (int step = 0; step < 3; ++step, now += std::chrono::seconds{5}) {
+        ASSERT_TRUE(take_authority_step(home_, "demo", now));
+        serve("b");
+        ASSERT_EQ(keeper.review(now), true);
+        ASSERT_EQ(error_of(keeper.write("{}", now)), "");
+        serve("b");
+        EXPECT_EQ(keeper.review(now), false);
+        newest = decode_backup(read_file(read_written_backup(home_).file).value(), "").value();
+        newest.journal.clear();
+        EXPECT_EQ(error_of(plan_take_over(newest, host("b"), now)), "");
+    }
+    std::filesystem::remove(home_.ca_key());
+    EXPECT_THAT(error_of(keeper.write("{}", now)), HasSubstr("without the CA key"));
+    std::filesystem::remove_all(directory);
+    EXPECT_THAT(plan_take_over(newest, host("b"), now).value().notes,
+                Contains(HasSubstr("scheduled backups will fail")));
+}
+
+TEST_F(JoinedHosts, DirectoriesAndNodesKnowTheirPlatform) {
+    const ClusterFolder cli{root_.path() / "operator"};
+    EXPECT_EQ(site_of(home_).deployment, Deployment::hosts);
+    EXPECT_EQ(site_of({root_.path() / "bundles"}).deployment, Deployment::local);
+    EXPECT_EQ(read_nodes(cli).value().at(0).deployment, Deployment::hosts);
+    EXPECT_THAT(remedy(cli, Remedy::start_node), HasSubstr("systemctl"));
 }
 
 TEST(HostChecks, NameEveryProblemAtOnce) {

@@ -10,7 +10,6 @@
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/delete_topics.hpp"
-#include "common/kafka/describe_cluster.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/describe_log_dirs.hpp"
 #include "common/kafka/describe_topic_partitions.hpp"
@@ -18,6 +17,7 @@
 #include "common/kafka/incremental_alter_configs.hpp"
 #include "common/kafka/list_partition_reassignments.hpp"
 #include "common/kafka/scram_users.hpp"
+#include "tests/unit/kafka/describe_brokers.hpp"
 #include "tests/unit/kafka/fixture.hpp"
 
 namespace ballast::kafka {

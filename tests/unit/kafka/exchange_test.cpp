@@ -8,8 +8,8 @@
 #include <boost/asio/use_future.hpp>
 #include <deque>
 
-#include "common/kafka/describe_cluster.hpp"
 #include "common/kafka/describe_log_dirs.hpp"
+#include "tests/unit/kafka/describe_brokers.hpp"
 #include "tests/unit/kafka/fixture.hpp"
 
 namespace ballast::kafka {

@@ -11,8 +11,8 @@
 #include "common/kafka/create_partitions.hpp"
 #include "common/kafka/create_topics.hpp"
 #include "common/kafka/delete_groups.hpp"
+#include "common/kafka/delete_records.hpp"
 #include "common/kafka/delete_topics.hpp"
-#include "common/kafka/describe_cluster.hpp"
 #include "common/kafka/describe_configs.hpp"
 #include "common/kafka/describe_groups.hpp"
 #include "common/kafka/describe_log_dirs.hpp"
@@ -27,6 +27,7 @@
 #include "common/kafka/offset_commit.hpp"
 #include "common/kafka/offset_fetch.hpp"
 #include "common/kafka/scram_users.hpp"
+#include "tests/unit/kafka/describe_brokers.hpp"
 #include "tests/unit/kafka/fixture.hpp"
 
 namespace ballast::kafka {
@@ -124,6 +125,7 @@ INSTANTIATE_TEST_SUITE_P(
         Case{"create_partitions_v3", code_of(decode_create_partitions), kThrottle},
         Case{"create_topics_v7", code_of(decode_create_topics), kThrottle},
         Case{"delete_topics_v6", code_of(decode_delete_topics), kThrottle},
+        Case{"delete_records_v2", code_of(decode_delete_records), kThrottle},
         Case{"list_groups_v4", code_of(decode_list_groups), kThrottle + "\0\0"s},
         Case{"describe_groups_v5", code_of(decode_describe_groups), kThrottle},
         Case{"offset_commit_v8", code_of(decode_offset_commit), kThrottle},

@@ -8,7 +8,7 @@
 #include "common/kafka/share_group_offsets.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
 #include "coordinator/admin/groups/group_questions.hpp"
-#include "coordinator/agents/relay_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
 namespace ballast::cli {
@@ -81,7 +81,7 @@ class NewGroupTypes : public ::testing::Test {
 
     test::FakeKafka kafka_;
     test::FakeAgent agent_{kafka_, 0};
-    coordinator::RelayChannel relay_{agent_};
+    BrokerChannel relay_{agent_};
 };
 
 TEST_F(NewGroupTypes, AConsumerGroupHasItsMembersAndOffsets) {

@@ -76,7 +76,7 @@ TEST(PrincipalMapping, ChangeNamesTheAclsAndSuperUsers) {
     EXPECT_THAT(coordinator::principal_notes(from, to, std::nullopt).at(1),
                 HasSubstr("could not be read"));
     EXPECT_THAT(coordinator::principal_notes(from, from, principals), IsEmpty());
-    constexpr const char* kChange = "kafka.config.ballast.principal.mapping: ...";
+    constexpr const char* kChange = "kafka.config.ballast.principal.mapping";
     EXPECT_FALSE(coordinator::is_less_secure(kChange, from, to));
     EXPECT_TRUE(coordinator::is_less_secure(kChange, to, from));
 }

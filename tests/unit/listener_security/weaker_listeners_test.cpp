@@ -24,7 +24,7 @@ bool is_weaker(Listeners before, Listeners after) {
     document::Document to;
     from.kafka.listeners = std::move(before);
     to.kafka.listeners = std::move(after);
-    return coordinator::is_less_secure("kafka.listeners: ...", from, to);
+    return coordinator::is_less_secure("kafka.listeners", from, to);
 }
 
 TEST(WeakerListeners, AreFoundUnderAnyName) {

@@ -26,6 +26,7 @@ class SqliteJournal : public ::testing::Test {
     static Operation numbered(std::uint64_t number) {
         Operation operation;
         operation.number = number;
+        operation.state = OperationState::done;
         operation.id = "roll-" + std::to_string(number);
         return operation;
     }
@@ -54,6 +55,14 @@ TEST_F(SqliteJournal, KeepsWhatItWasToldOverItsEnd) {
     EXPECT_EQ(kept->epoch, 5U);
     ASSERT_EQ(kept->operations.size(), 2U);
     EXPECT_EQ(kept->operations.front(), operation);
+}
+
+TEST_F(SqliteJournal, NeverForgetsAnUnfinishedOperation) {
+    ASSERT_TRUE(open_journal(file).value()->save({.number = 1, .state = OperationState::paused}));
+    const auto journal = open_journal(file).value();
+    ASSERT_TRUE(journal->load() && journal->save(numbered(2)) && journal->save(numbered(500)));
+    EXPECT_THAT(journal->load()->operations,
+                ::testing::ElementsAre(::testing::Field(&Operation::number, 1), numbered(500)));
 }
 
 TEST_F(SqliteJournal, MayLieBehindASymbolicLink) {

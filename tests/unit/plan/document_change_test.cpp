@@ -11,14 +11,15 @@ using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
-DocumentChange change(const std::string& from, const std::string& to) {
+DocumentChange change(const std::string& from, const std::string& to,
+                      const ClusterView& view = cluster_of(2, 1, {})) {
     const auto read = [](const std::string& body) {
         const auto document =
             document::read_accepted("apiVersion: ballast/v1\n" + body, "document");
         EXPECT_TRUE(document) << document::to_lines(document.error());
         return document.value_or(document::Document{});
     };
-    return compare_documents(read(from), read(to), cluster_of(2, 1, {}));
+    return compare_documents(read(from), read(to), view);
 }
 
 TEST(DocumentChange, RestartsWhomItConcerns) {
@@ -28,6 +29,12 @@ TEST(DocumentChange, RestartsWhomItConcerns) {
     };
     const Case cases[] = {
         {"", {}},
+        {"logging: {format: json}", {"kafka-0", "kafka-1", "zookeeper-1"}},
+        {"metrics: {web: /web.yml}", {"kafka-0", "kafka-1", "zookeeper-1"}},
+        {"metrics: {rules: {kafka: /rules.yml}}", {"kafka-0", "kafka-1"}},
+        {"metrics: {rules: {zookeeper: /rules.yml}}", {"zookeeper-1"}},
+        {"kafka: {jvm: {home: /opt/java}}", {"kafka-0", "kafka-1"}},
+        {"zookeeper: {jvm: {home: /opt/java}}", {"zookeeper-1"}},
         {"kafka: {config: {num.io.threads: 9}}", {"kafka-0", "kafka-1"}},
         {"kafka: {memory: 2Gi}", {"kafka-0", "kafka-1"}},
         {"kafka: {jvm: {heap: 1Gi, options: [-XX:+AlwaysPreTouch]}}", {"kafka-0", "kafka-1"}},
@@ -44,12 +51,35 @@ TEST(DocumentChange, RestartsWhomItConcerns) {
 
 TEST(DocumentChange, SaysWhatCannotChangeAndTheWayThere) {
     for (const auto* to :
-         {"kafka: {replicas: 5}", "kafka: {replicas: 1}", "zookeeper: {replicas: 5}",
-          "logging: {format: json}", "name: other", "kafka: {storage: {dirs: [other]}}",
-          "kafka: {jvm: {home: /opt/java}}"}) {
+         {"kafka: {replicas: 5}", "kafka: {replicas: 1}", "zookeeper: {replicas: 5}", "name: other",
+          "kafka: {storage: {dirs: [other]}}"}) {
         const auto found = change("", to);
         ASSERT_EQ(found.refused.size(), 1U) << to;
         EXPECT_THAT(found.refused.front().message, HasSubstr(": ")) << to;
+    }
+}
+
+TEST(DocumentChange, RefusesWhatAnOlderAgentWouldIgnore) {
+    auto view = cluster_of(2, 1, {});
+    view.nodes.front().reloads_settings = false;
+    for (const auto* to :
+         {"metrics: {web: /web.yml}", "logging: {format: json}", "kafka: {jvm: {home: /j}}"}) {
+        EXPECT_THAT(change("", to, view).refused.at(0).message,
+                    HasSubstr("agent of kafka-0 is too old"));
+    }
+    EXPECT_THAT(change("", "zookeeper: {jvm: {home: /j}}\nlogging: {level: WARN}", view).refused,
+                IsEmpty());
+}
+
+TEST(DocumentChange, AdvisesOnlyWhatThePlatformCanDo) {
+    const std::string kraft = "kafka: {version: 4.4.0}\n";
+    auto view = cluster_of(2, 0, {});
+    for (const auto deployment : {Deployment::local, Deployment::hosts, Deployment::kubernetes}) {
+        view.own.deployment = deployment;
+        const auto refusal = change(kraft, kraft + "tls: {replication: true}", view).refused.at(0);
+        EXPECT_EQ(refusal.message.contains("ballast down"), deployment == Deployment::local);
+        EXPECT_EQ(change("", "kafka: {jvm: {home: /j}}", view).refused.empty(),
+                  deployment != Deployment::kubernetes);
     }
 }
 

@@ -33,15 +33,15 @@ TEST(SecurityChange, NamesThoseWhoHaveToComeOtherwise) {
 }
 
 TEST(SecurityChange, TellsWhereMoreGetIn) {
-    constexpr const char* kListeners = "kafka.listeners: [...] -> []";
+    constexpr const char* kListeners = "kafka.listeners";
     EXPECT_TRUE(is_less_secure(kListeners, with({kSecure}), with({})));
     EXPECT_FALSE(is_less_secure(kListeners, with({}), with({kSecure})));
     EXPECT_FALSE(is_less_secure(kListeners, with({kOther}), with({})));
-    EXPECT_FALSE(is_less_secure("kafka.version: 3", with({kSecure}), with({})));
+    EXPECT_FALSE(is_less_secure("kafka.version", with({kSecure}), with({})));
 }
 
 TEST(SecurityChange, TellsWhereBrokersMeetInClear) {
-    constexpr const char* kKey = "tls.replication: ...";
+    constexpr const char* kKey = "tls.replication";
     document::Document over_tls;
     over_tls.security.replication_tls = true;
     EXPECT_TRUE(is_less_secure(kKey, over_tls, {}));
@@ -49,7 +49,7 @@ TEST(SecurityChange, TellsWhereBrokersMeetInClear) {
 }
 
 TEST(SecurityChange, TellsWhereZooKeeperIsReachedInClear) {
-    constexpr const char* kKey = "tls.zookeeper: ...";
+    constexpr const char* kKey = "tls.zookeeper";
     document::Document over_tls;
     over_tls.security.zookeeper_tls = true;
     EXPECT_TRUE(is_less_secure(kKey, over_tls, {}));
@@ -57,7 +57,7 @@ TEST(SecurityChange, TellsWhereZooKeeperIsReachedInClear) {
 }
 
 TEST(SecurityChange, CountsTheRemovalOfTheMetricsPortsProtection) {
-    constexpr const char* kKey = "metrics.web: ...";
+    constexpr const char* kKey = "metrics.web";
     document::Document protected_port;
     protected_port.metrics.web = "/etc/ballast/web.yml";
     EXPECT_TRUE(is_less_secure(kKey, protected_port, {}));
@@ -65,7 +65,7 @@ TEST(SecurityChange, CountsTheRemovalOfTheMetricsPortsProtection) {
 }
 
 TEST(SecurityChange, TellsWhereMoreIsAllowed) {
-    constexpr const char* kKey = "authorization.superUsers: ...";
+    constexpr const char* kKey = "authorization.superUsers";
     document::Document strict;
     strict.authorization.is_on = true;
     auto lenient = strict;

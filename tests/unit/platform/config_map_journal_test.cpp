@@ -24,6 +24,7 @@ class ConfigMapJournal : public ::testing::Test {
     static Operation numbered(std::uint64_t number, std::size_t history = 0) {
         Operation operation;
         operation.number = number;
+        operation.state = OperationState::done;
         operation.id = "roll-" + std::to_string(number);
         for (std::size_t i = 0; i < history; ++i) {
             operation.tell({}, std::string(1000, 'x'));
@@ -114,6 +115,17 @@ TEST_F(ConfigMapJournal, ForgetsTheOldestWhereThereIsNoRoom) {
     kept = journal()->load();
     EXPECT_EQ(kept->operations.size(), 4U);
     EXPECT_EQ(kept->operations.back().number, 18U);
+}
+
+TEST_F(ConfigMapJournal, NeverForgetsAnUnfinishedOperation) {
+    for (std::uint64_t number = 1; number <= 13; ++number) {
+        const auto one = journal();
+        ASSERT_TRUE(one->load() &&
+                    one->save(number == 1 ? Operation{.number = 1} : numbered(number)));
+    }
+    const auto kept = journal()->load().value().operations;
+    EXPECT_EQ(kept.size(), 12U);
+    EXPECT_EQ(kept.front().number, 1U);
 }
 
 TEST_F(ConfigMapJournal, OpensWithAnEntryThatSomebodyDamaged) {

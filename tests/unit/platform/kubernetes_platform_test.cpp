@@ -7,12 +7,13 @@
 #include <boost/asio/io_context.hpp>
 
 #include "common/document/members.hpp"
-#include "coordinator/admin/declared/applied_record.hpp"
+#include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/cli/client/coordinator_client.hpp"
 #include "coordinator/coordinator_identity.hpp"
 #include "coordinator/platform/kubernetes/birth_mark.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
+#include "coordinator/store/kept_inventories.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
 
@@ -116,6 +117,12 @@ class KubernetesPlatformTest : public ::testing::Test {
         if (!prepared) {
             return {prepared.error().message};
         }
+        const std::string record(kAppliedDeclarations);
+        const AdminCluster stored{
+            .folder = folder_,
+            .applied_declarations = [&] { return kept->inventory_before(record); },
+            .keep_applied_declarations =
+                [&](const std::string& text) { return kept->keep_inventory(record, text); }};
         std::optional<std::vector<std::string>> words;
         boost::asio::io_context io{1};
         boost::asio::thread_pool disk{1};
@@ -153,7 +160,11 @@ class KubernetesPlatformTest : public ::testing::Test {
                      co_return;
                  },
                  .book = [&]() -> const OperationBook& { return book_; },
-                 .release = [](const std::set<std::string>&) {}}),
+                 .release = [](const std::set<std::string>&) {},
+                 .store_declarations =
+                     [&](const document::Declarations& declared, ChartValues values) {
+                         return store_chart_declarations(stored, declared, values);
+                     }}),
             boost::asio::detached);
         io.run();
         return words.value_or(std::vector<std::string>());

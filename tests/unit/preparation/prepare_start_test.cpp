@@ -1,6 +1,7 @@
 #include "agent/archive/archive_key.hpp"
 #include "agent/archive/class_path.hpp"
 #include "agent/config/client_gate.hpp"
+#include "agent/node/chosen_java.hpp"
 #include "agent/node/machine_rack.hpp"
 #include "common/base/properties.hpp"
 #include "common/cluster/replication_password.hpp"
@@ -46,6 +47,32 @@ TEST_F(PrepareStart, OfABroker) {
     for (const char* file : {"agent.password", "agent.jaas"}) {
         EXPECT_EQ(test::mode_of(secret(file)), 0400U) << file;
     }
+}
+
+TEST_F(PrepareStart, AChangeOfJvmHomeOverridesTheInstalledJava) {
+    const auto other = disk_.path() / "jdk";
+    const std::string first = "kafka: {jvm: {home: /overridden/by/the/installer}}\n";
+    const auto second = "kafka: {jvm: {home: " + other.string() + "}}\n";
+    accept(first);
+    EXPECT_EQ(prepared().argv.at(0), java());
+    auto offered = inputs_;
+    auto next = load_accepted(inputs_.folders).value();
+    next.kafka.jvm.home = other;
+    offered.document = next;
+    EXPECT_FALSE(check_start(offered));
+    std::filesystem::create_directory_symlink(inputs_.identity.java_home, other);
+    EXPECT_TRUE(check_start(offered));
+
+    ASSERT_TRUE(prepare_java_change(inputs_.folders, inputs_.identity, next));
+    for (const auto& undone : {first, std::string()}) {
+        accept(undone);
+        EXPECT_EQ(prepared().argv.at(0), java());
+        accept(second);
+        ASSERT_TRUE(prepare_java_change(inputs_.folders, inputs_.identity, next));
+        EXPECT_EQ(prepared().argv.at(0), other / "bin" / "java");
+    }
+    forget_java_change(inputs_.folders);
+    EXPECT_EQ(prepared().argv.at(0), java());
 }
 
 TEST_F(PrepareStart, ClosesTheClientGateOfAZooKeeperModeBroker) {

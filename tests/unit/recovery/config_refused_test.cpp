@@ -32,6 +32,14 @@ TEST(ConfigRefused, IsHeldWithTheSentenceOfKafka) {
     }
 }
 
+TEST(ConfigRefused, AdvisesTheCommandOfThePlatform) {
+    auto facts = test::ended(Role::kafka, 1, "broker_config_value.log");
+    facts.deployment = Deployment::hosts;
+    EXPECT_THAT(explain_exit(facts).finding.next_step, HasSubstr("then run `ballast apply FILE`"));
+    facts.deployment = Deployment::kubernetes;
+    EXPECT_THAT(explain_exit(facts).finding.next_step, HasSubstr("then run `helm upgrade`"));
+}
+
 TEST(ConfigRefused, IsZooKeepersExit2) {
     for (const auto& [fixture, words] :
          {std::pair{"zookeeper_config_value.log", "For input string: \"abc\""},

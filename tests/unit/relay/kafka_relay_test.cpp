@@ -130,6 +130,7 @@ TEST_F(Relay, LetsAViewerOnlyRead) {
         {request(ApiKey::describe_configs), true},
         {with_key(ApiKey::offset_commit), false},
         {with_key(ApiKey::delete_groups), false},
+        {with_key(ApiKey::delete_records), false},
         {request(ApiKey::create_topics), false},
         {request(ApiKey::create_partitions), false},
         {request(ApiKey::delete_topics), false},

@@ -2,10 +2,12 @@
 #include <gtest/gtest.h>
 #include "common/base/files.hpp"
 #include "coordinator/admin/tokens/named_tokens.hpp"
+#include "coordinator/operations/draining.hpp"
 #include "coordinator/platform/attached/attachment.hpp"
 #include "coordinator/platform/attached/broker_restart.hpp"
 #include "coordinator/store/sqlite_journal.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
+#include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -18,6 +20,19 @@ TEST(StoredDrain, KeepsTheOriginalReplicaOrder) {
     EXPECT_EQ(drain.work.kind, OperationKind::drain);
     EXPECT_EQ(drain.state, OperationState::paused);
     EXPECT_EQ(drain.handover.reordered.size(), 40U);
+
+    OperationBook book({drain});
+    EXPECT_EQ(drained_brokers(book).size(), 1U);
+    EXPECT_EQ(book.active(), nullptr);
+    ASSERT_TRUE(book.steer(drain.id, OperationEvent::resume, "test", {}));
+    const auto& entry = drain.handover.reordered.front();
+    test::TopicOf topic{entry.topic, 1, {}};
+    topic.partitions.resize(static_cast<std::size_t>(entry.partition) + 1, {entry.to, entry.to});
+    const auto view = test::quorum_of(4, 3, {topic});
+    DrainWatch watch;
+    EXPECT_EQ(
+        tend_drains(book, watch, {.view = view, .now = view.now}, true).orders.at(0).moves.at(0).to,
+        entry.from);
 }
 
 TEST(StoredAttachment, KeepsItsCommandAndAFailedRestart) {

@@ -36,6 +36,14 @@ TEST(RecordBatches, ThatAreDamagedOrHugeAreRefused) {
     EXPECT_FALSE(decompress(Codec::snappy, "\xff\xff\xff\xff\x07"));
 }
 
+TEST(Fetch, LeavesTimeForTieredStorageButWaitsForNoNewRecord) {
+    const auto body = encode_fetch("orders", 0, 0);
+    Reader in(body);
+    in.int32();
+    EXPECT_EQ(in.int32(), 2000) << "the longest wait";
+    EXPECT_EQ(in.int32(), 0) << "the fewest bytes";
+}
+
 TEST(Fetch, IsRelayedOnlyForAConsumer) {
     auto frame = std::string("\0\1\0\14\0\0\0\1\0\0\0", 11) + encode_fetch("orders", 0, 0);
     EXPECT_EQ(right_of(*decode_request_head(frame), frame), RelayRight::reads_records);

@@ -1,4 +1,4 @@
-#include "coordinator/admin/broker_channel.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 
 #include <boost/asio/this_coro.hpp>
 #include <utility>

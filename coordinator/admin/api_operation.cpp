@@ -1,4 +1,4 @@
-#include "coordinator/api/api_operation.hpp"
+#include "coordinator/admin/api_operation.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "common/kafka/topic_visibility.hpp"
+#include "tests/integration/support/topic_visibility.hpp"
 
 #include <algorithm>
 #include <boost/asio/steady_timer.hpp>

@@ -1,4 +1,4 @@
-#include "coordinator/admin/users/user_accounts.hpp"
+#include "coordinator/credentials/user_accounts.hpp"
 
 #include <fmt/format.h>
 #include <openssl/crypto.h>

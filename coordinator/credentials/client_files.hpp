@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "coordinator/admin/users/user_accounts.hpp"
+#include "coordinator/credentials/user_accounts.hpp"
 
 namespace ballast {
 

@@ -22,8 +22,11 @@ struct ClientPort {
 
 class BrokerChannel final : public kafka::FrameChannel {
   public:
+    enum class Use : std::uint8_t { reads, changes };
+
     // The agent outlives this.
-    explicit BrokerChannel(agent_api::Agent& agent) : agent_(agent) {}
+    explicit BrokerChannel(agent_api::Agent& agent, Use use = Use::reads)
+        : agent_(agent), changes_(use == Use::changes) {}
 
     // Errors also: refused (API_NOT_ALLOWED: the agent is older than the request).
     boost::asio::awaitable<Result<std::string>> raw(std::string frame,
@@ -38,7 +41,7 @@ class BrokerChannel final : public kafka::FrameChannel {
 
   private:
     agent_api::Agent& agent_;
-    bool changes_ = false;
+    bool changes_;
     std::optional<kafka::Connection> connection_;
 };
 

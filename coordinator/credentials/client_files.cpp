@@ -1,4 +1,4 @@
-#include "coordinator/admin/users/client_files.hpp"
+#include "coordinator/credentials/client_files.hpp"
 
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"

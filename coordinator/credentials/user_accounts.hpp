@@ -13,9 +13,14 @@
 #include "common/base/result.hpp"
 #include "common/kafka/scram_users.hpp"
 #include "common/tls/authority.hpp"
-#include "coordinator/admin/users/client_config.hpp"
+#include "coordinator/credentials/client_config.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast {
+
+inline std::filesystem::path users_folder(const ClusterFolder& folder) {
+    return folder.root / "users";
+}
 
 // A new password is written here before Kafka gets it, and moved once Kafka has confirmed it.
 constexpr const char* kUserPendingPassword = "password.pending";

@@ -1,0 +1,29 @@
+// Reads the offsets and sizes of a topic's partitions from their leaders. All calls block, and the
+// brokers must have negotiated their versions.
+#pragma once
+
+#include <map>
+
+#include "coordinator/admin/asked_brokers.hpp"
+
+namespace ballast {
+
+struct PartitionLog {
+    std::int32_t leader = -1;
+    std::string problem = {};  // If this is set, the offsets are unknown.
+    std::int64_t start = 0;
+    std::int64_t end = 0;
+    std::int64_t at_time = 0;  // All records before this offset are older than the given time.
+    std::optional<std::int64_t> bytes = {};  // This is the size on the leader's disk.
+};
+using PartitionLogs = std::map<std::int32_t, PartitionLog>;
+
+// Removes the other partitions. A negative number keeps all. Errors: not_found.
+Result<void> select_partition(kafka::Topic& topic, std::int64_t partition);
+
+// `timestamp` is in milliseconds since 1970. If it is negative, `at_time` is not read.
+PartitionLogs read_partition_logs(AskedBrokers& brokers, const kafka::Topic& topic,
+                                  std::int64_t timestamp = -1);
+void add_log_sizes(AskedBrokers& brokers, const std::string& topic, PartitionLogs& logs);
+
+}  // namespace ballast

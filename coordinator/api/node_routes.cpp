@@ -1,0 +1,165 @@
+#include "coordinator/api/node_routes.hpp"
+
+#include <json/value.h>
+
+#include "common/agent_api/at_once.hpp"
+#include "common/base/json.hpp"
+#include "common/http/envelope.hpp"
+#include "coordinator/admin/admin_cluster.hpp"
+#include "coordinator/admin/agents.hpp"
+#include "coordinator/admin/node_choice.hpp"
+#include "coordinator/api/api_row.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/generations.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+using agent_api::Verb;
+
+Result<std::string> node_command_reason(const http::Request& request) {
+    constexpr std::size_t kLongest = 500;
+    TRY(const auto root, parse_json(request.body.empty() ? "{}" : request.body));
+    const JsonView body(root);
+    TRY_VOID(body.only({"reason"}));
+    TRY(const auto reason, body.string_or("reason", "requested through the API"));
+    if (reason.size() > kLongest) {
+        return fail(ErrorKind::invalid, "/reason: must have at most 500 bytes");
+    }
+    return fmt::format("{} (by {})", reason, request.peer.name);
+}
+
+// An agent lets only an operator start a node that was stopped on purpose. A stop needs the same
+// certificate, so that the coordinator never stops a node that it cannot start.
+Result<agent_api::Agents> operator_agents(const ClusterFolder& folder) {
+    auto agents = agents_of(folder);
+    if (agents || is_attached(folder)) {
+        return agents;
+    }
+    agents = agents_as_temporary_operator(folder);
+    if (!agents) {
+        return fail(ErrorKind::refused,
+                    fmt::format("the coordinator cannot get an operator's certificate ({}); use "
+                                "`ballast node stop` and `ballast node start`",
+                                agents.error().message),
+                    "NO_OPERATOR_CERTIFICATE");
+    }
+    return agents;
+}
+
+// After a yes, the node counts as down for other requests, even before the view shows that.
+Result<void> reserve_stop(ApiParts& parts, const ClusterView& view, const std::string& node) {
+    for (const auto& operation : std::as_const(parts.operations).book().all()) {
+        if (acts(operation.state)) {
+            return fail(ErrorKind::refused,
+                        fmt::format("{} is running; let it finish or pause it first", operation.id),
+                        "OPERATION_ACTIVE");
+        }
+    }
+    auto verdict = may_stop(view, {&node, 1}, {});
+    if (verdict.answer == Answer::yes) {
+        verdict = parts.departures.ask(view, node, parts.clock.steady());
+    }
+    if (verdict.answer == Answer::yes) {
+        return {};
+    }
+    auto message = node + " cannot be stopped safely now";
+    for (const auto& blocker : verdict.blockers) {
+        message += fmt::format("; {} ({})", blocker.message, blocker.code);
+    }
+    return fail(ErrorKind::refused, message,
+                verdict.answer == Answer::no ? "NOT_SAFE" : "NOT_KNOWN");
+}
+
+Result<agent_api::Command> checked_node_command(ApiParts& parts, Verb verb, const std::string& name,
+                                                const std::string& reason) {
+    const auto view = parts.view();
+    const auto* const node = view ? find_node(*view, name) : nullptr;
+    if (node == nullptr || !is_fresh(*view, node->heard)) {
+        return fail(ErrorKind::refused, fmt::format("the agent of {} is not responding", name),
+                    "NOT_KNOWN");
+    }
+    TRY_VOID(check_state_current(*view));  // Agents do not fence an operator's certificate.
+    auto command = agent_api::make_command(verb, reason);
+    if (verb == Verb::stop) {
+        TRY_VOID(reserve_stop(parts, *view, name));
+        if (!node->incarnation.empty()) {
+            command.expected_incarnation = node->incarnation;
+        }
+    }
+    return command;
+}
+
+boost::asio::awaitable<Result<Json::Value>> command_node(ApiParts& parts, Verb verb,
+                                                         http::Request request) {
+    const auto name = request.parameters.at("name");
+    CO_TRY(const auto reason, node_command_reason(request));
+    Result<agent_api::Agents> agents;
+    Result<std::vector<NodeIdentity>> nodes;
+    CO_TRY_VOID(co_await parts.administer([&](const AdminCluster& cluster) {
+        nodes = choose_nodes(cluster.nodes, {name});
+        agents = operator_agents(cluster.folder);
+        return std::string();
+    }));
+    if (!nodes || !agents) {
+        co_return std::unexpected(nodes ? agents.error() : nodes.error());
+    }
+    co_await parts.catch_up();
+    CO_TRY(const auto command, checked_node_command(parts, verb, name, reason));
+    Result<agent_api::CommandState> state;
+    const auto checked = parts.clock.steady();
+    CO_TRY_VOID(co_await parts.administer([&](const AdminCluster& /*cluster*/) {
+        // An operation could begin while the command waits for a worker thread.
+        if (verb == Verb::stop && parts.clock.steady() - checked > std::chrono::milliseconds{250}) {
+            state = fail(ErrorKind::refused,
+                         "the coordinator is busy, so its safety check is out of date; try again",
+                         "NOT_KNOWN");
+            return std::string();
+        }
+        state = agent_api::give_orders(*agents, {{nodes->front(), command}}).front();
+        return !state && state.error().kind == ErrorKind::refused
+                   ? std::string()
+                   : fmt::format("asked {} to {}: {}", name, to_string(verb), reason);
+    }));
+    if (!state || state->state == "failed") {
+        if (verb == Verb::stop && (state || state.error().kind == ErrorKind::refused)) {
+            parts.departures.withdraw(name);
+        }
+        co_return state ? fail(ErrorKind::refused, state->message, "NOT_CARRIED_OUT")
+                        : std::unexpected(state.error());
+    }
+    Json::Value out;
+    out["node"] = name;
+    co_return out;
+}
+
+template <Verb Wanted>
+boost::asio::awaitable<http::Response> post_node_command(ApiParts& parts, http::Request request) {
+    const auto answer = co_await command_node(parts, Wanted, std::move(request));
+    co_return answer ? http::json_response(*answer, 202) : http::error_response(answer.error());
+}
+
+}  // namespace
+
+std::vector<ApiOperation> make_node_rows(ApiParts& parts) {
+    std::vector rows{
+        api_row(parts, "POST", "/v1/nodes/{name}/stop", post_node_command<Verb::stop>, "stopNode",
+                "Stops a node and keeps it stopped. It is refused unless `/v1/may-stop` answers "
+                "yes and no operation is running",
+                "NodeCommand"),
+        api_row(parts, "POST", "/v1/nodes/{name}/start", post_node_command<Verb::start>,
+                "startNode",
+                "Starts a node that is stopped or blocked. Its pre-start checks still run",
+                "NodeCommand")};
+    for (auto& row : rows) {
+        row.path = {{.name = "name", .description = "The name of the node."}};
+        row.body = "NodeCommandRequest";
+        row.is_body_optional = true;
+        row.status = 202;
+        row.refusals = {409, 502};
+        row.route.deadline = std::chrono::seconds{30};
+    }
+    return rows;
+}
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,54 @@
+// The checks before a node is stopped or started. The browser tests use real agents.
+#include <gmock/gmock.h>
+#include "coordinator/admin/admin_cluster.hpp"
+#include "tests/unit/coordinator_api/api_fixture.hpp"
+
+namespace ballast::coordinator::test {
+namespace {
+
+class NodeRoutes : public testing::Test {
+  protected:
+    static boost::asio::awaitable<Result<void>> skip_work(AdminWork /*work*/) {
+        co_return Result<void>{};
+    }
+
+    NodeRoutes() { api_.parts.administer = skip_work; }
+
+    Api api_;
+};
+
+TEST_F(NodeRoutes, RefuseASecondStopBeforeTheViewShowsTheFirst) {
+    EXPECT_EQ(api_.order("/v1/nodes/kafka-0/stop", "").status, 202);
+    EXPECT_EQ(code_of(api_.order("/v1/nodes/kafka-1/stop", "")), "NOT_SAFE");
+    EXPECT_EQ(api_.order("/v1/nodes/kafka-0/start", "").status, 202);
+}
+
+TEST_F(NodeRoutes, DropAStopThatWaitedForAWorker) {
+    api_.parts.administer = [&](const AdminWork& work) {
+        if (api_.caught_up > 0) {
+            api_.clock.pass(std::chrono::seconds{1});
+            EXPECT_EQ(work({}), "");
+        }
+        return skip_work({});
+    };
+    EXPECT_THAT(message_of(api_.order("/v1/nodes/kafka-0/stop", "")), testing::HasSubstr("busy"));
+    api_.parts.administer = skip_work;
+    EXPECT_EQ(api_.order("/v1/nodes/kafka-1/stop", "").status, 202);
+}
+
+TEST_F(NodeRoutes, LetNobodyOverrideANo) {
+    api_.view() = cluster_of(3, 3, {{"single", 1, {{{0}, {0}}}}}, {"a", "b", "c"});
+    EXPECT_THAT(message_of(api_.order("/v1/nodes/kafka-0/stop", "")),
+                testing::HasSubstr("only replica"));
+    EXPECT_EQ(api_.order("/v1/nodes/kafka-0/stop", R"({"allow_unavailable": true})").status, 400);
+    EXPECT_EQ(api_.post("/v1/nodes/kafka-1/stop", "").status, 403);
+    EXPECT_EQ(api_.post("/v1/nodes/kafka-1/start", "").status, 403);
+}
+
+TEST_F(NodeRoutes, StopNothingWhileAnOperationRuns) {
+    ASSERT_LT(api_.order("/v1/operations", R"({"kind": "roll"})").status, 300);
+    EXPECT_EQ(code_of(api_.order("/v1/nodes/kafka-0/stop", "")), "OPERATION_ACTIVE");
+}
+
+}  // namespace
+}  // namespace ballast::coordinator::test
