@@ -26,7 +26,7 @@ function whyOld(isHeard, passed) {
 // An operation that is not over, in the title and for who listens: one that halted needs a person.
 function operationWords() {
   const { operation } = latest.snapshot;
-  return operation && !operation.ended ? `, ${operation.id} ${operation.state}` : "";
+  return operation && !operation.ended ? `, ${operation.id} ${operationState(operation)}` : "";
 }
 
 // Each second: how old Kafka's metadata are by the last word, and the time since. A node that is silent is a finding

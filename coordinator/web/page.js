@@ -61,7 +61,9 @@ function size(bytes) {
 const plural = (count, one, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
 const terms = (rows) => rows.map(([term, value]) =>
   element("div", {}, element("dt", {}, term), element("dd", {}, value)));
-const blockerItem = ({ code, message }) => element("li", {}, element("span", { class: "code" }, code), ` ${message}`);
+const withCode = (message) => message.split(/`([^`]+)`/).map((part, index) => (index % 2 ? element("code", {}, part) : part));
+const operationState = ({ state, code }) => (state === "PAUSED" && code === "DRAINED" ? code : state);
+const blockerItem = ({ code, message }) => element("li", {}, element("span", { class: "code" }, code), " ", ...withCode(message));
 const known = (value) => (value === null || value === undefined ? "unknown" : String(value));
 
 // The browser's clock that never jumps stands still while a laptop sleeps: what was missed is added.
@@ -111,6 +113,11 @@ function restartWords({ restart_blockers }) {
   return `Not safe to restart now: ${nodes.slice(0, 6).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}. To see why, open the node in the cluster map.`;
 }
 
+function quorumWords({ serving, wanted, unknown }, verb) {
+  if (unknown && !serving) return "unknown";
+  return `${serving} of ${wanted} ${verb}${unknown ? `, ${unknown} unknown` : ""}`;
+}
+
 function showVerdict({ health, cluster }) {
   const name = VERDICTS[health.verdict] || "diamond";
   byId("verdict").className = SHAPES[name].tone;
@@ -124,9 +131,9 @@ function showVerdict({ health, cluster }) {
     ["Brokers", `${known(cluster.brokers.registered)} of ${cluster.brokers.wanted} registered`],
     ["Active controller", known(cluster.controller)],
     ...(cluster.zookeeper.wanted
-      ? [["ZooKeeper", `${cluster.zookeeper.serving} of ${cluster.zookeeper.wanted} serving`],
+      ? [["ZooKeeper", quorumWords(cluster.zookeeper, "serving")],
         ["ZooKeeper leader", known(cluster.zookeeper.leader)]]
-      : [["Controllers", `${cluster.controllers.serving} of ${cluster.controllers.wanted} voting`]]),
+      : [["Controllers", quorumWords(cluster.controllers, "voting")]]),
     ["Topics", known(cluster.topics)],
     ["Partitions", of("total")],
   ];
@@ -151,19 +158,27 @@ function partitionList(finding, open) {
 }
 
 function findingItem(finding, open) {
-  return element("li", { "data-code": finding.code, "data-shown": JSON.stringify(finding) },
+  const follows = Number.isInteger(finding.caused_by);
+  return element("li", { class: follows ? "consequence" : null, "data-code": finding.code, "data-shown": JSON.stringify(finding) },
     shape(SEVERITIES[finding.severity] || "diamond"),
     element("div", {},
       element("p", {}, element("span", { class: "code" }, finding.code), " ",
-        element("span", { class: "quiet" }, finding.severity), " ",
+        element("span", { class: "quiet" }, finding.severity, follows ? ", as a result" : ""), " ",
         finding.blocks_restart ? element("span", { class: "tag" }, "blocks restarts") : ""),
-      element("p", {}, finding.message),
-      finding.next_step ? element("p", { class: "next" }, element("strong", {}, "Next step: "), finding.next_step) : "",
+      element("p", {}, ...withCode(finding.message)),
+      finding.next_step ? element("p", { class: "next" }, element("strong", {}, "Next step: "), ...withCode(finding.next_step)) : "",
       partitionList(finding, open)));
 }
 
+// A cause and its consequences take the place of the most severe of them.
+function causesFirst(findings) {
+  const causes = new Set(findings.map((finding, index) => finding.caused_by ?? index));
+  return [...causes].flatMap((cause) => [findings[cause], ...findings.filter((one) => one.caused_by === cause)]);
+}
+
 // Only what has changed is made anew: else what has the focus, or is being copied, would be lost.
-function showFindings(findings) {
+function showFindings(bySeverity) {
+  const findings = causesFirst(bySeverity);
   byId("why").hidden = findings.length === 0;
   const items = [...byId("findings").children];
   const open = new Set(items.filter((item) => item.querySelector("details[open]")).map((item) => item.dataset.code));
@@ -284,6 +299,7 @@ function fillCard(card, node) {
   const tags = [];
   if (node.kafka && node.kafka.controller) tags.push("controller");
   if (node.zookeeper && node.zookeeper.mode) tags.push(node.zookeeper.mode);
+  if (node.drained) tags.push("drained");
   if (node.on_hold) tags.push("maintenance hold");
   summary.replaceChildren(shape(drawn),
     element("span", { class: "head" }, element("span", { class: "name" }, node.name), " ",
@@ -294,7 +310,7 @@ function fillCard(card, node) {
     ["Last error", node.silence], ["Address", node.address], ["Version", node.version],
     ["Restarts", node.restarts ? String(node.restarts) : ""]];
   more.replaceChildren(element("dl", {}, ...rows.filter((row) => row[1]).flatMap(([term, value]) =>
-    [element("dt", {}, term), element("dd", {}, value)])));
+    [element("dt", {}, term), element("dd", {}, ...withCode(value))])));
 }
 
 // Boxes of nodes: brokers by rack, and the ensemble.

@@ -58,7 +58,8 @@ function Navigation({ page, caller }: { page: string; caller: Caller }): VNode {
   const { health, operation } = latest.snapshot ?? {};
   const badges: Record<string, VNode | false | null | undefined> = {
     "": health && health.verdict !== "OK" && toned(health.verdict === "UNSAFE" ? "bad" : "warn", health.verdict),
-    operations: operation && !operation.ended && toned(operation.state === "HALTED" ? "bad" : "busy", operation.state),
+    operations:
+      operation && !operation.ended && toned(operation.state === "HALTED" ? "bad" : "busy", operationState(operation)),
   };
   return (
     <nav aria-label="Pages">

@@ -7,8 +7,14 @@ declare function byId(id: string): HTMLElement;
 declare function seconds(value: number): string;
 declare function size(bytes: number): string;
 declare function plural(count: number, one: string, many?: string): string;
+declare function operationState(operation: { state: string; code?: string }): string;
 declare const latest: {
-  snapshot: { health: import("api").Health; operation: import("api").Operation | null } | null;
+  snapshot: {
+    health: import("api").Health;
+    cluster: import("api").Cluster;
+    nodes: { role: string }[];
+    operation: import("api").Operation | null;
+  } | null;
 };
 
 declare module "*.css";

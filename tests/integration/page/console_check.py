@@ -1,18 +1,13 @@
 #!/usr/bin/python3
 """Each page and action of the dashboard. It takes the arguments and the cluster of page_check.py."""
 
-import json
-import re
 import subprocess
 import urllib.request
 
-from console_driver import ConsoleDriver
+from console_driver import AS_TEXT, HOSTILE, ConsoleDriver, ask, kcat, produce
 from page_check import ballast, main
 from selenium.webdriver import ActionChains, Keys
 
-# A page that took this for markup would not show it, and the browser would log a policy violation.
-HOSTILE = "<img src=x onerror=alert(1)>\"'&amp;/?#%+"
-AS_TEXT = re.escape(HOSTILE)
 CODECS = ["none", "gzip", "snappy", "lz4", "zstd"]
 PAGES = {
     "overview": ("", {}),
@@ -29,19 +24,6 @@ PAGES = {
     "events": ("events", {}),
     "records": ("records", {"name": "orders"}),
 }
-
-
-def ask(command, *words):
-    return json.loads(ballast(command, *words, "-o", "json"))
-
-
-def kcat(*words):
-    settings = ballast("client-config --listener clients")
-    return ["kcat", "-q", "-b", re.search("bootstrap.servers=(.*)", settings)[1], *words]
-
-
-def produce(topic, lines, *words):
-    subprocess.run(kcat("-P", "-t", topic, "-p", "0", *words), input="\n".join(lines), text=True, check=True)
 
 
 class Console(ConsoleDriver):
@@ -91,7 +73,9 @@ class Console(ConsoleDriver):
         topic = ask("topic describe made")
         self.assertEqual((len(topic["partitions"]), topic["config"]), (3, {"retention.ms": "1000"}))
         self.click("Delete topic")
-        self.confirm("made")
+        self.confirm("made", says="made was deleted")
+        self.see("Groups kept ")
+        self.assertNotIn("made", self.text("#page"))
         self.assertNotIn("made", ballast("topic list"))
 
     def test_2_groups(self):
@@ -119,7 +103,9 @@ class Console(ConsoleDriver):
                 consumer.terminate()
         self.open("groups", name=HOSTILE)
         self.click("Delete group")
-        self.confirm(HOSTILE)
+        self.confirm(HOSTILE, says="The group was deleted")
+        self.see("billing Empty")
+        self.assertNotIn(HOSTILE, self.text("#page"))
         self.assertNotIn("<img", ballast("group list"))
 
     def test_3_nodes(self):
@@ -129,6 +115,8 @@ class Console(ConsoleDriver):
         self.click("Effective configuration")
         self.fill(search="jaas")
         self.see(r"sasl.jaas.config \(hidden\)")
+        self.fill(search="everyone")
+        self.see("allow.everyone.if.no.acl.found false")
         self.click("Log")
         self.see("INFO")
         ballast("quota set", "--client", HOSTILE, "producer_byte_rate=1048576")
@@ -136,7 +124,13 @@ class Console(ConsoleDriver):
         self.check_looks("log")
         self.click("Drain")
         self.confirm()
-        self.see("Broker drain.*State PAUSED", limit=90)
+        self.see("Broker drain.*Undrain State DRAINED", limit=90)
+        self.see("PAUSED|Resume|Cancel|0 of 1", shown=False)
+        self.check_looks("drain")
+        self.open("operations")
+        self.see("Broker drain DRAINED")
+        self.open("nodes")
+        self.see("kafka-1 SERVING Drained")
         self.open("nodes", name="kafka-1")
         self.see("Leaders [01] ")  # The canary partition keeps its leader.
         self.click("Undrain")
@@ -178,8 +172,8 @@ class Console(ConsoleDriver):
             produce("team-00", [f"{codec}|{HOSTILE}"] * 3, "-z", codec, "-K|", "-H", "<b>=1")
         produce("team-00", ['{"id":9007199254740993,"tags":["a"]}', "x" * 100_000])
         self.open("records", name="team-00", format="JSON")
-        self.see(".*".join(f"{codec} {AS_TEXT} <b> 1" for codec in CODECS))
-        self.see('"id": 9007199254740993.*first 64 KiB of 97 KiB')
+        self.see(".*".join(f"{codec} {AS_TEXT} <b> 1" for codec in reversed(CODECS)))
+        self.see('first 64 KiB of 97 KiB.*"id": 9007199254740993')
         self.check_looks("json")
         self.open("records", name="orders")
         self.see("order 57999")
@@ -195,6 +189,7 @@ class Console(ConsoleDriver):
             self.fill(**values)
             self.click("Read")
             self.see(says)
+        self.assertEqual(self.status("/v1/topics/orders/records"), 200)
         self.assertIn("of orders-0 (by support)", ballast("events"))
         self.assertEqual(self.status("/v1/topics/orders/records", is_page=False), 409)
         self.assertEqual(self.status("/v1/topics", "POST"), 403)

@@ -1,12 +1,30 @@
 """Uses the dashboard's pages and dialogs by their visible text."""
 
+import json
+import re
 import subprocess
 import urllib.parse
 
 from browser import DESKTOP
-from page_check import BALLAST, FOLDER, NAME, InBrowser
+from page_check import BALLAST, FOLDER, NAME, InBrowser, ballast
 
+# A page that took this for markup would not show it, and the browser would log a policy violation.
+HOSTILE = "<img src=x onerror=alert(1)>\"'&amp;/?#%+"
+AS_TEXT = re.escape(HOSTILE)
 SCOPE = "const scope = document.querySelector('dialog[open]') ?? document.getElementById('console');"
+
+
+def ask(command, *words):
+    return json.loads(ballast(command, *words, "-o", "json"))
+
+
+def kcat(*words):
+    settings = ballast("client-config --listener clients")
+    return ["kcat", "-q", "-b", re.search("bootstrap.servers=(.*)", settings)[1], *words]
+
+
+def produce(topic, lines, *words):
+    subprocess.run(kcat("-P", "-t", topic, "-p", "0", *words), input="\n".join(lines), text=True, check=True)
 
 
 class ConsoleDriver(InBrowser):

@@ -2,7 +2,7 @@ import type { ClusterEvents } from "api";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { messageOf, type Query, type Resource, url, useResource } from "../parts/api";
-import { type Content, Loaded, Notes, Section, time, toned } from "../parts/layout";
+import { type Content, Loaded, Notes, Section, time, toned, withCode } from "../parts/layout";
 import { type Column, Table } from "../parts/table";
 
 type Entry = {
@@ -29,7 +29,7 @@ const STAMP: Column<Entry>[] = [
   ["Level", levelOf, "short"],
 ];
 const EVENT: Column<Entry>[] = [
-  ["Event", ({ state, code, message }) => [state, code, message].filter(Boolean).join(": ")],
+  ["Event", ({ state, code, message }) => withCode([state, code, message].filter(Boolean).join(": "))],
   ["Requested by", callerOf, "short"],
 ];
 

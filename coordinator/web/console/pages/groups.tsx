@@ -6,7 +6,7 @@ import { Chart } from "../parts/chart";
 import { namesOf, numberOf } from "../parts/form";
 import { type Content, count, duration, Facts, Loaded, Notes, Section, toned } from "../parts/layout";
 import { link } from "../parts/route";
-import { RemoteTable, Table } from "../parts/table";
+import { type Column, markDeleted, RemoteTable, Table } from "../parts/table";
 
 // A group ID can be empty, very long, or impossible to type.
 const confirmationOf = (group: string): string => (/^[ -~]{1,100}$/.test(group) ? group : "yes");
@@ -63,7 +63,8 @@ const deleteGroup = (group: string): Change => ({
     return {
       summary: `This deletes the group and its offsets in ${plural(plan.partition_count, "partition")}. It cannot be undone.`,
       mustType: confirmationOf(group),
-      run: () => remove("/v1/group", { group, confirm: group }),
+      run: () => remove("/v1/group", { group, confirm: group }).then(() => markDeleted("/v1/usage/groups", group)),
+      done: "The group was deleted.",
       next: link("groups"),
     };
   },
@@ -79,19 +80,28 @@ function trendOf({ trend, lag, stalled_seconds }: GroupUsage): Content {
 }
 
 export function GroupTable({ topic }: { topic?: string }): VNode {
+  const total = (group: GroupUsage): string => `${count(group.lag)}${group.uncommitted_partitions ? "+" : ""}`;
+  const lags: Column<GroupUsage>[] = topic
+    ? [
+        ["Lag in this topic", (group) => count(group.topic_lag), "number", "topic_lag"],
+        ["In all topics", total, "number", "lag"],
+      ]
+    : [
+        ["Lag", total, "number", "lag"],
+        ["Behind at least", (group) => duration(group.lag_seconds), "number", "lag_seconds"],
+        ["Last 5 minutes", trendOf, "number"],
+      ];
   return (
     <RemoteTable<GroupUsage>
       path="/v1/usage/groups"
       filter={{ topic }}
-      sort="lag"
+      sort={topic ? "topic_lag" : "lag"}
       empty="The last measurement found no consumer groups."
       columns={[
         ["Group", ({ name }) => <a href={link("groups", { name })}>{name || '""'}</a>, "text", "name"],
         ["State", (group) => group.state, "short"],
         ["Members", (group) => count(group.members), "number", "members"],
-        ["Lag", (group) => `${count(group.lag)}${group.uncommitted_partitions ? "+" : ""}`, "number", "lag"],
-        ["Behind at least", (group) => duration(group.lag_seconds), "number", "lag_seconds"],
-        ["Last 5 minutes", trendOf, "number"],
+        ...lags,
       ]}
     />
   );

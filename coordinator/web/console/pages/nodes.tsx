@@ -5,8 +5,10 @@ import { Action } from "../parts/action";
 import { member, useEvent, useIsOperator, useResource } from "../parts/api";
 import { bytes, type Content, count, Facts, Loaded, Notes, percent, Section, toned } from "../parts/layout";
 import { currentRoute, link } from "../parts/route";
+import { SettingTable } from "../parts/settings";
 import { Table } from "../parts/table";
-import { drain, restartNode, steer } from "../plans/restart";
+import { StopVerdict, startNode, stopNode, undrain } from "../plans/node";
+import { drain, restartNode } from "../plans/restart";
 import { replaceNode } from "../plans/staged";
 import { Entries } from "./events";
 
@@ -14,6 +16,9 @@ function stateOf({ state, ready, silence, heard_seconds_ago }: Node): Content {
   if (silence || heard_seconds_ago === null) return toned("unknown", "not responding");
   return ready ? toned("good", state) : toned("warn", state === "SERVING" ? "SERVING, not ready" : state);
 }
+
+const conditionOf = (node: Node): string =>
+  [node.drained && "Drained", node.on_hold && "Maintenance hold", node.code].filter(Boolean).join(", ");
 
 const diskOf = ({ disk }: Node): string => percent(disk && 100 * (1 - disk.free_bytes / disk.total_bytes));
 
@@ -28,7 +33,7 @@ export function NodeList(): VNode {
             columns={[
               ["Node", ({ name }) => <a href={link("nodes", { name })}>{name}</a>, "short"],
               ["State", stateOf],
-              ["Condition", (node) => node.code || (node.on_hold && "maintenance hold")],
+              ["Condition", conditionOf],
               ["Rack", (node) => node.rack],
               ["Version", (node) => node.version],
               ["Replicas", (node) => count(node.kafka?.partitions), "number"],
@@ -62,24 +67,9 @@ function Log({ path }: { path: string }): VNode {
 }
 
 function Settings({ path }: { path: string }): VNode {
-  const sources = {
-    broker: "dynamic, this broker",
-    cluster: "dynamic, all brokers",
-    file: "server.properties",
-    default: "default",
-  };
   return (
     <Loaded from={useResource<BrokerSettings>(path, 30)}>
-      {({ settings }) => (
-        <Table
-          rows={settings.toSorted((a, b) => Number(a.source === "default") - Number(b.source === "default"))}
-          columns={[
-            ["Key", (one) => one.name],
-            ["Value", (one) => (one.is_secret ? "(hidden)" : one.value), "mono"],
-            ["Source", (one) => sources[one.source], "short"],
-          ]}
-        />
-      )}
+      {({ settings }) => <SettingTable settings={settings} />}
     </Loaded>
   );
 }
@@ -87,19 +77,22 @@ function Settings({ path }: { path: string }): VNode {
 function Summary({ node }: { node: Node }): VNode {
   useEvent("snapshot");
   const { name } = node;
-  const operation = latest.snapshot?.operation;
-  const isDrained = operation?.kind === "drain" && !operation.ended && operation.options.nodes.includes(name);
+  const isDown = node.state === "STOPPED" || node.state === "HELD";
   const findings = latest.snapshot?.health.findings.filter(
     ({ code, nodes }) => nodes.includes(name) && !(node.code && code === "NODE_NOT_READY"),
   );
   const actions = (
     <>
-      <Action {...restartNode(name)} />
-      {isDrained ? (
-        <Action {...steer(operation, operation.code === "DRAINED" ? "resume" : "cancel")} label="Undrain" />
+      {isDown ? (
+        <Action {...startNode(name, node.on_hold)} />
       ) : (
-        node.role === "kafka" && <Action {...drain(name)} />
+        <>
+          <StopVerdict node={name} />
+          <Action {...stopNode(name)} />
+          <Action {...restartNode(name)} />
+        </>
       )}
+      {node.drained ? <Action {...undrain(name)} /> : node.role === "kafka" && !isDown && <Action {...drain(name)} />}
       <Action {...replaceNode(name)} />
     </>
   );
@@ -108,6 +101,7 @@ function Summary({ node }: { node: Node }): VNode {
       <Facts
         of={{
           State: stateOf(node),
+          Condition: conditionOf({ ...node, code: "" }),
           Address: node.address,
           Rack: node.rack,
           Version: node.version,
@@ -144,7 +138,7 @@ export function NodePage({ name }: { name: string }): VNode {
         const node = nodes.find((one) => one.name === name);
         if (!node) return <Section title={`There is no node ${name}`} />;
         const tabs: Record<string, VNode | false> = {
-          History: <Entries path={`${path}/events`} />,
+          History: <Entries key={node.state} path={`${path}/events`} />,
           Log: isOperator && <Log path={`${path}/logs`} />,
           "Effective configuration": isOperator && node.role === "kafka" && <Settings path={`${path}/settings`} />,
         };

@@ -2,12 +2,24 @@ import type { Operation, OperationKind, OperationState, Operations } from "api";
 import type { VNode } from "preact";
 import { Action } from "../parts/action";
 import { member, useResource } from "../parts/api";
-import { bytes, duration, Facts, Loaded, Notes, rate, Section, type Tone, time, toned } from "../parts/layout";
+import {
+  bytes,
+  duration,
+  Facts,
+  Loaded,
+  Notes,
+  rate,
+  Section,
+  type Tone,
+  time,
+  toned,
+  withCode,
+} from "../parts/layout";
 import { link } from "../parts/route";
 import { Table } from "../parts/table";
 import { rebalance } from "../plans/rebalance";
 import { roll, steer } from "../plans/restart";
-import { STAGED } from "../plans/staged";
+import { stagedChanges } from "../plans/staged";
 import { rollBack } from "./configuration";
 
 const TITLES: Record<OperationKind, string> = {
@@ -38,17 +50,21 @@ const TONES: Partial<Record<OperationState, Tone>> = {
   CANCELLED: "quiet",
 };
 
-const stateOf = ({ state }: { state: OperationState }): VNode => toned(TONES[state] ?? "busy", state);
+const stateOf = ({ state, code }: { state: OperationState; code?: string }): VNode =>
+  toned(TONES[state] ?? "busy", operationState({ state, code }));
 const operationLink = (name?: string): VNode | null =>
   name ? <a href={link("operations", { name })}>{name}</a> : null;
 
 export function Progress({ operation }: { operation: Operation }): VNode {
   const { moves, ended } = operation;
+  const isDrained = operation.code === "DRAINED" && !ended;
   const actions = (
     <>
-      {operation.may.map((event) => (
-        <Action key={event} {...steer(operation, event)} />
-      ))}
+      {operation.may
+        .filter((event) => !isDrained || event === "resume")
+        .map((event) => (
+          <Action key={event} {...steer(operation, event)} />
+        ))}
       {ended && (operation.kind === "apply" || operation.kind === "settings") && <Action {...rollBack(operation.id)} />}
     </>
   );
@@ -67,8 +83,11 @@ export function Progress({ operation }: { operation: Operation }): VNode {
           "Requested by": operation.by,
           "Part of": operationLink(operation.parent),
           Stage: operation.stage,
-          Nodes: operation.nodes_total > 0 && `${operation.nodes_done} of ${operation.nodes_total} done`,
-          Copied: moves && `${bytes(moves.bytes_done)} of ${bytes(moves.bytes)}`,
+          Nodes:
+            operation.kind === "drain"
+              ? operation.options.nodes.join(", ")
+              : operation.nodes_total > 0 && `${operation.nodes_done} of ${operation.nodes_total} done`,
+          Copied: operation.kind !== "drain" && moves && `${bytes(moves.bytes_done)} of ${bytes(moves.bytes)}`,
           Rate: moves?.rate ? rate(moves.rate) : null,
           "Time left": operation.eta_seconds !== null && `about ${duration(operation.eta_seconds)}`,
           "Partitions catching up": operation.partitions_catching_up || null,
@@ -110,7 +129,7 @@ export function OperationPage({ name }: { name: string }): VNode {
                 />
               </Section>
             )}
-            {operation.nodes.length > 0 && (
+            {operation.nodes.length > 0 && operation.kind !== "drain" && (
               <Section title="Nodes">
                 <Table
                   rows={operation.nodes}
@@ -127,7 +146,7 @@ export function OperationPage({ name }: { name: string }): VNode {
                 rows={operation.history.toReversed()}
                 columns={[
                   ["Time", ({ at }) => time(at), "short"],
-                  ["Event", ({ text }) => text],
+                  ["Event", ({ text }) => withCode(text)],
                 ]}
               />
             </Section>
@@ -142,7 +161,7 @@ export function OperationList(): VNode {
   return (
     <Section
       title="Operations"
-      actions={[roll, rebalance(), ...STAGED].map((change) => <Action key={change.label} {...change} />)}
+      actions={[roll(), rebalance(), ...stagedChanges()].map((change) => <Action key={change.label} {...change} />)}
     >
       <Loaded from={useResource<Operations>("/v1/operations", 2)}>
         {({ operations }) => (

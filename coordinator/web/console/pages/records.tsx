@@ -1,122 +1,202 @@
-import type { RecordBytes, Records } from "api";
+import type { Scan, ScanRange, ScanRequest, TopicRecord } from "api";
 import type { VNode } from "preact";
-import { useContext } from "preact/hooks";
-import { Login, member, url, useResource } from "../parts/api";
-import { Fields, valuesOf } from "../parts/form";
-import { bytes, type Content, count, Loaded, Section, time } from "../parts/layout";
+import { useContext, useState } from "preact/hooks";
+import { Login } from "../parts/api";
+import { Fields, numberOf, valuesOf } from "../parts/form";
+import { bytes, count, Loaded, Notes, Section, time, toned } from "../parts/layout";
+import { FORMATS, Payload } from "../parts/payload";
 import { currentRoute, link, setQuery } from "../parts/route";
+import { FOLLOWED_RECORDS, mergeRanges, offsetsIn, useFollow, useScan } from "../parts/scan";
 import { Table } from "../parts/table";
 
-const PAGE_RECORDS = 20;
+const OUTCOMES = {
+  committed: () => <span class="tag">committed</span>,
+  aborted: () => toned("bad", "aborted"),
+  pending: () => toned("warn", "pending when read"),
+};
 
-/** Indents JSON token by token, because JSON.stringify would round large numbers. Other text is returned as it is. */
-function indented(text: string): string {
-  try {
-    JSON.parse(text);
-  } catch {
-    return text;
-  }
-  let depth = 0;
-  const line = (): string => `\n${"  ".repeat(Math.min(depth, 20))}`;
-  return text.replace(/"(?:[^"\\]|\\.)*"|[{}[\],:]|\s+/g, (token) => {
-    depth += Number("{[".includes(token)) - Number("}]".includes(token));
-    if ("{[,".includes(token)) return token + line();
-    if ("}]".includes(token)) return line() + token;
-    return token === ":" ? ": " : token.trim();
-  });
+function RecordTable({ records, empty }: { records: TopicRecord[]; empty: string }): VNode {
+  const { keys, format } = currentRoute().query;
+  return (
+    <Table
+      rows={records}
+      step={FOLLOWED_RECORDS}
+      empty={empty}
+      columns={[
+        ["Time", (record) => time(record.timestamp), "short"],
+        ["Partition", (record) => record.partition, "short"],
+        [
+          "Offset",
+          ({ offset, outcome }) => (
+            <span>
+              {offset} {outcome && OUTCOMES[outcome]()}
+            </span>
+          ),
+          "short",
+        ],
+        ["Key", (record) => <Payload field={record.key} format={keys} />, "mono"],
+        ["Value", (record) => <Payload field={record.value} format={format} />, "mono"],
+        [
+          "Headers",
+          ({ headers }) =>
+            headers.map((header, index) => (
+              <div key={index}>
+                <strong>{header.name}</strong> <Payload field={header.value} />
+              </div>
+            )),
+          "mono",
+        ],
+      ]}
+    />
+  );
 }
 
-function shown(field: RecordBytes, format: string): Content {
-  if (!field) return <em class="quiet">null</em>;
-  const raw = Uint8Array.from(atob(field.base64), (character) => character.charCodeAt(0));
-  const text =
-    format === "hex"
-      ? Array.from(raw, (byte) => byte.toString(16).padStart(2, "0")).join(" ")
-      : new TextDecoder().decode(raw);
+function searchProgress(page: Scan): string {
+  const left = offsetsIn(page.ranges);
+  const all = offsetsIn(
+    page.ranges.map((one) => ({ ...one, from: one.log_start_offset ?? 0, to: one.log_end_offset })),
+  );
+  const end = page.failed.length ? "It is incomplete." : "It reached the end.";
+  const rest = left ? `${count(left)} of ${count(all)} offsets remain to be searched.` : end;
+  return `The search read ${bytes(page.bytes)}. ${rest}`;
+}
+
+function Pages({ name, request }: { name: string; request: ScanRequest }): VNode {
+  const [trail, setTrail] = useState<ScanRange[][]>([]);
+  const ranges = trail.at(-1) ?? [];
+  const isForward = (request.offset ?? request.timestamp) !== undefined;
+  const [back, onward] = request.text
+    ? ["Back", "Continue the search"]
+    : isForward
+      ? ["Older", "Newer"]
+      : ["Newer", "Older"];
+  const result = useScan(name, { ...request, ranges });
+  const remaining = result.data?.ranges ?? [];
   return (
-    <div class="payload">
-      {field.size > raw.length && (
-        <p class="warn">
-          These are the first {bytes(raw.length)} of {bytes(field.size)}.
-        </p>
+    <>
+      <p class="asking pager">
+        {trail.length > 0 && (
+          <button type="button" onClick={() => setTrail(trail.slice(0, -1))}>
+            {back}
+          </button>
+        )}
+        {(offsetsIn(remaining) > 0 || Boolean(request.text && result.data?.failed.length)) && (
+          <button type="button" onClick={() => setTrail([...trail, mergeRanges(ranges, remaining)])}>
+            {onward}
+          </button>
+        )}
+        {result.data && (
+          <span class="quiet">
+            {request.text ? searchProgress(result.data) : `The ${isForward ? "oldest" : "newest"} record is first.`}
+          </span>
+        )}
+      </p>
+      <Loaded from={result}>
+        {({ records, at_limit, limit_bytes, limit_seconds }) => (
+          <>
+            <Notes
+              tone="warn"
+              of={[
+                at_limit &&
+                  `Reading stopped at its limit of ${bytes(limit_bytes)} or ${limit_seconds} seconds, so this page may lack records of some partitions.`,
+              ]}
+            />
+            <RecordTable
+              records={records}
+              empty={request.text ? "Nothing matches in the records that were read." : "There are no records here."}
+            />
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function Following({ name, partition }: { name: string; partition?: number }): VNode {
+  const [isPaused, setPaused] = useState(false);
+  return (
+    <Loaded from={useFollow(name, partition, isPaused)}>
+      {({ records, skipped }) => (
+        <>
+          <p class="asking pager">
+            <button type="button" onClick={() => setPaused(!isPaused)}>
+              {isPaused ? "Resume" : "Pause"}
+            </button>
+            <span class="quiet">
+              New records appear at the top. {skipped > 0 && `${count(skipped)} offsets were skipped to keep up.`}
+            </span>
+          </p>
+          <RecordTable records={records} empty="There are no records yet." />
+        </>
       )}
-      {format === "JSON" ? indented(text) : text}
-    </div>
+    </Loaded>
   );
 }
 
 function RecordList({ name }: { name: string }): VNode {
-  const { partition, offset, from, format = "text" } = currentRoute().query;
-  const query = { partition, offset, timestamp: from ? Date.parse(from) : undefined, limit: PAGE_RECORDS };
-  const at = (start: number): string => link("records", { name, partition, format, offset: start });
-  const read = (form: HTMLFormElement): void => {
+  const { partition, offset, from, text, follow, keys, format } = currentRoute().query;
+  const [reads, setReads] = useState(0);
+  const request = {
+    partition: numberOf(partition),
+    offset: numberOf(offset),
+    timestamp: from ? Date.parse(from) : undefined,
+    text,
+  };
+  const identity = JSON.stringify([request, reads]);
+  const read = (form: HTMLFormElement, follows: boolean): void => {
+    const values = { ...valuesOf(form), keys, format };
     const before = location.hash;
-    setQuery(valuesOf(form));
-    if (location.hash === before) dispatchEvent(new Event("clusterchange"));
+    setQuery(
+      follows
+        ? { ...values, text: undefined, offset: undefined, from: undefined, follow: true }
+        : { ...values, follow: undefined },
+    );
+    if (location.hash === before) setReads(reads + 1);
   };
   return (
     <>
       <form
+        key={follow}
         onSubmit={(event) => {
           event.preventDefault();
-          read(event.currentTarget);
+          read(event.currentTarget, event.submitter?.id === "follow");
         }}
       >
         <Fields
           of={[
-            { name: "partition", label: "Partition", type: "number", initial: partition ?? 0 },
-            { name: "offset", label: "From offset", type: "number", initial: offset, hint: "the latest records" },
+            { name: "text", label: "Search keys, values and headers", initial: text, hint: "exact text" },
+            { name: "partition", label: "Partition", type: "number", initial: partition, hint: "all partitions" },
+            { name: "offset", label: "From offset", type: "number", initial: offset, hint: "the newest records" },
             { name: "from", label: "Or from local time", type: "datetime-local", initial: from },
-            { name: "format", label: "Show as", choices: ["text", "JSON", "hex"], initial: format },
           ]}
         />
-        <button type="submit">Read</button>
+        <p class="asking">
+          <button type="submit">Read</button>
+          <button type="submit" id="follow">
+            Follow new records
+          </button>
+          {[
+            ["keys", "Keys", keys],
+            ["format", "Values", format],
+          ].map(([key = "", label, chosen = "auto"]) => (
+            <label key={key}>
+              {label} as{" "}
+              <select name={key} value={chosen} onInput={(event) => setQuery({ [key]: event.currentTarget.value })}>
+                {FORMATS.map((one) => (
+                  <option key={one}>{one}</option>
+                ))}
+              </select>
+            </label>
+          ))}
+        </p>
       </form>
-      <Loaded from={useResource<Records>(url(`${member("topics", name)}/records`, query), 0)}>
-        {({ records, log_start_offset, log_end_offset, next_offset }) => {
-          const first = Math.min(records[0]?.offset ?? next_offset, Number(offset ?? Infinity));
-          return (
-            <>
-              <p class="asking pager">
-                <span class="quiet">
-                  The log starts at {count(log_start_offset)} and ends at {count(log_end_offset)}.
-                </span>
-                {first > log_start_offset && <a href={at(Math.max(0, first - PAGE_RECORDS))}>Older</a>}
-                {next_offset < log_end_offset && <a href={at(next_offset)}>Newer</a>}
-              </p>
-              <Table
-                rows={records}
-                step={PAGE_RECORDS}
-                empty="There are no records here."
-                columns={[
-                  [
-                    "Offset",
-                    (record) => (
-                      <span>
-                        {record.offset} {record.transactional && <span class="tag">transaction, may be aborted</span>}
-                      </span>
-                    ),
-                    "short",
-                  ],
-                  ["Time", (record) => time(record.timestamp), "short"],
-                  ["Key", (record) => shown(record.key, format), "mono"],
-                  ["Value", (record) => shown(record.value, format), "mono"],
-                  [
-                    "Headers",
-                    ({ headers }) =>
-                      headers.map((header, index) => (
-                        <div key={index}>
-                          <strong>{header.name}</strong> {shown(header.value, format)}
-                        </div>
-                      )),
-                    "mono",
-                  ],
-                ]}
-              />
-            </>
-          );
-        }}
-      </Loaded>
+      {Object.values(request).some(Number.isNaN) ? (
+        <Notes tone="bad" of={["The partition, offset or time is not valid."]} />
+      ) : follow ? (
+        <Following key={identity} name={name} partition={request.partition} />
+      ) : (
+        <Pages key={identity} name={name} request={request} />
+      )}
     </>
   );
 }

@@ -13,15 +13,33 @@ import { member, post, remove, url, useResource } from "../parts/api";
 import { type Field, numberOf, propertiesOf } from "../parts/form";
 import { bytes, type Content, count, Facts, Loaded, Notes, rate, Section, toned } from "../parts/layout";
 import { currentRoute, link, setQuery } from "../parts/route";
-import { RemoteTable, Table } from "../parts/table";
+import { SettingTable, withUnit } from "../parts/settings";
+import { markDeleted, RemoteTable, Table } from "../parts/table";
 import { rebalance } from "../plans/rebalance";
+import { truncateTopic } from "../plans/truncate";
 import { GroupTable } from "./groups";
+
+const LIST = "/v1/usage/topics";
+const COMMON_KEYS = [
+  "cleanup.policy",
+  "compression.type",
+  "delete.retention.ms",
+  "max.message.bytes",
+  "message.timestamp.type",
+  "min.compaction.lag.ms",
+  "min.insync.replicas",
+  "retention.bytes",
+  "retention.ms",
+  "segment.bytes",
+  "segment.ms",
+];
 
 const CONFIG: Field = {
   name: "config",
-  label: "Configuration, with one key=value in each line",
+  label: "Configuration, with one key=value in each line. Values such as 7d and 10GiB work.",
   rows: 5,
-  hint: "retention.ms=86400000",
+  hint: "retention.ms=7d",
+  keys: Object.fromEntries(COMMON_KEYS.map((key) => [key, ""])),
 };
 
 const createTopic: Change = {
@@ -49,12 +67,13 @@ const createTopic: Change = {
   },
 };
 
-const alterTopic = ({ name, config, partition_count }: TopicDescription): Change => ({
+const alterTopic = ({ name, config, partition_count, settings = [] }: TopicDescription): Change => ({
   label: "Alter topic",
   fields: [
     { name: "partitions", label: "Partitions", type: "number", initial: partition_count },
     {
       ...CONFIG,
+      keys: Object.fromEntries(settings.map((one) => [one.name, withUnit(one)])),
       initial: Object.entries(config)
         .map((entry) => `${entry.join("=")}\n`)
         .join(""),
@@ -88,7 +107,12 @@ const deleteTopic = (name: string, use?: TopicUsage): Change => ({
       summary: `This deletes the topic ${name} and all its records. It cannot be undone.`,
       warnings: use?.groups ? [`The topic is read by ${plural(use.groups, "consumer group")}.`] : [],
       mustType: name,
-      run: () => remove(member("topics", name), { confirm: name, id }),
+      run: () =>
+        remove(member("topics", name), { confirm: name, id }).then((answer) => {
+          markDeleted(LIST, name);
+          return answer;
+        }),
+      done: `The topic ${name} was deleted.`,
       next: link("topics"),
     };
   },
@@ -118,15 +142,15 @@ export function Topics(): VNode {
   return (
     <Section title="Topics" actions={actions}>
       <RemoteTable<TopicUsage>
-        path="/v1/usage/topics"
+        path={LIST}
         filter={{ internal }}
         sort="name"
         empty="There are no topics."
         columns={[
           ["Topic", ({ name }) => <a href={link("topics", { name })}>{name}</a>, "text", "name"],
-          ["Replication", replication, "short"],
+          ["State", replication, "short"],
           ["Partitions", (topic) => count(topic.partitions), "number", "partitions"],
-          ["Replicas", (topic) => topic.replication_factor, "number"],
+          ["Replication factor", (topic) => topic.replication_factor, "number"],
           ["Size", (topic) => bytes(topic.bytes), "number", "bytes"],
           ["Traffic", (topic) => rate(topic.traffic), "number", "traffic"],
           ["Groups", (topic) => count(topic.groups), "number", "groups"],
@@ -136,8 +160,33 @@ export function Topics(): VNode {
   );
 }
 
+type Partition = TopicDescription["partitions"][number];
+
+const offsetsIn = ({ log_start_offset: start, log_end_offset: end }: Partition): number | null =>
+  typeof start === "number" && typeof end === "number" ? end - start : null;
+
+function inSync({ isr, replicas }: Partition): Content {
+  if (!isr.length) return toned("bad", "none");
+  return isr.length < replicas.length ? toned("warn", `only ${isr.join(", ")}`) : isr.join(", ");
+}
+
+/** Compaction and transactions leave offsets without a record. */
+function recordFacts({ partitions, settings = [] }: TopicDescription): Record<string, Content> {
+  const values = Object.fromEntries(settings.map((one) => [one.name, withUnit(one)]));
+  const policy = values["cleanup.policy"];
+  const limits = [values["retention.ms"], `${values["retention.bytes"]} per partition`].filter(
+    (limit) => policy?.includes("delete") && !limit.startsWith("-"),
+  );
+  const records = partitions.reduce((sum, one) => sum + (offsetsIn(one) ?? NaN), 0);
+  return {
+    "Records, at most": Number.isNaN(records) ? "unknown" : count(records),
+    Retention: policy && (limits.join(" or ") || "unlimited"),
+    "Cleanup policy": policy,
+  };
+}
+
 export function Topic({ name }: { name: string }): VNode {
-  const use = useResource<TopicUsages>(url("/v1/usage/topics", { name, internal: true })).data?.items[0];
+  const use = useResource<TopicUsages>(url(LIST, { name, internal: true })).data?.items[0];
   return (
     <Loaded from={useResource<TopicDescription>(member("topics", name))}>
       {(topic) => (
@@ -149,47 +198,41 @@ export function Topic({ name }: { name: string }): VNode {
                 <a href={link("records", { name })}>Records</a>
                 <Action {...alterTopic(topic)} />
                 <Action {...rebalance(topic)} />
+                <Action {...truncateTopic(name)} />
                 <Action {...deleteTopic(name, use)} />
               </>
             }
           >
             <Facts
               of={{
+                State: use && replication(use),
                 Partitions: topic.partition_count,
                 "Replication factor": topic.replication_factor,
+                ...recordFacts(topic),
                 "Size of all replicas": bytes(use?.bytes),
                 "Traffic in and out": rate(use?.traffic),
-                Replication: use && replication(use),
               }}
-            />
-          </Section>
-          <Section title="Configuration">
-            <Table
-              rows={Object.entries(topic.config)}
-              empty={topic.config_error || "The topic uses the brokers' defaults."}
-              columns={[
-                ["Key", ([key]) => key],
-                ["Value", ([, value]) => value, "mono"],
-              ]}
             />
           </Section>
           <Section title="Partitions">
             <Table
               rows={topic.partitions}
               columns={[
-                ["Partition", ({ id }) => id],
+                ["Partition", ({ id }) => <a href={link("records", { name, partition: id })}>{id}</a>],
                 ["Leader", ({ leader }) => (leader < 0 ? toned("bad", "none") : `kafka-${leader}`)],
-                ["Replicas", ({ replicas }) => replicas.join(", ")],
-                [
-                  "ISR",
-                  ({ isr, replicas }) =>
-                    isr.length < replicas.length ? toned("warn", `only ${isr.join(", ")}`) : isr.join(", "),
-                ],
+                ["On brokers", ({ replicas }) => replicas.join(", ")],
+                ["ISR", inSync],
                 ["Min ISR", ({ min_isr }) => count(min_isr), "number"],
+                ["Start offset", (one) => count(one.log_start_offset), "number"],
+                ["End offset", (one) => count(one.log_end_offset), "number"],
+                ["Size", (one) => bytes(one.bytes), "number"],
               ]}
             />
           </Section>
-          <Section title="Consumer groups, with their lag in all topics">
+          <Section title="Effective configuration">
+            <SettingTable settings={topic.settings ?? []} step={10} empty={topic.config_error} />
+          </Section>
+          <Section title="Consumer groups">
             <GroupTable topic={name} />
           </Section>
         </>

@@ -16,11 +16,13 @@ export type Preview = {
   run: () => Promise<unknown>;
   /** The page that follows the change. */
   next?: string;
+  /** The dialog stays open to show this after the change. */
+  done?: string;
 };
 
 export type Change = { label: string; fields?: Field[]; preview: (values: Values) => Preview | Promise<Preview> };
 
-type Progress = { preview?: Preview; busy?: boolean; error?: string; warnings?: string[] };
+type Progress = { preview?: Preview; busy?: boolean; error?: string; warnings?: string[]; done?: string };
 
 function failureOf(error: unknown): string {
   const outcome = (error as { refused?: boolean }).refused
@@ -75,7 +77,7 @@ function Confirmation({
 function ChangeDialog({ label, fields = [], preview: makePreview }: Change): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
   const edits = useRef(0);
-  const [{ preview, busy, error, warnings }, setProgress] = useState<Progress>({});
+  const [{ preview, busy, error, warnings, done }, setProgress] = useState<Progress>({});
   const forgetPreview = (): void => {
     edits.current += 1;
     setProgress({});
@@ -96,7 +98,8 @@ function ChangeDialog({ label, fields = [], preview: makePreview }: Change): VNo
     try {
       const answer = (await confirmed.run()) as { warnings?: string[] } | undefined;
       const news = answer?.warnings?.filter((warning) => !confirmed.warnings?.includes(warning));
-      if (news?.length) setProgress({ warnings: news });
+      if (news?.length || confirmed.done)
+        setProgress({ warnings: news, done: confirmed.done ?? "The change was made." });
       else dialog.current?.close();
       if (confirmed.next) location.hash = confirmed.next;
       else dispatchEvent(new Event("clusterchange"));
@@ -117,7 +120,7 @@ function ChangeDialog({ label, fields = [], preview: makePreview }: Change): VNo
           Close
         </button>
       </div>
-      {fields.length > 0 && !warnings && (
+      {fields.length > 0 && !done && (
         <form
           onInput={forgetPreview}
           onSubmit={(event) => {
@@ -131,7 +134,7 @@ function ChangeDialog({ label, fields = [], preview: makePreview }: Change): VNo
       )}
       <div role="status">
         {preview && <Confirmation label={label} preview={preview} busy={busy} run={() => run(preview)} />}
-        <Notes of={[busy && "Waiting for the coordinator…", warnings && "The change was made."]} />
+        <Notes of={[busy && "Waiting for the coordinator…", done]} />
         <Notes tone="warn" of={warnings} />
         <Notes tone="bad" of={[error]} />
       </div>

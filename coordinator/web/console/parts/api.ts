@@ -42,7 +42,7 @@ export function useEvent(name: "hashchange" | "snapshot" | "clusterchange"): num
 
 /** Loads the path now, after each change, and periodically while the tab is visible. A period of 0 means never. */
 export function useResource<T>(path: string, periodSeconds = 5): Resource<T> {
-  const [resource, setResource] = useState<Resource<T>>({});
+  const [resource, setResource] = useState<Resource<T> & { path?: string }>({});
   const changes = useEvent("clusterchange");
   // biome-ignore lint/correctness/useExhaustiveDependencies: A change must trigger a reload.
   useEffect(() => {
@@ -57,7 +57,8 @@ export function useResource<T>(path: string, periodSeconds = 5): Resource<T> {
         (error) => ({ error: messageOf(error) }),
       );
       if (!isCurrent) return;
-      setResource((before) => ({ data: before.data, ...loaded }));
+      // After a failure, only earlier data of the same path stays on the screen.
+      setResource((before) => ({ path, data: before.path === path ? before.data : undefined, ...loaded }));
       if (periodSeconds) schedule();
     };
     load();

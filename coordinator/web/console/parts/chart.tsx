@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import uPlot from "uplot";
-import type { Format } from "./layout";
+import { type Format, withCode } from "./layout";
 
 type ChartProps = {
   title: string;
@@ -81,7 +81,7 @@ export function Chart(props: ChartProps): VNode {
       {hasData ? (
         <div ref={box} class="plot" />
       ) : (
-        <p class="quiet">{props.empty ?? "There are no measurements yet."}</p>
+        <p class="quiet">{withCode(props.empty ?? "There are no measurements yet.")}</p>
       )}
     </figure>
   );

@@ -7,6 +7,8 @@ export type Field = {
   choices?: string[];
   /** A field with rows is a text area. */
   rows?: number;
+  /** A text area of properties offers these keys, each with its present value. */
+  keys?: Record<string, string>;
   initial?: string | number;
   hint?: string;
   required?: boolean;
@@ -27,7 +29,7 @@ export function propertiesOf(text = ""): Record<string, string> {
   for (const [index, line] of text.split("\n").entries()) {
     if (/^\s*(#|$)/.test(line)) continue;
     const [, key, value] = /^\s*([^=\s]+)\s*=(.*)$/s.exec(line) ?? [];
-    if (!key) throw new Error(`Line ${index + 1} must have the form key=value, such as retention.ms=86400000.`);
+    if (!key) throw new Error(`Line ${index + 1} must have the form key=value, such as retention.ms=7d.`);
     if (properties.has(key)) throw new Error(`Line ${index + 1} sets ${key} a second time.`);
     properties.set(key, value.trim());
   }
@@ -56,6 +58,27 @@ function Control({ name, type, choices, rows, initial, hint, required }: Field):
   return rows ? <textarea rows={rows} {...shared} /> : <input type={type as "text"} {...shared} />;
 }
 
+function KeyChooser({ name, keys = {} }: Field): VNode {
+  const add = (select: HTMLSelectElement): void => {
+    const area = select.form?.elements.namedItem(name) as HTMLTextAreaElement;
+    const key = select.value;
+    if (!area.value.split("\n").some((line) => line.split("=")[0].trim() === key)) {
+      area.value = `${area.value.trimEnd()}\n${key}=${keys[key]}`.trimStart();
+      area.setSelectionRange(area.value.length - keys[key].length, area.value.length);
+    }
+    select.value = "";
+    area.focus();
+  };
+  return (
+    <select name="key" aria-label="Add a setting" onInput={(event) => add(event.currentTarget)}>
+      <option value="">Add a setting…</option>
+      {Object.keys(keys).map((key) => (
+        <option key={key}>{key}</option>
+      ))}
+    </select>
+  );
+}
+
 export function Fields({ of }: { of: Field[] }): VNode {
   return (
     <div class="fields">
@@ -66,6 +89,7 @@ export function Fields({ of }: { of: Field[] }): VNode {
           <Control {...field} />
         </label>
       ))}
+      {of.map((field) => field.keys && <KeyChooser key={`${field.name} keys`} {...field} />)}
     </div>
   );
 }

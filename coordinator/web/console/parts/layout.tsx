@@ -18,6 +18,10 @@ export const percent = orDash((value) => `${Math.round(value)}%`);
 export const time = (at: string | number | null): string => (at ? new Date(at).toLocaleString("sv") : "–");
 export const toned = (tone: Tone, content: Content): VNode => <strong class={tone}>{content}</strong>;
 
+/** Shows the commands that a message has in backticks as code. */
+export const withCode = (message: string): Content =>
+  message.split(/`([^`]+)`/).map((part, index) => (index % 2 ? <code key={index}>{part}</code> : part));
+
 export function Section(props: { title: Content; actions?: Content; children?: Content }): VNode {
   return (
     <section>
@@ -52,7 +56,7 @@ export function Notes({ tone, of = [] }: { tone?: Tone; of?: (string | false | n
         (note) =>
           note && (
             <p key={note} class={`note ${tone ?? ""}`}>
-              {note}
+              {withCode(note)}
             </p>
           ),
       )}
@@ -79,7 +83,7 @@ export function Loaded<T extends object>(props: {
     <>
       {error && (
         <p class="banner" role="alert">
-          {data ? "This is out of date" : "This is not available"}: {error}
+          {data ? "This is out of date" : "This is not available"}: {withCode(error)}
         </p>
       )}
       <Notes tone="warn" of={data?.warnings} />

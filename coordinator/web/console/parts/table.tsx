@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { type Query, url, useResource } from "./api";
-import { type Content, count, Loaded } from "./layout";
+import { type Content, count, Loaded, withCode } from "./layout";
 import { currentRoute, setQuery } from "./route";
 
 /** A column has a title, its cell, a style, and the API's key if the list can be sorted by it. */
@@ -108,15 +108,22 @@ export function Table<Row extends object>(props: {
       {found.length ? (
         <Rows rows={found.slice(offset, offset + step)} columns={props.columns} />
       ) : (
-        <p class="quiet">{search ? "Nothing matches." : props.empty}</p>
+        <p class="quiet">{search ? "Nothing matches." : withCode(props.empty ?? "")}</p>
       )}
       <Pager offset={offset} total={found.length} step={step} go={(next) => setView({ search, offset: next })} />
     </>
   );
 }
 
+const deletions = new Map<string, number>();
+
+/** Hides the entry in the list at `path` until the coordinator has measured that list again. */
+export function markDeleted(path: string, name: string): void {
+  deletions.set(`${path} ${name}`, Date.now());
+}
+
 /** The coordinator searches, sorts and pages these rows, and the URL holds the choices. */
-export function RemoteTable<Row>(props: {
+export function RemoteTable<Row extends { name: string }>(props: {
   path: string;
   filter?: Query;
   sort: string;
@@ -124,10 +131,12 @@ export function RemoteTable<Row>(props: {
   empty: string;
 }): VNode {
   const { search, sort = props.sort, offset } = currentRoute().query;
-  const page = useResource<{ items: Row[]; total: number }>(
+  const page = useResource<{ items: Row[]; total: number; age_seconds?: number | null }>(
     url(props.path, { ...props.filter, search, sort, offset, limit: PAGE_ROWS }),
     3,
   );
+  const measured = Date.now() - 1000 * ((page.data?.age_seconds ?? 0) + 5);
+  const exists = ({ name }: Row): boolean => (deletions.get(`${props.path} ${name}`) ?? 0) < measured;
   return (
     <>
       <Search initial={search} set={(text) => setQuery({ search: text || undefined, offset: undefined })} />
@@ -135,7 +144,7 @@ export function RemoteTable<Row>(props: {
         {({ items, total }) => (
           <>
             {total ? (
-              <Rows rows={items} columns={props.columns} sort={sort} />
+              <Rows rows={items.filter(exists)} columns={props.columns} sort={sort} />
             ) : (
               <p class="quiet">{search ? "Nothing matches." : props.empty}</p>
             )}

@@ -3,7 +3,7 @@ import type { Change, Preview } from "../parts/action";
 import { member, post } from "../parts/api";
 import { namesOf } from "../parts/form";
 import { duration, Steps } from "../parts/layout";
-import { messagesOf, REASON, starter } from "./start";
+import { messagesOf, REASON, roles, starter } from "./start";
 
 async function previewRoll(request: PlanRequest, reason?: string): Promise<Preview> {
   const { batches, refused, costs, expected_seconds, not_checked } = await post<Plan>("/v1/plan", request);
@@ -24,10 +24,10 @@ async function previewRoll(request: PlanRequest, reason?: string): Promise<Previ
   };
 }
 
-export const roll: Change = {
+export const roll = (): Change => ({
   label: "Rolling restart",
   fields: [
-    { name: "role", label: "Role", choices: ["all", "kafka", "controller", "zookeeper"] },
+    { name: "role", label: "Role", choices: ["all", ...roles()] },
     { name: "nodes", label: "Nodes", hint: "all nodes of the role" },
     REASON,
     { name: "serial", label: "Restart one node at a time", type: "checkbox" },
@@ -37,7 +37,7 @@ export const roll: Change = {
       { kind: "roll", role: role as PlanRequest["role"], nodes: namesOf(nodes), max_parallel: serial ? 1 : "auto" },
       reason,
     ),
-};
+});
 
 export const restartNode = (node: string): Change => ({
   label: "Restart",
@@ -47,7 +47,7 @@ export const restartNode = (node: string): Change => ({
 export const drain = (node: string): Change => ({
   label: "Drain",
   preview: () => ({
-    summary: `This moves the leadership away from ${node}, which keeps running and keeps its replicas. No other operation can start until you undrain it.`,
+    summary: `This moves the leadership away from ${node}, which keeps running and keeps its replicas. It stays drained until you undrain it.`,
     run: starter({ kind: "drain", nodes: [node] }),
   }),
 });
@@ -59,7 +59,7 @@ const STEERING = {
 };
 
 export const steer = ({ id, code }: Operation, event: keyof typeof STEERING): Change => ({
-  label: `${STEERING[event][0]} ${id}`,
+  label: code === "DRAINED" ? "Undrain" : `${STEERING[event][0]} ${id}`,
   preview: () => ({
     summary: code === "DRAINED" ? "This returns the leadership to the broker." : STEERING[event][1],
     run: () => post(`${member("operations", id)}/${event}`, {}),

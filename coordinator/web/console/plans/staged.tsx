@@ -3,7 +3,7 @@ import type { KraftMigrationRequest, OperationRequest, RotateCaRequest, ScaleReq
 import type { Change, Preview } from "../parts/action";
 import { post } from "../parts/api";
 import { Facts, Notes, Steps } from "../parts/layout";
-import { REASON, starter } from "./start";
+import { hasZooKeeper, REASON, roles, starter } from "./start";
 
 type Details = {
   warnings?: string[];
@@ -45,11 +45,21 @@ async function previewStages(request: OperationRequest, danger?: string): Promis
   };
 }
 
-export const STAGED: Change[] = [
+const migration: Change = {
+  label: "KRaft migration",
+  fields: [{ name: "goal", label: "Step", choices: ["kraft", "revert", "finalize"] }, REASON],
+  preview: ({ goal, reason }) =>
+    previewStages(
+      { kind: "kraft-migration", goal: goal as KraftMigrationRequest["goal"], reason },
+      goal === "finalize" ? "This stops ZooKeeper. The migration cannot be reverted afterwards." : undefined,
+    ),
+};
+
+export const stagedChanges = (): Change[] => [
   {
     label: "Scale",
     fields: [
-      { name: "role", label: "Role", choices: ["kafka", "controller", "zookeeper"] },
+      { name: "role", label: "Role", choices: roles() },
       { name: "replicas", label: "Desired number of nodes", type: "number", required: true },
       REASON,
     ],
@@ -65,15 +75,7 @@ export const STAGED: Change[] = [
     label: "Finalize upgrade",
     preview: () => previewStages({ kind: "finalize-upgrade" }, "Kafka cannot be downgraded afterwards."),
   },
-  {
-    label: "KRaft migration",
-    fields: [{ name: "goal", label: "Step", choices: ["kraft", "revert", "finalize"] }, REASON],
-    preview: ({ goal, reason }) =>
-      previewStages(
-        { kind: "kraft-migration", goal: goal as KraftMigrationRequest["goal"], reason },
-        goal === "finalize" ? "This stops ZooKeeper. The migration cannot be reverted afterwards." : undefined,
-      ),
-  },
+  ...(hasZooKeeper() ? [migration] : []),
 ];
 
 export const ROTATIONS: Change[] = [
@@ -97,6 +99,6 @@ export const replaceNode = (node: string): Change => ({
   preview: () =>
     previewStages(
       { kind: "replace-node", node },
-      `${node} starts without its data and copies it from the other nodes.`,
+      `Use this after ${node} has lost a disk. It erases nothing: the node keeps what is on its disks, and copies what is missing from the other nodes.`,
     ),
 });

@@ -5,6 +5,12 @@ import { link } from "../parts/route";
 
 export const REASON: Field = { name: "reason", label: "Reason", hint: "optional" };
 
+export const hasZooKeeper = (): boolean => Boolean(latest.snapshot?.cluster.zookeeper.wanted);
+
+/** Returns the roles that this cluster's nodes have. */
+export const roles = (): string[] =>
+  ["kafka", "controller", "zookeeper"].filter((role) => latest.snapshot?.nodes.some((node) => node.role === role));
+
 export const messagesOf = (blockers: Blocker[] = []): string[] => [
   ...new Set(blockers.map(({ code, message }) => `${message} (${code})`)),
 ];
