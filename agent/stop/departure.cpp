@@ -11,6 +11,7 @@
 #include "agent/relay/broker_login.hpp"
 #include "agent/relay/zookeeper_login.hpp"
 #include "agent/start/ask_coordinator.hpp"
+#include "agent/stop/own_check.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -78,6 +79,7 @@ net::awaitable<void> wait(Departure departure) {
     auto heard = begin;
     auto needed = begin;
     std::string told;
+    std::string objected;
     net::steady_timer timer(co_await net::this_coro::executor);
     for (;;) {
         const auto answer = co_await ask_to_end(departure);
@@ -95,8 +97,23 @@ net::awaitable<void> wait(Departure departure) {
         if (!answer && (departure.leads_brokers() || co_await has_brokers(departure.identity))) {
             needed = departure.clock.steady();
         }
-        if (is_departure_due(
-                {.waited = since(begin), .silent = since(heard), .unneeded = since(needed)})) {
+        OwnCheckFacts own;
+        if (departure.identity.deployment == Deployment::kubernetes &&
+            since(heard) >= kLongestSilence && since(begin) < kLongest) {
+            own = co_await gather_stop_facts(departure.folders, departure.identity);
+        }
+        if (const auto objection = reason_to_stay(own); !objection.empty()) {
+            if (std::exchange(objected, objection) != objection) {
+                departure.log("the coordinator does not answer, and stopping now is not safe: " +
+                              objection);
+            }
+        } else if (does_any_peer_remain(own.peers)) {
+            departure.log(
+                "stopping without the coordinator's approval: the other nodes can spare this one");
+            co_return;
+        } else if (is_departure_due({.waited = since(begin),
+                                     .silent = since(heard),
+                                     .unneeded = since(needed)})) {
             departure.log("stopping without the coordinator's approval: the wait timed out");
             co_return;
         }
