@@ -216,7 +216,7 @@ in_mounts() {
 empty_released_volumes() {
   local volume
   for volume in $(kube get pv -o 'jsonpath={range .items[?(@.status.phase=="Released")]}{.metadata.name} {end}'); do
-    in_mounts find "$RIG_RUN/volumes/${volume#local-}" -mindepth 1 -delete
+    in_mounts find "$(kube get pv "$volume" -o 'jsonpath={.spec.local.path}')" -mindepth 1 -delete
     kube patch pv "$volume" --type json --patch '[{"op": "remove", "path": "/spec/claimRef"}]' >/dev/null
   done
 }
@@ -260,7 +260,7 @@ remove_release() {
   kube delete pvc,secret,configmap,service --selector app.kubernetes.io/instance=demo >/dev/null
   says '^0$' eval 'kube get pv | grep -c Bound'
   empty_released_volumes
-  kube uncordon node >/dev/null
+  kube uncordon --selector kubernetes.io/hostname >/dev/null
 }
 
 # run_steps KAFKA [STEP...] runs all $steps, with an image of that Kafka beside the default one, unless KAFKA is
@@ -277,7 +277,7 @@ run_steps() {
   was_up=yes
   trap on_exit EXIT
   [ $# -gt 1 ] || node_pid >/dev/null || was_up=no
-  "$here/up" >/dev/null
+  "$here/up" ${workers:+--workers "$workers"} >/dev/null
   if [ $# -gt 1 ]; then
     steps=("${@:2}")
     [ "$2" = "$first" ] || in_node helm status demo >/dev/null 2>&1 || steps=("$first" "${@:2}")

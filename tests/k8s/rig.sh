@@ -57,3 +57,26 @@ in_node() {
   nsenter --target "$pid" --net env KUBECONFIG="$RIG_RUN/kubeconfig" PATH="$RIG_BIN:$PATH" \
     CONTAINERD_ADDRESS="$RIG_RUN/containerd.sock" CONTAINERD_NAMESPACE=k8s.io "$@"
 }
+
+# until_true SECONDS WHAT command...
+until_true() {
+  local limit=$1 end=$((SECONDS + $1)) what=$2
+  shift 2
+  until "$@" >/dev/null 2>&1; do
+    node_pid >/dev/null || { tail -n 15 "$RIG_RUN/log/node.log" >&2; die "the node ended; its logs: $RIG_RUN/log"; }
+    [ "$SECONDS" -lt "$end" ] || die "after $limit s still without $what; logs: $RIG_RUN/log"
+    sleep 0.2
+  done
+}
+
+node_is_ready() { # NAME
+  [ "$(in_node kubectl get node "$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')" = True ]
+}
+
+# Gives the image archive to every node that runs pods.
+import_image() { # FILE
+  local socket
+  for socket in "$RIG_RUN"/{,worker-*/}containerd.sock; do
+    [ ! -S "$socket" ] || in_node ctr --address "$socket" images import "$1" >/dev/null
+  done
+}

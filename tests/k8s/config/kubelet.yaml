@@ -7,12 +7,13 @@ tlsCertFile: "@FOLDER@/server.crt"
 tlsPrivateKeyFile: "@FOLDER@/server.key"
 containerRuntimeEndpoint: "unix://@FOLDER@/containerd.sock"
 cgroupDriver: cgroupfs
+cgroupRoot: @CGROUP@
 failCgroupV1: false
 failSwapOn: false
 localStorageCapacityIsolation: false
 oomScoreAdj: 0
 clusterDomain: cluster.local
-clusterDNS: ["@ADDRESS@"]
+clusterDNS: ["@SERVER@"]
 resolvConf: "@FOLDER@/resolv.conf"
 imageGCHighThresholdPercent: 100
 evictionHard: {memory.available: 200Mi}

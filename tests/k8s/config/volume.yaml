@@ -11,4 +11,4 @@ spec:
   nodeAffinity:
     required:
       nodeSelectorTerms:
-        - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node]}]
+        - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [@NAME@]}]
