@@ -69,7 +69,7 @@ TEST_F(Lifecycle, B_StatusIsTheContract) {
         EXPECT_THAT(node.getMemberNames(),
                     UnorderedElementsAre("name", "role", "id", "state", "ready", "code", "reason",
                                          "since", "pid", "agent_pid", "address", "restarts",
-                                         "heap_bytes", "rss_bytes", "config_revision"));
+                                         "heap_bytes", "rss_bytes", "config_revision", "drained"));
         EXPECT_EQ(node["state"], "SERVING");
         EXPECT_EQ(node["code"], "");
         EXPECT_GT(node["pid"].asInt(), 0);
