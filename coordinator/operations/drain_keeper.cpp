@@ -64,7 +64,9 @@ boost::asio::awaitable<void> DrainKeeper::step(std::uint64_t epoch) {
             }
         }
     }
-    co_await keep(next.changed, now.wall);
+    if (!next.changed.empty()) {
+        co_await keep(next.changed, now.wall);
+    }
 }
 
 boost::asio::awaitable<Result<std::string>> DrainKeeper::send(DrainCopies::Transfer transfer) {
