@@ -142,6 +142,9 @@ NodePorts Agent::ports() {
                 if (number == SIGQUIT && !catches_signal(jvm.pid, number)) {
                     return false;
                 }
+                if (number == SIGTERM && !node_.journal().intent.run && !api_.is_terminating) {
+                    net::co_spawn(loop_, watch_controlled_shutdown(), net::detached);
+                }
                 log(fmt::format("sending signal {} to the JVM (process {})", number, jvm.pid));
                 order(init::Signal{{static_cast<std::uint32_t>(jvm.pid), jvm.start_ticks},
                                    static_cast<std::uint32_t>(number)});

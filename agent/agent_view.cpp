@@ -15,6 +15,7 @@ NodeReport Agent::report() const {
     report.rss_bytes = report.pid == 0 ? 0 : resident_bytes(report.pid);
     report.rack = in_.rack;
     report.reloads_settings = true;
+    report.knows_pools = true;
     report.born = !in_.identity.birth;
     report.never_served = in_.identity.never_served ? std::optional(true) : std::nullopt;
     for (const auto& dir : watch_.facts().dirs) {
@@ -42,6 +43,7 @@ NodeReport Agent::report() const {
     report.canary = canary_.figures();
     report.topics_known = health_.readiness().topics_known;
     report.next_start = watch_.next_start();
+    watch_.describe_metadata_log(report);
     if (auto reason = recent_deaths(before_.deaths, clock_.wall()); !reason.empty()) {
         report.conditions.push_back(
             {.finding = {.code = kAgentDied,

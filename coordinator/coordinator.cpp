@@ -397,6 +397,10 @@ void Coordinator::attend_to_platform() {
              .store_declarations =
                  [this](const document::Declarations& declared, ChartValues values) {
                      return store_chart_declarations(stored_cluster(), declared, values);
+                 },
+             .scale_pools =
+                 [this](const document::Kafka& wanted, std::string key) {
+                     return scale_pools_for_chart(wanted, std::move(key));
                  }}),
         rethrow_failure);
 }

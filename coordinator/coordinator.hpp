@@ -108,6 +108,8 @@ class Coordinator {
                                                               std::string body = {});
     boost::asio::awaitable<Result<Operation>> scale_for_chart(Role role, int count,
                                                               std::string key);
+    boost::asio::awaitable<Result<Operation>> scale_pools_for_chart(const document::Kafka& wanted,
+                                                                    std::string key);
     boost::asio::awaitable<Result<Operation>> restore_vote(std::string node, std::string key);
     boost::asio::awaitable<Result<Operation>> begin_unasked(OperationRequest wanted,
                                                             std::string body = {});

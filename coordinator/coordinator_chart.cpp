@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/document/pools.hpp"
 #include "coordinator/coordinator.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
 
@@ -34,6 +35,16 @@ net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int co
                                                                std::string key) {
     return begin_for_chart({.work = {.kind = OperationKind::scale}, .key = std::move(key)},
                            scale_body(role, count));
+}
+
+net::awaitable<Result<Operation>> Coordinator::scale_pools_for_chart(const document::Kafka& wanted,
+                                                                     std::string key) {
+    Json::Value body;
+    body["role"] = "kafka";
+    body["replicas"] = broker_count(wanted);
+    body["pools"] = to_json_value(wanted.pools);
+    return begin_for_chart({.work = {.kind = OperationKind::scale}, .key = std::move(key)},
+                           to_json(body));
 }
 
 net::awaitable<Result<Operation>> Coordinator::restore_vote(std::string node, std::string key) {

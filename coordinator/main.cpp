@@ -24,9 +24,11 @@ namespace {
 using namespace ballast;
 using namespace ballast::coordinator;
 
-std::string values_checksum() {
-    const char* const checksum = getenv("BALLAST_VALUES_CHECKSUM");
-    return checksum == nullptr ? "" : checksum;
+constexpr const char* kValuesChecksum = "BALLAST_VALUES_CHECKSUM";
+
+std::string chart_variable(const char* name) {
+    const char* const value = getenv(name);
+    return value == nullptr ? "" : value;
 }
 
 // Helm shows this output.
@@ -35,7 +37,7 @@ int await_status(const std::string& cluster) {
     const auto status = [&]() -> Result<std::string> {
         TRY(auto place, KubernetesApi::place_of_pod());
         TRY(const auto api, KubernetesApi::open(std::move(place)));
-        return await_release_status(api, {cluster, values_checksum()}, kLongestWait);
+        return await_release_status(api, {cluster, chart_variable(kValuesChecksum)}, kLongestWait);
     }();
     fmt::print("{}\n", status ? *status : "failed: " + status.error().message);
     return status ? 0 : 1;
@@ -65,7 +67,8 @@ Result<std::unique_ptr<Platform>> platform_of(const RunVerb& verb) {
                                      .api = std::move(api),
                                      .rack_label = verb.rack_label,
                                      .window = verb.window,
-                                     .checksum = values_checksum()});
+                                     .checksum = chart_variable(kValuesChecksum),
+                                     .pod = chart_variable("BALLAST_POD_NAME")});
 }
 
 Result<Coordinator::Inputs> load(const RunVerb& verb) {

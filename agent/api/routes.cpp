@@ -12,6 +12,7 @@
 #include "agent/api/members_route.hpp"
 #include "agent/api/metrics_routes.hpp"
 #include "agent/api/partition_logs_route.hpp"
+#include "agent/api/quorum_recovery_routes.hpp"
 #include "agent/relay/relay_routes.hpp"
 #include "agent/secrets/agent_credentials.hpp"
 #include "common/base/json.hpp"
@@ -119,7 +120,7 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         metrics_route(parts, Role::viewer),
     };
     for (auto& more : {make_relay_routes(parts.node.identity()), make_jvm_routes(parts),
-                       parts.drains.routes()}) {
+                       parts.drains.routes(), quorum_recovery_routes(parts)}) {
         routes.insert(routes.end(), more.begin(), more.end());
     }
     return parts.fence.guard(std::move(routes));

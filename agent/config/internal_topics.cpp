@@ -19,7 +19,7 @@ std::string configured(const document::Kafka& kafka, const std::string& key,
 void add_internal_topic(const document::Kafka& kafka, const std::string& prefix, bool has_min_isr,
                         std::map<std::string, std::string>& out) {
     const auto key = prefix + "replication.factor";
-    const int fitting = std::clamp(kafka.replicas, 1, 3);
+    const int fitting = std::clamp(broker_count(kafka), 1, 3);
     out[key] = std::to_string(fitting);
     if (has_min_isr) {
         const auto factor = parse_integer(configured(kafka, key, "")).value_or(fitting);

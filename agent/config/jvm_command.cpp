@@ -11,6 +11,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/jvm_options/shell_words.hpp"
 #include "common/net/address.hpp"
@@ -102,7 +103,10 @@ class CommandBuilder {
     explicit CommandBuilder(const JvmInputs& inputs)
         : in_(inputs),
           program_(kPrograms[inputs.identity->role]),
-          settings_(document::settings_of(*inputs.document, inputs.identity->role)) {}
+          settings_(document::settings_of(*inputs.document, inputs.identity->role)),
+          jvm_(inputs.identity->role == Role::kafka
+                   ? with_pool_heap(inputs.document->kafka, inputs.identity->id).jvm
+                   : settings_.jvm) {}
 
     Result<JvmCommandLine> build() {
         TRY(const auto heap_words, heap_of_environment());
@@ -147,9 +151,10 @@ class CommandBuilder {
     const JvmInputs& in_;
     const Program& program_;
     const document::RoleSettings settings_;
+    const document::Jvm jvm_;
     JvmCommandLine out_;
 
-    const document::Jvm& jvm() const { return settings_.jvm; }
+    const document::Jvm& jvm() const { return jvm_; }
     std::int64_t memory() const { return settings_.memory.value_or(in_.memory_limit); }
 
     bool is_crowded() const {

@@ -16,6 +16,7 @@
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/members.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/net/address.hpp"
 
@@ -42,7 +43,7 @@ std::string listeners(const document::Security& security, const std::string& add
 
 std::string log_dirs_value(const document::Document& document, const NodePaths& paths) {
     std::vector<std::string> dirs;
-    for (const auto& dir : document.kafka.storage_dirs) {
+    for (const auto& dir : storage_dirs_of(document.kafka, paths.id)) {
         // operator/ takes an absolute right side as it is.
         auto path = (paths.volume / dir).lexically_normal();
         dirs.push_back(path.has_filename() ? path : path.parent_path());
@@ -227,7 +228,8 @@ std::string render_server_properties(const document::Document& document,
             own->second = kControllersAuthorizer;
         }
     }
-    for (const auto& setting : document::broker_defaults(document.kafka)) {
+    for (const auto& setting :
+         document::broker_defaults(with_pool_heap(document.kafka, identity.id))) {
         if (applies_to(setting, identity)) {
             merged.emplace(setting.key, setting.value);
         }

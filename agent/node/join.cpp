@@ -14,6 +14,7 @@
 #include "common/cluster/mark_keys.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/cluster/roles.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/protocol_version.hpp"
 
@@ -127,12 +128,13 @@ Result<void> check_image_can_read(const JoinInputs& inputs, Role role) {
 }
 
 // Whether a log directory on another volume exists.
-bool has_data_elsewhere(const fs::path& document_file) {
+bool has_data_elsewhere(const fs::path& document_file, int id) {
     const auto document = read_document(document_file);
-    return !document || std::ranges::any_of(document->kafka.storage_dirs, [](const fs::path& dir) {
-        std::error_code absent;
-        return dir.is_absolute() && fs::exists(dir, absent);
-    });
+    return !document ||
+           std::ranges::any_of(storage_dirs_of(document->kafka, id), [](const fs::path& dir) {
+               std::error_code absent;
+               return dir.is_absolute() && fs::exists(dir, absent);
+           });
 }
 
 // The node waited for a cluster whose volumes were all gone, and a new cluster begins now. Its
@@ -210,7 +212,7 @@ Result<NodeIdentity> join_cluster(const JoinInputs& inputs, FileCalls& calls) {
     }
     std::error_code error;
     const bool is_empty = before.name.empty() && !fs::exists(folder.volume(), error) &&
-                          !has_data_elsewhere(settled(inputs.document, inputs, born));
+                          !has_data_elsewhere(settled(inputs.document, inputs, born), node->id);
     const NodeIdentity identity{
         .cluster = cluster.cluster,
         .role = node->role,

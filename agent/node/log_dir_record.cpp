@@ -11,8 +11,10 @@
 #include "agent/node/accepted_document.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
+#include "common/cluster/cluster_nodes.hpp"
 #include "common/cluster/partition_name.hpp"
 #include "common/document/checks.hpp"
+#include "common/document/pools.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -22,6 +24,12 @@ namespace fs = std::filesystem;
 // As in kafka.storage.dirs, so that the record stays valid when the volume is mounted elsewhere.
 // The directory of the metadata log comes first.
 using DirNames = std::vector<std::string>;
+
+DirNames configured_dirs(const NodeFolder& folders, const document::Document& document) {
+    const auto own = document.kafka.pools.empty() ? NodeIdentity{} : read_identity(folders);
+    return own && own->role == Role::kafka ? storage_dirs_of(document.kafka, own->id)
+                                           : document.kafka.storage_dirs;
+}
 
 fs::path record_file(const NodeFolder& folders) {
     return folders.state() / "log_dirs.json";
@@ -69,13 +77,13 @@ DirNames used_dirs(const NodeFolder& folders) {
         return *std::move(recorded);
     }
     const auto accepted = load_accepted(folders);
-    return accepted ? accepted->kafka.storage_dirs : DirNames{};
+    return accepted ? configured_dirs(folders, *accepted) : DirNames{};
 }
 
 DirNames dropped_dirs(const NodeFolder& folders, const document::Document& document) {
     auto dropped = used_dirs(folders);
     std::erase_if(dropped, [&](const std::string& name) {
-        return lists_dir(folders, document.kafka.storage_dirs, name);
+        return lists_dir(folders, configured_dirs(folders, document), name);
     });
     return dropped;
 }
@@ -98,8 +106,8 @@ std::string contents_of(const fs::path& dir) {
 Result<void> prepare_log_dir_change(const NodeFolder& folders, const document::Document& next) {
     TRY_VOID(check_no_data_dropped(folders, next));
     const auto used = used_dirs(folders);
-    return used.empty() || used == next.kafka.storage_dirs ? Result<void>{}
-                                                           : write_dir_record(folders, used);
+    return used.empty() || used == configured_dirs(folders, next) ? Result<void>{}
+                                                                  : write_dir_record(folders, used);
 }
 
 Result<void> check_no_data_dropped(const NodeFolder& folders, const document::Document& document) {
@@ -119,7 +127,7 @@ Result<void> check_no_data_dropped(const NodeFolder& folders, const document::Do
 void compare_with_record(const NodeFolder& folders, const document::Document& document,
                          std::vector<DirFacts>& dirs) {
     const auto used = used_dirs(folders);
-    for (const auto& name : document.kafka.storage_dirs) {
+    for (const auto& name : configured_dirs(folders, document)) {
         const auto dir = std::ranges::find(dirs, path_of_dir(folders, name), &DirFacts::path);
         if (dir != dirs.end()) {
             dir->is_new = !used.empty() && !lists_dir(folders, used, name);
@@ -149,7 +157,7 @@ fs::path recorded_metadata_dir(const NodeFolder& folders) {
 Result<void> record_log_dirs(const NodeFolder& folders, const document::Document& document,
                              const fs::path& metadata_dir) {
     const auto used = used_dirs(folders);
-    auto names = document.kafka.storage_dirs;
+    auto names = configured_dirs(folders, document);
     // Kafka puts nothing into a new directory that it cannot write to.
     std::erase_if(names, [&](const std::string& name) {
         return !lists_dir(folders, used, name) &&

@@ -179,7 +179,8 @@ NodePaths paths_of(const NodeFolder& folders, const NodeIdentity& identity) {
     return {.config = folders.config(),
             .volume = folders.volume(),
             .log = folders.log(),
-            .secrets = identity.secrets_dir};
+            .secrets = identity.secrets_dir,
+            .id = identity.id};
 }
 
 std::vector<std::filesystem::path> data_dirs(const document::Document& document, Role role,

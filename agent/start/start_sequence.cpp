@@ -16,6 +16,7 @@
 #include "agent/recovery/next_start.hpp"
 #include "agent/start/birth_question.hpp"
 #include "agent/start/broker_rack.hpp"
+#include "agent/start/recovery_question.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/net/blocking.hpp"
@@ -38,6 +39,9 @@ StartVerdict held(const Error& error, const PreparationInputs& inputs) {
     const auto next_step =
         error.kind == ErrorKind::invalid ? "correct the cluster configuration, then " +
                                                remedy(deployment, Remedy::apply_correction)
+        : error.code == "QUORUM_RECOVERED"
+            ? "move that directory out of the log directory, or give the node an empty volume; the "
+              "node then starts automatically"
         : error.code == "BAD_OPTIONS"  // of the environment, which its init was started with
             ? "fix the problem, then " + remedy(deployment, Remedy::restart_service)
             : "fix the problem; the check is repeated automatically";
@@ -188,6 +192,9 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
          .clock = sequence.clock,
          .is_wanted = sequence.is_wanted,
          .tell = [&sequence](const std::string& what) { sequence.tell_action({}, what); }});
+    if (const auto current = co_await check_quorum_recovery(sequence); !current) {
+        co_return held(current.error(), inputs);
+    }
     for (int actions = 0;; ++actions) {
         auto facts =
             co_await run_blocking(sequence.disk, [&inputs] { return facts_of_machine(inputs); });

@@ -8,10 +8,13 @@
 #include <map>
 #include <memory>
 #include <set>
+#include "agent/node/accepted_document.hpp"
+#include "agent/node/next_document.hpp"
 #include "agent/relay/broker_login.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/cluster/cluster_nodes.hpp"
+#include "common/document/pools.hpp"
 #include "common/http/client.hpp"
 #include "common/net/await.hpp"
 #include "common/tls/node_files.hpp"
@@ -45,12 +48,13 @@ bool is_stop_voter(const NodeIdentity& own, int id) {
 
 // A pod's identity lacks the brokers that were added after its start, but Kafka lists them.
 std::map<int, std::string> find_stop_peers(const NodeIdentity& own, const ClusterNodes& cluster,
+                                           const document::Kafka& configured,
                                            const kafka::Metadata& metadata) {
     std::map<int, std::string> addresses;
     const auto pod = host_of(own.address);
     for (const auto& broker : metadata.brokers) {
-        addresses[broker.id] = fmt::format("{}-{}{}", pod.substr(0, pod.rfind('-')), broker.id,
-                                           own.address.substr(pod.size()));
+        addresses[broker.id] =
+            broker_pod(own.cluster, configured, broker.id) + own.address.substr(pod.size());
     }
     const auto& quorum = own.role == Role::zookeeper ? own.zookeepers : own.quorum.controllers;
     for (const auto& node : own.role == Role::kafka ? cluster.of_role(Role::kafka) : quorum) {
@@ -157,12 +161,16 @@ boost::asio::awaitable<OwnCheckFacts> gather_stop_facts(NodeFolder folders, Node
         co_return OwnCheckFacts{};
     }
     const auto metadata = co_await read_own_metadata(identity);
+    const auto offer = load_offer(folders);  // It has the pools that were added since the start.
+    const auto configured =
+        offer ? offer->document : load_accepted(folders).value_or(document::Document{});
     const kafka::Metadata unknown;
-    OwnCheckFacts facts{.id = identity.id,
-                        .votes = is_stop_voter(identity, identity.id),
-                        .peers = co_await ask_stop_peers(
-                            find_stop_peers(identity, *cluster, metadata ? *metadata : unknown),
-                            identity, *context)};
+    OwnCheckFacts facts{
+        .id = identity.id,
+        .votes = is_stop_voter(identity, identity.id),
+        .peers = co_await ask_stop_peers(
+            find_stop_peers(identity, *cluster, configured.kafka, metadata ? *metadata : unknown),
+            identity, *context)};
     facts.partition_problem =
         metadata ? find_needing_partition(*metadata, facts)
                  : "the state of its partitions is not known: " + metadata.error().message;

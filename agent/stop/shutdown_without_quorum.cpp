@@ -13,6 +13,7 @@
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
+#include "common/document/broker_ids.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/connect.hpp"
 
@@ -24,7 +25,11 @@ constexpr std::chrono::seconds kQuorumProbeInterval{2};
 constexpr std::chrono::seconds kControllerConnectLimit{2};
 constexpr std::chrono::seconds kJcmdLimit{60};
 
-boost::asio::awaitable<bool> is_majority_reachable(KafkaQuorum quorum) {
+// While the cluster leaves combined mode, either kind of controller alone may form the quorum.
+boost::asio::awaitable<bool> is_majority_reachable(KafkaQuorum quorum, bool of_dedicated) {
+    std::erase_if(quorum.controllers, [&](const NodeAddress& controller) {
+        return document::is_controller_id(controller.id) != of_dedicated;
+    });
     std::size_t reachable = 0;
     for (const auto& controller : quorum.controllers) {
         boost::asio::ip::tcp::socket socket(co_await boost::asio::this_coro::executor);
@@ -49,7 +54,8 @@ boost::asio::awaitable<bool> wait_for_lost_quorum(KafkaQuorum quorum, ProcessIde
         }
         timer.expires_after(kQuorumProbeInterval);
         co_await timer.async_wait(boost::asio::use_awaitable);
-        if (co_await is_majority_reachable(quorum)) {
+        if (co_await is_majority_reachable(quorum, true) ||
+            co_await is_majority_reachable(quorum, false)) {
             last_reachable = clock.steady();
         }
     }

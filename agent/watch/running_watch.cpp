@@ -11,6 +11,7 @@
 #include "agent/facts/disk_space.hpp"
 #include "agent/facts/log_dir.hpp"
 #include "agent/node/accepted_document.hpp"
+#include "agent/node/metadata_volume.hpp"
 #include "agent/process/oom_score.hpp"
 #include "agent/recovery/conditions.hpp"
 #include "agent/start/start_sequence.hpp"
@@ -38,6 +39,8 @@ struct DiskLook {
     std::optional<WallTime> certificate_expires;
     std::int64_t memory_maps = 0;
     std::int64_t most_memory_maps = 0;
+    std::optional<bool> metadata_log_empty;
+    agent_api::LogPosition recovery;
 };
 
 DiskLook look_at_disks(const PreparationInputs& inputs, pid_t jvm) {
@@ -56,6 +59,11 @@ DiskLook look_at_disks(const PreparationInputs& inputs, pid_t jvm) {
         look.dirs.push_back(look_at_disk(path));
     }
     look.needed_free_bytes = needed_free_bytes(*document, inputs.identity.role, look.dirs);
+    if (const auto volume = MetadataVolume::of(inputs.folders, inputs.identity)) {
+        const auto is_empty = volume->is_empty();
+        look.metadata_log_empty = is_empty ? std::optional(*is_empty) : std::nullopt;
+        look.recovery = volume->known_recovery();
+    }
     return look;
 }
 
@@ -83,6 +91,8 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
     ProcessWatch process;
     ClockWatch wall;
     RunningFacts facts;
+    std::optional<bool> metadata_log_empty;
+    agent_api::LogPosition recovery;
 
     explicit State(Parts given) : parts(std::move(given)), timer(parts.loop) {
         facts.role = parts.inputs.identity.role;
@@ -104,7 +114,8 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
         const auto now = parts.clock.steady();
         lateness = std::chrono::duration_cast<std::chrono::milliseconds>(now - due);
         facts.clock_jump = wall.update(now, parts.clock.wall());
-        if (looks++ % kLooksBetweenDisks == 0) {
+        // A log that a new JVM is filling must not be reported as lost.
+        if (looks++ % kLooksBetweenDisks == 0 || (facts.pid != 0 && metadata_log_empty == true)) {
             look_at_disks_later();
         }
         const auto seen = parts.seen();
@@ -172,6 +183,8 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
                 self->facts.memory_maps = look.memory_maps;
                 self->facts.most_memory_maps = look.most_memory_maps;
                 self->looking_at_disks = false;
+                self->metadata_log_empty = look.metadata_log_empty;
+                self->recovery = look.recovery;
                 self->facts.dirs = std::move(look.dirs);
                 self->facts.needed_free_bytes = look.needed_free_bytes;
                 self->certificate_expires = look.certificate_expires;
@@ -212,6 +225,14 @@ const RunningFacts& RunningWatch::facts() const {
 
 std::optional<WallTime> RunningWatch::certificate_expires() const {
     return state_->certificate_expires;
+}
+
+void RunningWatch::describe_metadata_log(NodeReport& report) const {
+    report.metadata_log_empty = state_->metadata_log_empty;
+    if (state_->recovery.epoch > 0) {
+        report.recovery_epoch = state_->recovery.epoch;
+        report.recovery_offset = state_->recovery.offset;
+    }
 }
 
 std::optional<Finding> RunningWatch::next_start() const {

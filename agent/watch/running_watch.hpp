@@ -53,6 +53,7 @@ class RunningWatch {
     // The node's directories and its certificate as last looked at.
     const RunningFacts& facts() const;
     std::optional<WallTime> certificate_expires() const;
+    void describe_metadata_log(NodeReport& report) const;
     // What would hold the JVM's next start, as last looked at: once a minute, and when a warning
     // comes or goes.
     std::optional<Finding> next_start() const;

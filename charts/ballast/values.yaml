@@ -6,6 +6,7 @@ enabled: true                  # the usual condition of a subchart
 kafka:
   version: 3.9.2               # Kafka 4, e.g. 4.4.0, runs in KRaft mode
   replicas: 3                  # 1 to 100: a pod's ordinal is its broker ID, and controllers start at 100
+  # pools: []                  # more brokers, e.g. [{name: large, firstId: 20, replicas: 3, storage: {size: 1Ti}}]
   racks: []                    # e.g. [a, b, c], assigned to the brokers round-robin
   rack: {topologyKey: ""}      # instead of racks: a Kubernetes node label, e.g. topology.kubernetes.io/zone
   config: {}                   # server.properties keys

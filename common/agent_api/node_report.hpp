@@ -179,6 +179,7 @@ struct NodeReport {
     std::optional<bool> never_served;  // as in its identity; empty: false
     // The agent applies jvm.home, logging.format and metrics at each start of the JVM.
     std::optional<bool> reloads_settings;
+    std::optional<bool> knows_pools = {};  // An older agent cannot read kafka.pools.
     // What would hold the next start; none: it would start, as far as this machine shows.
     std::optional<Finding> next_start;
     std::optional<ControllerFigures> controller;
@@ -192,7 +193,11 @@ struct NodeReport {
     std::optional<std::string> fenced_coordinator;  // the address of one that called recently
     // The SHA-256 of its record of drains, or empty if it has none. Older agents have no value.
     std::optional<std::string> drains_digest;
-    std::optional<bool> drained;  // That record names this broker.
+    std::optional<bool> drained;             // That record names this broker.
+    std::optional<bool> metadata_log_empty;  // It has no value if that is not known.
+    // Where the latest recovery of the KRaft quorum that this node knows of began.
+    std::optional<std::int64_t> recovery_epoch;
+    std::optional<std::int64_t> recovery_offset;
 
     bool run_wanted() const { return intent != "stopped"; }
 };

@@ -8,6 +8,7 @@
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
 #include "common/document/listeners.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/secrets.hpp"
 
@@ -130,6 +131,7 @@ std::vector<Change> changes(const Document& from, const Document& to) {
             out.push_back({key, shown(from, was), shown(to, is)});
         }
     }
+    std::ranges::move(pool_changes(from.kafka.pools, to.kafka.pools), std::back_inserter(out));
     compare_maps(out, "kafka.config", from.kafka.config, to.kafka.config);
     compare_maps(out, "zookeeper.config", from.zookeeper.config, to.zookeeper.config);
     return out;
@@ -175,7 +177,11 @@ std::vector<Problem> forbidden_changes(const Document& from, const Document& to,
                fmt::format("use {} or more, then scale in with `ballast scale kafka N`",
                            from.kafka.replicas));
     }
-    if (from.controllers.replicas != to.controllers.replicas) {
+    if (from.controllers.replicas > 0 && is_combined(to)) {
+        refuse("controllers.replicas",
+               "a cluster with dedicated controllers cannot change to combined mode",
+               fmt::format("use {}", from.controllers.replicas));
+    } else if (from.controllers.replicas != to.controllers.replicas) {
         refuse(
             "controllers.replicas",
             fmt::format(

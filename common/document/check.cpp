@@ -172,14 +172,15 @@ std::vector<Problem> check(const Document& document) {
     check_name(document.name, out);
     check_version(document.kafka.version, out);
     check_zookeeper_version(document.zookeeper.version, out);
-    check_sizes(document.kafka.replicas, document.zookeeper.replicas, out);
+    check_sizes(broker_count(document.kafka), document.zookeeper.replicas, out);
     check_quorum(document, out);
     check_removed(document, out);
     check_racks(document.kafka.racks, out);
     check_listeners(document.kafka, out);
     check_security(document, out);
     check_plugins(document.kafka.plugins, out);
-    check_storage(document.kafka.storage_dirs, out);
+    check_pools(document, out);
+    check_storage("kafka.storage.dirs", document.kafka.storage_dirs, out);
     check_jvm("kafka", document.kafka.jvm, document.kafka.memory, out);
     check_jvm("zookeeper", document.zookeeper.jvm, document.zookeeper.memory, out);
     check_jvm("controllers", document.controllers.jvm, document.controllers.memory, out);

@@ -184,10 +184,10 @@ void check_declarations_fit(const Document& document, Findings& out) {
     const auto& declared = document.declared;
     for (std::size_t i = 0; i < declared.topics.size(); ++i) {
         if (const auto& topic = declared.topics[i];
-            !topic.is_deleted && topic.replicas > document.kafka.replicas) {
+            !topic.is_deleted && topic.replicas > broker_count(document.kafka)) {
             out.add(fmt::format("topics[{}].replicas", i),
                     fmt::format("{} replicas need as many brokers", topic.replicas),
-                    fmt::format("use at most {}", document.kafka.replicas));
+                    fmt::format("use at most {}", broker_count(document.kafka)));
         }
     }
     const auto needs_authorizer = [&](const std::string& key, bool has_acls) {

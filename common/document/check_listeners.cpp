@@ -163,7 +163,8 @@ void check_listeners(const Kafka& kafka, Findings& out) {
         return;
     }
     Document members;
-    members.kafka.replicas = std::clamp(kafka.replicas, 1, kMostBrokers);
+    members.kafka.replicas = std::clamp(kafka.replicas, kafka.pools.empty() ? 1 : 0, kMostBrokers);
+    members.kafka.pools = kafka.pools;
     members.kafka.removed = kafka.removed;
     const auto brokers = ids_of(members, Role::kafka);
     Owners owners;

@@ -31,17 +31,17 @@ path normal_dir(const std::string& dir) {
     return out.has_filename() ? out : out.parent_path();
 }
 
-void check_storage(const std::vector<std::string>& dirs, Findings& out) {
+void check_storage(const std::string& list, const std::vector<std::string>& dirs, Findings& out) {
     if (dirs.empty()) {
-        out.add("kafka.storage.dirs", "a broker needs a log directory", "use dirs: [data]");
+        out.add(list, "a broker needs a log directory", "use dirs: [data]");
     } else if (dirs.size() > kMostDirs) {
-        out.add("kafka.storage.dirs", fmt::format("{} log directories are too many", dirs.size()),
+        out.add(list, fmt::format("{} log directories are too many", dirs.size()),
                 fmt::format("use at most {}, one for each disk", kMostDirs));
         return;
     }
     std::vector<path> seen;
     for (std::size_t i = 0; i < dirs.size(); ++i) {
-        const auto key = fmt::format("kafka.storage.dirs[{}]", i);
+        const auto key = fmt::format("{}[{}]", list, i);
         const auto dir = normal_dir(dirs[i]);
         const path written(dirs[i]);
         const bool climbs = std::ranges::find(written, "..") != written.end();

@@ -29,11 +29,11 @@ bool is_unknown(const Config& config, std::string_view key) {
 }
 
 void check_factor(const Kafka& kafka, std::string_view key, int factor, Findings& out) {
-    if (kafka.replicas > 0 && factor > kafka.replicas) {
+    if (broker_count(kafka) > 0 && factor > broker_count(kafka)) {
         out.add("kafka.config." + std::string(key),
                 fmt::format("a replication factor of {} is not possible with {}", factor,
-                            counted(kafka.replicas, "broker")),
-                fmt::format("use at most {}, or raise kafka.replicas", kafka.replicas));
+                            counted(broker_count(kafka), "broker")),
+                fmt::format("use at most {}, or raise kafka.replicas", broker_count(kafka)));
     }
 }
 
@@ -72,7 +72,7 @@ Replication replication_of(const Kafka& kafka) {
         return number(kafka.config, key).value_or(otherwise);
     };
     const auto min_isr = [](int factor) { return factor >= 3 ? 2 : 1; };
-    const int most = std::min(3, std::max(1, kafka.replicas));
+    const int most = std::min(3, std::max(1, broker_count(kafka)));
     Replication out;
     out.factor = value("default.replication.factor", most);
     out.min_insync = value("min.insync.replicas", min_isr(out.factor));

@@ -34,6 +34,18 @@ struct Listener {
     std::string bootstrap = {};  // host:port that leads to any broker; empty: there is none
 };
 
+// Brokers with consecutive IDs that have a StatefulSet of their own.
+struct BrokerPool {
+    std::string name;
+    int first_id = -1;
+    int replicas = -1;
+    std::optional<std::int64_t> heap = {};  // If it is not set, kafka.jvm.heap applies.
+    std::vector<std::string> storage_dirs{"data"};
+
+    bool operator==(const BrokerPool&) const = default;
+};
+using BrokerPools = std::vector<BrokerPool>;
+
 struct Kafka {
     std::string version = "3.9.2";
     int replicas = 3;
@@ -45,7 +57,11 @@ struct Kafka {
     std::map<std::string, std::string> config;      // server.properties keys of the user
     std::vector<std::string> storage_dirs{"data"};  // relative to the node's volume, or absolute
     std::vector<std::string> removed = {};          // "kafka-1": gaps in the ids; Ballast writes it
+    BrokerPools pools = {};  // `replicas` and `storage_dirs` describe only the default pool.
 };
+
+// Counts the brokers of all pools.
+int broker_count(const Kafka& kafka);
 
 struct ZooKeeper {
     std::string version;  // empty: what Kafka brings
@@ -61,7 +77,10 @@ struct Controllers {
     Jvm jvm;
     std::optional<std::int64_t> memory;
     std::string migration = {};  // its phase (migration.hpp); Ballast writes it
+    std::string split = {};      // The phase of a move out of combined mode. Ballast writes it.
 };
+inline constexpr const char* kSplitVoting = "voting";          // Brokers may still be voters.
+inline constexpr const char* kSplitRestarting = "restarting";  // They may still have the role.
 
 struct Logging {
     std::string level = "INFO";
@@ -141,6 +160,12 @@ struct Document {
 bool has_zookeeper(const Document& document);
 // Controllers copy what ZooKeeper has; only `ballast migrate` writes such a document.
 bool is_migrating(const Document& document);
+// Whether it uses KRaft without dedicated controllers.
+bool is_combined(const Document& document);
+// Whether a move from combined mode to dedicated controllers has begun and is not finished.
+bool is_splitting(const Document& document);
+// Whether the first brokers start with the controller role.
+bool brokers_vote(const Document& document);
 // Kafka 3 does; 4 has none any more.
 bool knows_zookeeper(std::string_view kafka_version);
 // With the defaults that fit this Kafka: from 4 on it has no ZooKeeper.
@@ -170,7 +195,8 @@ struct Reading {
 // messages. `accepted` is what the cluster has by now, null for a new one: what stands there
 // unchanged keeps its meaning, and where only later versions refuse it, it is a warning.
 std::expected<Reading, std::vector<Problem>> read(std::string_view text, const std::string& file,
-                                                  const Document* accepted = nullptr);
+                                                  const Document* accepted = nullptr,
+                                                  bool may_add_pools = false);
 
 // A document that was accepted once, as to_yaml() wrote it: it opens in every later version.
 std::expected<Document, std::vector<Problem>> read_accepted(std::string_view text,

@@ -10,6 +10,7 @@
 #include "common/document/broker_ids.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/migration.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
 
 namespace ballast::document {
@@ -40,6 +41,9 @@ std::vector<std::string> gaps_of(const Document& document) {
     std::vector<std::string> gaps;
     int next = 0;
     for (const int id : ids_of(document, Role::kafka)) {
+        if (pool_of(document.kafka, id) != nullptr) {
+            break;
+        }
         for (; next < id; ++next) {
             if (!is_controller_id(next)) {
                 gaps.push_back(name_of_node(Role::kafka, next));
@@ -64,19 +68,26 @@ void end_migration(Document& document) {
 }  // namespace
 
 int replicas_of(const Document& document, Role role) {
-    return ByRole<int>{.kafka = document.kafka.replicas,
+    return ByRole<int>{.kafka = broker_count(document.kafka),
                        .zookeeper = document.zookeeper.replicas,
                        .controller = document.controllers.replicas}[role];
 }
 
 std::vector<int> ids_of(const Document& document, Role role) {
     const auto removed = removed_broker_ids(document.kafka);
-    const int count = replicas_of(document, role);
+    const int count = role == Role::kafka ? document.kafka.replicas : replicas_of(document, role);
     std::vector<int> ids;
     for (int id = kRoles[role].first_id; std::ssize(ids) < count; ++id) {
         if (role != Role::kafka ||
             (!is_controller_id(id) && !std::ranges::binary_search(removed, id))) {
             ids.push_back(id);
+        }
+    }
+    if (role == Role::kafka) {
+        for (const auto& pool : pools_with_brokers(document.kafka.pools)) {
+            for (int i = 0; i < pool.replicas; ++i) {
+                ids.push_back(pool.first_id + i);
+            }
         }
     }
     return ids;
@@ -91,7 +102,8 @@ Document with_replicas(Document document, Role role, int count,
     const bool was_migrating = is_migrating(document);
     *ByRole<int*>{.kafka = &document.kafka.replicas,
                   .zookeeper = &document.zookeeper.replicas,
-                  .controller = &document.controllers.replicas}[role] = count;
+                  .controller = &document.controllers.replicas}[role] =
+        count - (role == Role::kafka ? broker_count(document.kafka.pools) : 0);
     auto& removed = document.kafka.removed;
     removed.insert(removed.end(), named.begin(), named.end());
     removed = gaps_of(document);
@@ -109,6 +121,8 @@ Document with_members_of(const Document& current, Document document) {
         document.kafka.removed = current.kafka.removed;
         document.kafka.racks = current.kafka.racks;
     }
+    document.kafka.pools = with_heaps_of(document.kafka.pools, current.kafka.pools);
+    document.controllers.split = current.controllers.split;
     for (const auto role : {Role::controller, Role::zookeeper}) {
         if (replicas_of(current, role) != replicas_of(document, role)) {
             document = with_replicas(std::move(document), role, replicas_of(current, role));

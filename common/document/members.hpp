@@ -9,6 +9,7 @@
 
 namespace ballast::document {
 
+// These functions count the brokers of all pools. with_replicas() resizes the default pool.
 int replicas_of(const Document& document, Role role);
 // Ascending; those of brokers may have gaps.
 std::vector<int> ids_of(const Document& document, Role role);

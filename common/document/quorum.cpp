@@ -47,6 +47,18 @@ bool is_migrating(const Document& document) {
     return has_zookeeper(document) && document.controllers.replicas > 0;
 }
 
+bool is_combined(const Document& document) {
+    return !has_zookeeper(document) && document.controllers.replicas == 0;
+}
+
+bool is_splitting(const Document& document) {
+    return !document.controllers.split.empty();
+}
+
+bool brokers_vote(const Document& document) {
+    return is_combined(document) || document.controllers.split == kSplitVoting;
+}
+
 bool knows_zookeeper(std::string_view kafka_version) {
     return kafka_version.starts_with("3.");
 }
@@ -72,6 +84,11 @@ void check_quorum(const Document& document, Findings& out) {
         out.add("controllers.migration",
                 fmt::format("this cluster is not in the migration phase '{}'", phase),
                 "remove it; `ballast migrate` sets it");
+    }
+    if (const auto& phase = document.controllers.split;
+        !phase.empty() && phase != kSplitVoting && phase != kSplitRestarting) {
+        out.add("controllers.split", fmt::format("there is no phase '{}'", phase),
+                "remove it; `ballast scale controllers N` sets it");
     }
     const auto& version = document.kafka.version;
     if (has_zookeeper(document)) {

@@ -10,6 +10,7 @@
 #include "common/document/document.hpp"
 #include "common/document/foreign_files.hpp"
 #include "common/document/members.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/security_review.hpp"
 #include "common/document/value_readers.hpp"
@@ -155,7 +156,7 @@ void read_heap(const yaml::Node& root, const std::string& role, Jvm& jvm, const 
 }  // namespace
 
 std::expected<Reading, std::vector<Problem>> read(std::string_view text, const std::string& file,
-                                                  const Document* accepted) {
+                                                  const Document* accepted, bool may_add_pools) {
     DocumentReader reader(text, file);
     if (!reader.take_values()) {
         return std::unexpected(reader.problems());
@@ -178,6 +179,7 @@ std::expected<Reading, std::vector<Problem>> read(std::string_view text, const s
             : with_replicas(*accepted, Role::kafka,
                             std::min(document.kafka.replicas, accepted->kafka.replicas))
                   .kafka.removed;
+    document.controllers.split = accepted == nullptr ? "" : accepted->controllers.split;
     if (accepted != nullptr && is_migrating(document)) {  // no file moves it to another phase
         document.controllers.migration = accepted->controllers.migration;
     }
@@ -186,6 +188,12 @@ std::expected<Reading, std::vector<Problem>> read(std::string_view text, const s
                     "a cluster that uses ZooKeeper cannot have KRaft controllers",
                     "remove it; for a new KRaft cluster set kafka: {version: 4.4.0}, and for an "
                     "existing cluster run `ballast migrate kraft`");
+    }
+    if (broker_count(document.kafka.pools) > 0 && !may_add_pools &&
+        (accepted == nullptr || accepted->kafka.pools.empty())) {
+        refused.add(
+            kPoolsKey, "broker pools exist only in Kubernetes, and only Helm adds them",
+            "set kafka.pools in the chart's values; on a laptop or on hosts, remove the key");
     }
     review_security(document, accepted, refused, warnings);
     check_declarations(document.declared, refused);

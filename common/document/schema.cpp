@@ -68,6 +68,10 @@ constexpr std::array kSchema{
     SchemaKey{"kafka.replicas", "integer", "`3`", "1 to 1000",
               "The number of brokers. In Kubernetes, the limit is 100.", kScale,
               into<read_integer, BALLAST_MEMBER(kafka.replicas)>},
+    SchemaKey{"kafka.pools", "list", "`[]`", "At most 32 [pools](../scaling.md#broker-pools).",
+              "Groups of brokers in addition to `kafka.replicas`, which may then be 0. They exist "
+              "only in Kubernetes.",
+              "`helm upgrade`", into<read_pools, BALLAST_MEMBER(kafka.pools)>},
     SchemaKey{"kafka.removed", "list", "`[]`", "Node names, like `kafka-1`.",
               "The decommissioned brokers that left a gap in the broker IDs.", kManaged,
               into<read_strings, BALLAST_MEMBER(kafka.removed)>},
@@ -117,6 +121,9 @@ constexpr std::array kSchema{
               "`prepared`, `copying`, `moved`, `finalized`, `reverted`",
               "The current phase of a migration from ZooKeeper to KRaft.", kManaged,
               into<read_string, BALLAST_MEMBER(controllers.migration)>},
+    SchemaKey{"controllers.split", "string", "None", "`voting`, `restarting`",
+              "The current phase of a move from combined mode to dedicated controllers.", kManaged,
+              into<read_string, BALLAST_MEMBER(controllers.split)>},
     SchemaKey{"controllers.jvm.heap", "size", "From `memory`, or else `256Mi`", kHeapSizes,
               "The heap size (`-Xms` and `-Xmx`) of each dedicated controller. With a memory "
               "limit, the default is half of the limit, kept between `128Mi` and `4Gi` and at most "

@@ -30,6 +30,7 @@ void read_strings(std::vector<std::string>& into, const std::string& path, const
                   Reporter& out);
 void read_map(std::map<std::string, std::string>& into, const std::string& path,
               const yaml::Node& node, Reporter& out);
+void read_pools(BrokerPools& into, const std::string& path, const yaml::Node& node, Reporter& out);
 void read_listeners(std::vector<Listener>& into, const std::string& path, const yaml::Node& node,
                     Reporter& out);
 

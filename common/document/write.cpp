@@ -1,9 +1,12 @@
 #include <fmt/format.h>
+#include <json/value.h>
 
 #include "common/base/bytes.hpp"
+#include "common/base/json.hpp"
 #include "common/base/units.hpp"
 #include "common/document/document.hpp"
 #include "common/document/listeners.hpp"
+#include "common/document/pools.hpp"
 #include "common/yaml/yaml.hpp"
 
 namespace ballast::document {
@@ -51,11 +54,19 @@ void write_jvm(std::string& out, const Jvm& jvm, const std::optional<std::int64_
     }
 }
 
-void write_controllers(std::string& out, const Controllers& controllers) {
-    if (controllers.replicas != 0) {
+// In combined mode, the JVM settings are kept for the dedicated controllers that may follow.
+void write_controllers(std::string& out, const Document& document) {
+    const auto& controllers = document.controllers;
+    const auto& jvm = controllers.jvm;
+    const bool has_settings =
+        jvm.heap || !jvm.options.empty() || !jvm.home.empty() || controllers.memory;
+    if (controllers.replicas != 0 || (has_settings && is_combined(document))) {
         out += fmt::format("controllers:\n  replicas: {}\n", controllers.replicas);
         if (!controllers.migration.empty()) {
             out += fmt::format("  migration: {}\n", controllers.migration);
+        }
+        if (!controllers.split.empty()) {
+            out += fmt::format("  split: {}\n", controllers.split);
         }
         write_jvm(out, controllers.jvm, controllers.memory);
     }
@@ -116,6 +127,9 @@ std::string to_yaml(const Document& document) {
     out += document.kafka.removed.empty()
                ? ""
                : fmt::format("  removed: {}\n", list(document.kafka.removed));
+    if (const auto pools = pools_with_brokers(document.kafka.pools); !pools.empty()) {
+        out += fmt::format("  pools: {}\n", ballast::to_json(to_json_value(pools)));
+    }
     write_jvm(out, document.kafka.jvm, document.kafka.memory);
     write_listeners_and_plugins(out, document.kafka);
     write_map(out, document.kafka.config);
@@ -128,7 +142,7 @@ std::string to_yaml(const Document& document) {
                     document.zookeeper.replicas);
     write_jvm(out, document.zookeeper.jvm, document.zookeeper.memory);
     write_map(out, document.zookeeper.config);
-    write_controllers(out, document.controllers);
+    write_controllers(out, document);
     out += fmt::format("logging:\n  level: {}\n  format: {}\n", yaml::quote(document.logging.level),
                        yaml::quote(document.logging.format));
     write_metrics(out, document.metrics);

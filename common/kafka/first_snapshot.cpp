@@ -2,18 +2,15 @@
 // KRaftVersionRecord, VotersRecord, SnapshotFooterRecord and FeatureLevelRecord for what they hold.
 #include "common/kafka/first_snapshot.hpp"
 
-#include <boost/crc.hpp>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "common/kafka/metadata_log.hpp"
 #include "common/kafka/wire.hpp"
 
 namespace ballast::kafka {
 namespace {
-
-// Of control records (ControlRecordType).
-enum class ControlType : std::int16_t { header = 3, footer = 4, kraft_version = 5, voters = 6 };
 
 struct Record {
     std::optional<std::string> key;
@@ -45,17 +42,13 @@ std::string record(const Record& content, std::int32_t offset) {
     return out.take();
 }
 
-std::uint32_t crc32c(std::string_view bytes) {
-    boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc;
-    crc.process_bytes(bytes.data(), bytes.size());
-    return crc.checksum();
-}
-
 class Snapshot {
   public:
-    explicit Snapshot(WallTime now)
+    explicit Snapshot(WallTime now, std::int64_t offset = 0, std::int32_t epoch = 0)
         : time_(std::chrono::duration_cast<std::chrono::milliseconds>(now.time_since_epoch())
-                    .count()) {}
+                    .count()),
+          offset_(offset),
+          epoch_(epoch) {}
 
     void add_batch(std::span<const Record> records, bool is_control) {
         constexpr std::int16_t kControl = 0x20;
@@ -77,8 +70,8 @@ class Snapshot {
             4 + 1 + 4;  // what the length counts and the checksum does not
         out_.int64(offset_);
         out_.int32(static_cast<std::int32_t>(kBefore + counted.bytes().size()));
-        out_.int32(0);  // the leader's epoch
-        out_.int8(2);   // the format
+        out_.int32(epoch_);
+        out_.int8(2);  // the format
         out_.int32(static_cast<std::int32_t>(crc32c(counted.bytes())));
         out_.raw(counted.bytes());
         offset_ += last + 1;
@@ -108,11 +101,13 @@ class Snapshot {
         return control(ControlType::header, value);
     }
 
+    std::string without_footer() { return out_.take(); }
     std::int64_t time() const { return time_; }
 
   private:
     std::int64_t time_;
-    std::int64_t offset_ = 0;
+    std::int64_t offset_;
+    std::int32_t epoch_;
     Writer out_;
 };
 
@@ -178,6 +173,22 @@ std::string first_features(std::span<const FeatureLevel> features, WallTime now)
     }
     snapshot.add_batch(records, false);
     return snapshot.end();
+}
+
+std::string sole_voter_segment(const FirstVoter& voter, const std::string& listener,
+                               std::int64_t offset, std::int32_t epoch,
+                               std::span<const std::string> records, WallTime now) {
+    constexpr std::size_t kRecordsPerBatch = 1000;
+    Snapshot segment(now, offset, epoch);
+    segment.add_batch(std::vector<Record>{voters_record({&voter, 1}, listener)}, true);
+    std::vector<Record> batch;
+    for (const auto& value : records) {
+        batch.push_back({.key = std::nullopt, .value = value});
+        if (batch.size() == kRecordsPerBatch || &value == &records.back()) {
+            segment.add_batch(std::exchange(batch, {}), false);
+        }
+    }
+    return segment.without_footer();
 }
 
 }  // namespace ballast::kafka

@@ -1,5 +1,5 @@
 // The files that a new quorum without ZooKeeper begins with, as `kafka-storage.sh format` writes
-// them. Pure.
+// them, and the segment that a recovered quorum continues with. Pure.
 #pragma once
 
 #include <cstdint>
@@ -27,5 +27,11 @@ std::string first_voters(std::span<const FirstVoter> voters, const std::string& 
 // bootstrap.checkpoint: by which features the cluster begins. Without it each is at 0 but for
 // metadata.version.
 std::string first_features(std::span<const FeatureLevel> features, WallTime now);
+
+// A log segment from `offset` on that makes `voter` the only voter, followed by these encoded
+// metadata records. Kafka takes its voters from the last such record, even an uncommitted one.
+std::string sole_voter_segment(const FirstVoter& voter, const std::string& listener,
+                               std::int64_t offset, std::int32_t epoch,
+                               std::span<const std::string> records, WallTime now);
 
 }  // namespace ballast::kafka

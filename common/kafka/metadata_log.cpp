@@ -2,6 +2,7 @@
 #include "common/kafka/metadata_log.hpp"
 
 #include <algorithm>
+#include <boost/crc.hpp>
 #include <fstream>
 #include <string>
 #include <vector>
@@ -32,8 +33,6 @@ Result<void> finish(const Reader& in, std::string_view what) {
     return in.failed() ? in.finish(what) : Result<void>();
 }
 
-constexpr std::int32_t kLargestBatch = 64U << 20U;  // Kafka's own limit is 8 MiB
-
 // Batches from this offset on. One that is cut off at the end was never taken by the controllers.
 Result<void> read_batches(const fs::path& file, std::int64_t from,
                           const MetadataBatchVisitor& visit) {
@@ -44,7 +43,7 @@ Result<void> read_batches(const fs::path& file, std::int64_t from,
     std::string bytes(BatchStart::kSize, '\0');
     while (in.read(bytes.data(), BatchStart::kSize)) {
         const auto start = BatchStart::read(bytes);
-        if (!start || start->size <= 0 || start->size > kLargestBatch) {
+        if (!start || start->size <= 0 || start->size > kLargestMetadataBatch) {
             return fail(ErrorKind::invalid, file.string() + ": not a KRaft metadata log");
         }
         if (start->first_offset < from) {
@@ -80,15 +79,8 @@ std::vector<fs::path> files_of(const fs::path& folder, std::string_view extensio
     return files;
 }
 
-}  // namespace
-
-std::optional<BatchStart> BatchStart::read(std::string_view bytes) {
-    Reader in(bytes);
-    const BatchStart start{.first_offset = in.int64(), .size = in.int32()};
-    return in.failed() ? std::nullopt : std::optional(start);
-}
-
-Result<void> for_each_metadata_record(std::string_view batch, const MetadataRecordVisitor& visit) {
+Result<void> for_each_record(std::string_view batch, bool is_control,
+                             const std::function<void(Reader& key, Reader& value)>& visit) {
     Reader in(batch);
     in.int32();  // the leader's epoch
     constexpr std::int8_t kFormat = 2;
@@ -102,22 +94,50 @@ Result<void> for_each_metadata_record(std::string_view batch, const MetadataReco
     }
     constexpr std::size_t kOfProducers = 4 + 8 + 8 + 8 + 2 + 4;
     in.raw(kOfProducers);
-    const auto count = (attributes & kControl) != 0 ? 0 : in.int32();
+    const auto count = ((attributes & kControl) != 0) == is_control ? in.int32() : 0;
     for (std::int32_t i = 0; i < count && !in.failed(); ++i) {
         Reader record(field(in));
         record.int8();          // attributes
         signed_varint(record);  // after the batch's time
         signed_varint(record);  // after its offset
-        field(record);          // the key
+        Reader key(field(record));
         Reader value(field(record));
         TRY_VOID(finish(record, "a record batch"));
+        visit(key, value);
+        TRY_VOID(finish(value, "a record of a metadata log"));
+    }
+    return finish(in, "a record batch");
+}
+
+}  // namespace
+
+std::optional<BatchStart> BatchStart::read(std::string_view bytes) {
+    Reader in(bytes);
+    const BatchStart start{.first_offset = in.int64(), .size = in.int32()};
+    return in.failed() ? std::nullopt : std::optional(start);
+}
+
+std::uint32_t crc32c(std::string_view bytes) {
+    boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc;
+    crc.process_bytes(bytes.data(), bytes.size());
+    return crc.checksum();
+}
+
+Result<void> for_each_metadata_record(std::string_view batch, const MetadataRecordVisitor& visit) {
+    return for_each_record(batch, false, [&](Reader& /*key*/, Reader& value) {
         value.unsigned_varint();  // the frame's version
         const auto type = static_cast<MetadataRecord>(value.unsigned_varint());
         const auto version = value.unsigned_varint();
         visit(type, version, value);
-        TRY_VOID(finish(value, "a record of a metadata log"));
-    }
-    return finish(in, "a record batch");
+    });
+}
+
+Result<void> for_each_control_record(
+    std::string_view batch, const std::function<void(ControlType, Reader& fields)>& visit) {
+    return for_each_record(batch, true, [&](Reader& key, Reader& value) {
+        key.int16();  // its version
+        visit(static_cast<ControlType>(key.int16()), value);
+    });
 }
 
 Result<void> replay_metadata_log(const fs::path& folder, const MetadataBatchVisitor& visit) {

@@ -40,6 +40,17 @@ using MetadataRecordVisitor =
 // `batch` is what follows a BatchStart. Control batches are skipped. Errors: invalid.
 Result<void> for_each_metadata_record(std::string_view batch, const MetadataRecordVisitor& visit);
 
+// Of control records (ControlRecordType).
+enum class ControlType : std::int16_t { header = 3, footer = 4, kraft_version = 5, voters = 6 };
+
+// The counterpart for control batches. `fields` begins with the record's version. Errors: invalid.
+Result<void> for_each_control_record(std::string_view batch,
+                                     const std::function<void(ControlType, Reader& fields)>& visit);
+
+// The checksum of record batches.
+std::uint32_t crc32c(std::string_view bytes);
+inline constexpr std::int32_t kLargestMetadataBatch = 64U << 20U;  // Kafka's own limit is 8 MiB.
+
 using MetadataBatchVisitor = std::function<Result<void>(BatchStart, std::string_view batch)>;
 // Visits the batches of the newest snapshot in `folder`, then those that follow it in the log.
 // Blocks. Errors: io, invalid, and those of `visit`.

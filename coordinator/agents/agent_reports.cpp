@@ -9,8 +9,9 @@ void take_fullest(const std::vector<agent_api::Disk>& disks, NodeView& node) {
     const auto share = [](std::int64_t free, std::int64_t total) {
         return static_cast<double>(free) / static_cast<double>(total);
     };
-    node.disk_free_bytes = node.disk_total_bytes = 0;
+    node.disk_free_bytes = node.disk_total_bytes = node.capacity_bytes = 0;
     for (const auto& disk : disks) {
+        node.capacity_bytes += disk.total_bytes;
         if (disk.total_bytes > 0 && (node.disk_total_bytes == 0 ||
                                      share(disk.free_bytes, disk.total_bytes) <
                                          share(node.disk_free_bytes, node.disk_total_bytes))) {
@@ -69,8 +70,12 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
                           : std::nullopt;
     node.topics_known = report.topics_known;
     node.born = report.born;
+    node.metadata_log_empty = report.metadata_log_empty;
+    node.recovery_epoch = report.recovery_epoch.value_or(0);
+    node.recovery_offset = report.recovery_offset.value_or(0);
     node.never_served = report.never_served.value_or(false);
     node.reloads_settings = report.reloads_settings.value_or(false);
+    node.knows_pools = report.knows_pools.value_or(false);
     node.generation = report.generation;
     node.desired_revision = report.desired_revision.value_or("");
     node.placement = parse_placement(report.placement.value_or(""));

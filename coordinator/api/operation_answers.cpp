@@ -135,8 +135,8 @@ Json::Value answer_with_children(const OperationBook& book, const Operation& ope
     if (stage != nullptr && !stage->code.empty()) {
         own.waits.push_back({.code = stage->code, .message = stage->message});
     }
-    const bool leaves = !operation.staged->goal.leaving.empty();
     for (const auto& node : operation.nodes) {
+        const bool leaves = std::ranges::count(operation.staged->goal.leaving, node.name) > 0;
         own.phases.push_back(node.turn == Turn::in_hand && !leaves ? NodePhase::starting
                                                                    : phase_of(node.turn));
     }

@@ -23,6 +23,7 @@
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/birth.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/reconcile/recovery_plan.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -157,7 +158,12 @@ net::awaitable<Response> get_birth(ApiParts& parts, Request request) {
     if (auto refused = refuse_stranger(view.get(), request.peer)) {
         co_return *std::move(refused);
     }
-    const auto birth = judge_birth(*view, find_node(*view, request.peer.name)->role);
+    auto birth = judge_birth(*view, find_node(*view, request.peer.name)->role);
+    // Even if every broker has lost its disk, their quorum lives on in the dedicated controllers.
+    if (birth.value_or(false) && parts.document) {
+        const auto present = co_await parts.document();
+        birth = present ? Result<bool>(!is_splitting(*present)) : std::unexpected(present.error());
+    }
     if (!birth) {
         co_return http::error_response(birth.error());
     }
@@ -328,6 +334,27 @@ ApiOperation birth(ApiParts& parts) {
     return operation;
 }
 
+net::awaitable<Response> get_quorum_recovery(ApiParts& parts, Request /*request*/) {
+    const auto view = parts.view() ? parts.view() : std::make_shared<const ClusterView>();
+    auto out = to_json_value(reported_recovery(*view));
+    for (const auto& operation : std::as_const(parts.operations).book().all()) {
+        if (operation.staged && is_unconfirmed_recovery(*operation.staged, *view)) {
+            const auto& goal = operation.staged->goal.recovery;
+            out["unconfirmed"] =
+                to_json_value(agent_api::LogPosition{goal.new_epoch, goal.end_offset});
+        }
+    }
+    co_return http::json_response(out);
+}
+
+ApiOperation quorum_recovery(ApiParts& parts) {
+    auto operation =
+        get(agent_api::kQuorumRecoveryPath, bind(parts, get_quorum_recovery), "getQuorumRecovery",
+            "Returns the latest known recovery of the KRaft quorum", "QuorumRecovery");
+    operation.route.least = http::Role::node;
+    return operation;
+}
+
 ApiOperation login_links(ApiParts& parts) {
     auto operation = get("/v1/login-links", bind(parts, post_login_link), "makeLoginLink",
                          "Creates a dashboard login link that can be used once within five minutes",
@@ -397,6 +424,7 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
         departures(parts),
         rack(parts),
         birth(parts),
+        quorum_recovery(parts),
         plan(parts),
         events(parts),
         login_links(parts),

@@ -82,6 +82,7 @@ Result<void> check_session_limits(const OperationRisks& risks) {
          {std::pair{risks.less_security, "weaken security"},
           {risks.loss_of_node, "accept the loss of a replaced node's records"},
           {risks.unavailable_partitions, "allow unavailable partitions"},
+          {risks.recovers_quorum, "recover the controller quorum"},
           {risks.runs_program, "upgrade the agents"}}) {
         if (is_asked) {
             return refuse_session(action);

@@ -58,6 +58,7 @@ struct OperationRisks {
     bool loss_of_node = false;
     bool unavailable_partitions = false;
     bool runs_program = false;
+    bool recovers_quorum = false;
 };
 // A browser session may ask for none of them. Errors: refused (SESSION_NOT_ALLOWED).
 Result<void> check_session_limits(const OperationRisks& risks);

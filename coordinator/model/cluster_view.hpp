@@ -82,7 +82,13 @@ struct NodeView {
     std::string unserved_certificate = {};  // why its JVM presents an outdated certificate
     bool reloads_settings = true;           // as in its report
     std::optional<std::chrono::milliseconds> canary_p99 = {};  // over the last 10 s
-    std::optional<std::string> drains_digest = {};             // as in its report
+    bool knows_pools = false;                                  // as in its report
+    std::int64_t capacity_bytes = 0;                // of all its volumes; 0 if it is not known
+    std::optional<std::string> drains_digest = {};  // as in its report
+    // These three are as in its report.
+    std::optional<bool> metadata_log_empty = {};
+    std::int64_t recovery_epoch = 0;
+    std::int64_t recovery_offset = 0;
 };
 
 // Who keeps the metadata where there is no ZooKeeper, as the leader of them tells it.

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "common/base/json.hpp"
+#include "common/document/pools.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -25,6 +26,20 @@ Result<int> read_count(const JsonView& view, const char* key) {
     return std::in_range<int>(count)
                ? Result<int>(static_cast<int>(count))
                : fail(ErrorKind::invalid, fmt::format("/{}: is out of range", key));
+}
+
+Result<RecoveryGoal> read_recovery_goal(const JsonView& goal) {
+    RecoveryGoal recovery;
+    if (!goal.has("recovery")) {
+        return recovery;
+    }
+    TRY(const auto view, goal.object("recovery"));
+    TRY(recovery.source, view.string("source"));
+    TRY(recovery.leader, view.string("leader"));
+    TRY(recovery.last_epoch, view.integer("last_epoch"));
+    TRY(recovery.end_offset, view.integer("end_offset"));
+    TRY(recovery.new_epoch, view.integer("new_epoch"));
+    return recovery;
 }
 
 // A member that is missing has its default, so that a later version can add members.
@@ -54,7 +69,13 @@ Result<Goal> read_goal(const Json::Value& operation) {
     TRY(goal.eligible_leaders, view.boolean_or("eligible_leaders", false));
     TRY(goal.cordoned, view.strings("cordoned"));
     TRY(goal.log_dir, view.string_or("log_dir", ""));
+    TRY(goal.recovery, read_recovery_goal(view));
     TRY(goal.exclude, view.strings("exclude"));
+    if (view.has("pools")) {
+        auto& pools = goal.pools.emplace();
+        TRY(pools.before, document::parse_pools(to_json(operation["goal"]["pools_before"])));
+        TRY(pools.after, document::parse_pools(to_json(operation["goal"]["pools"])));
+    }
     return goal;
 }
 
@@ -115,6 +136,18 @@ Json::Value to_json_value(const Goal& goal) {
     out["accepted_loss"] = text_array(goal.accepted_loss);
     out["eligible_leaders"] = goal.eligible_leaders;
     out["cordoned"] = text_array(goal.cordoned);
+    if (goal.pools) {
+        out["pools_before"] = to_json_value(goal.pools->before);
+        out["pools"] = to_json_value(goal.pools->after);
+    }
+    if (!goal.recovery.leader.empty()) {
+        auto& recovery = out["recovery"];
+        recovery["source"] = goal.recovery.source;
+        recovery["leader"] = goal.recovery.leader;
+        recovery["last_epoch"] = Json::Int64{goal.recovery.last_epoch};
+        recovery["end_offset"] = Json::Int64{goal.recovery.end_offset};
+        recovery["new_epoch"] = Json::Int64{goal.recovery.new_epoch};
+    }
     if (!goal.log_dir.empty()) {
         out["log_dir"] = goal.log_dir;
         out["exclude"] = text_array(goal.exclude);

@@ -6,17 +6,37 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
+#include "common/document/document.hpp"
 
 namespace ballast::coordinator {
 
 // The `by` of the operations that a change of the Helm chart starts.
 inline constexpr const char* kByChart = "helm";
+
+struct PoolChange {
+    document::BrokerPools before;
+    document::BrokerPools after;
+
+    bool operator==(const PoolChange&) const = default;
+};
+
+// The metadata log with which a KRaft quorum that has lost its majority continues.
+struct RecoveryGoal {
+    std::string source = {};  // This node has the log.
+    std::string leader = {};  // This controller gets it, and becomes the only voter.
+    std::int64_t last_epoch = 0;
+    std::int64_t end_offset = 0;
+    std::int64_t new_epoch = 0;
+
+    bool operator==(const RecoveryGoal&) const = default;
+};
 
 // The desired state. Each kind of operation uses some of the members.
 struct Goal {
@@ -40,6 +60,10 @@ struct Goal {
     std::vector<std::string> cordoned = {};
     std::string log_dir = {};               // that is emptied
     std::vector<std::string> exclude = {};  // topics that stay in it
+    // With pools, brokers can join and leave in one operation. `replicas` counts all of them.
+    std::optional<PoolChange> pools = {};
+    // In a recovery, `nodes` are the controllers that restart, and `also_lost` the lost nodes.
+    RecoveryGoal recovery = {};
 
     bool operator==(const Goal&) const = default;
 };

@@ -81,7 +81,11 @@ RollPlan plan_votes(const ClusterView& view, const RollOptions& options) {
     RollPlan plan;
     for (const auto& name : options.nodes) {
         const auto* const node = find_node(view, name);
-        if (node == nullptr || node->role != role || !has_controllers(view)) {
+        // Brokers vote beside dedicated controllers while the cluster leaves combined mode.
+        const bool is_voting_broker =
+            node != nullptr && node->role == Role::kafka && find_voter(view, node->id) != nullptr;
+        if (node == nullptr || (node->role != role && !is_voting_broker) ||
+            !has_controllers(view)) {
             plan.refused.push_back({.code = "NO_SUCH_NODE",
                                     .message = "there is no controller " + name,
                                     .node = name});
@@ -103,9 +107,14 @@ RollPlan plan_votes(const ClusterView& view, const RollOptions& options) {
 std::optional<Batch> next_vote(Operation& operation, Attention& /*attention*/, const Situation& now,
                                Step& /*step*/) {
     const auto next = std::ranges::min_element(operation.nodes, {}, [&](const OperationNode& node) {
-        return node.turn != Turn::waiting                                     ? 2
-               : votes_and_follows(now.view, *find_node(now.view, node.name)) ? 1
-                                                                              : 0;
+        if (node.turn != Turn::waiting) {
+            return 3;
+        }
+        // The leader comes last, so that there is only one election.
+        const auto& seen = *find_node(now.view, node.name);
+        return !votes_and_follows(now.view, seen)        ? 0
+               : seen.id != now.view.kafka.quorum.leader ? 1
+                                                         : 2;
     });
     return Batch{.nodes = {next->name}, .why = "voters are changed one at a time"};
 }

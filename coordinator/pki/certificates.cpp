@@ -144,11 +144,12 @@ Result<void> ensure_coordinator(Issuer& issuer, const ClusterFolder& folder,
     return {};
 }
 
-// A broker's pod has the address NAME-kafka-ID.NAME-kafka.NAMESPACE.svc.DOMAIN. Other nodes have no
+// A broker's pod has the address POD.NAME-kafka.NAMESPACE.svc.DOMAIN. Other nodes have no
 // such Services.
 std::vector<std::string> bootstrap_service_names(const document::Document& document,
                                                  const NodeIdentity& node) {
-    const auto pod = fmt::format("{0}-{1}.{0}-kafka.", node.cluster, node.name);
+    const auto pod =
+        fmt::format("{}.{}-kafka.", node.address.substr(0, node.address.find('.')), node.cluster);
     const auto domain = node.address.substr(std::min(pod.size(), node.address.size()));
     const auto name_space = domain.substr(0, domain.find('.'));
     if (!node.address.starts_with(pod) || !domain.starts_with(name_space + ".svc.")) {

@@ -10,6 +10,7 @@
 #include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/config_values.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/role_settings.hpp"
 #include "coordinator/guard/risky_settings.hpp"
@@ -31,6 +32,7 @@ constexpr auto kRules = std::to_array<Rule>({
     {"kafka.replicas", "",
      "change the number of brokers with `ballast scale kafka N`, or with `ballast apply` and no "
      "other change"},
+    {"kafka.pools", "", "change the pools in your values, and run `helm upgrade` with -f"},
     {"zookeeper.replicas", "",
      "run `ballast scale zookeeper N`, which adds or removes servers one at a time"},
     {"controllers.replicas", "",
@@ -209,8 +211,16 @@ DocumentChange compare_documents(const document::Document& from, const document:
     std::set<std::string> refused_keys;
     for (auto& parts : document::changes(from, to)) {
         auto what = document::to_string(parts);
-        const auto rule = rule_for(parts.key, view.own.deployment);
-        if (!rule.refusal.empty()) {
+        auto rule = rule_for(parts.key, view.own.deployment);
+        if (rule.restarts == "controller" && is_combined(to)) {
+            rule.restarts = "none";
+        } else if (parts.key == "controllers.replicas" && is_combined(from)) {
+            rule.refusal =
+                "apply all other changes first, including controllers.jvm, then run `ballast scale "
+                "controllers N`";
+        }
+        // No command leads to combined mode, and forbidden_changes() says so.
+        if (!rule.refusal.empty() && (parts.key != "controllers.replicas" || !is_combined(to))) {
             refused_keys.insert(parts.key);
             change.refused.push_back({.code = "NOT_WHILE_IT_RUNS",
                                       .message = fmt::format("{}: {}", what, rule.refusal),
@@ -262,7 +272,8 @@ DocumentChange compare_documents(const document::Document& from, const document:
     }
     for (const auto& node : view.nodes) {
         const auto concerns = [&](const auto& difference) {
-            return restarts_node(difference, node);
+            return restarts_node(difference, node) &&
+                   applies_to_broker(difference.parts.key, to.kafka, node.id);
         };
         if (std::ranges::any_of(change.differences, concerns)) {
             change.nodes.push_back(node.name);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <map>
 #include <string>
 
@@ -36,6 +37,23 @@ bool has_reassignment(const PartitionTable& table) {
         }
     }
     return false;
+}
+
+// By broker ID: the size of its disks relative to the average, for those that are smaller.
+std::map<std::int32_t, double> small_brokers(const ClusterView& view) {
+    const auto brokers = nodes_of(view, Role::kafka);
+    double mean = 0;
+    for (const auto* const broker : brokers) {
+        mean += static_cast<double>(broker->capacity_bytes) / static_cast<double>(brokers.size());
+    }
+    std::map<std::int32_t, double> small;
+    for (const auto* const broker : brokers) {
+        if (const auto size = static_cast<double>(broker->capacity_bytes);
+            size > 0 && size < mean) {
+            small[broker->id] = size / mean;
+        }
+    }
+    return small;
 }
 
 Finding finding(const char* code, std::string message) {
@@ -78,11 +96,14 @@ std::vector<Finding> find_unevenness(const ClusterView& view) {
         }
     }
     std::vector<std::string> short_of;
+    const auto small = small_brokers(view);
     const auto mean = all / view.kafka.brokers.size();
     for (const auto& broker : view.kafka.brokers) {
         const auto at = table.find_broker(broker.id);
         const auto count = at ? has[*at] : 0;
-        if (mean >= kWorthTelling && count < mean / 2) {
+        const double size = small.contains(broker.id) ? small.at(broker.id) : 1;
+        const auto share = static_cast<std::size_t>(std::round(static_cast<double>(mean) * size));
+        if (mean >= kWorthTelling && count < share / 2) {
             short_of.push_back(fmt::format("kafka-{} has {}", broker.id, count));
         }
     }

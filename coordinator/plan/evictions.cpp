@@ -4,6 +4,7 @@
 
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/lost_majority.hpp"
 #include "coordinator/plan/node_rule.hpp"
 
 namespace ballast::coordinator {
@@ -69,7 +70,7 @@ const NodeView* vote_to_restore(const ClusterView& view) {
     for (const auto& node : view.nodes) {
         const auto* const voter =
             node.role == Role::zookeeper ? nullptr : find_voter(view, node.id);
-        const bool lacks_vote = voter == nullptr ? node.role == Role::controller : voter->has_left;
+        const bool lacks_vote = voter == nullptr ? should_vote(view, node) : voter->has_left;
         const auto others = voters.size() - (voter == nullptr ? 0 : 1);
         if (lacks_vote && is_fresh(view, node.heard) && node.ready && following == others &&
             following * 2 > voters.size()) {

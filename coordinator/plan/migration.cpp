@@ -246,7 +246,17 @@ KafkaQuorum quorum_in(const ClusterView& view) {
                 .push_back({node.id, node.address});
         }
     }
-    return quorum.controllers.empty() ? KafkaQuorum{} : quorum;
+    // A broker has the controller role only if it is in this list, so no voter may be left out.
+    if (quorum.controllers.empty() ||
+        (view.zookeeper.empty() && view.kafka.quorum.voters.empty())) {
+        return {};
+    }
+    for (const auto& broker : quorum.brokers) {
+        if (find_voter(view, broker.id) != nullptr) {
+            quorum.controllers.push_back(broker);
+        }
+    }
+    return quorum;
 }
 
 std::vector<const NodeView*> nodes_with_outdated_controllers(const ClusterView& view) {

@@ -67,14 +67,14 @@ std::optional<Notice> empty_racks_notice(const document::Document& document,
         return std::nullopt;
     }
     // While every broker has a rack of its own, no placement could be safer.
-    const bool share_racks = document.kafka.replicas > std::ssize(used);
+    const bool share_racks = broker_count(document.kafka) > std::ssize(used);
     return Notice{
         .code = "RACK_WITHOUT_BROKER",
         .message = fmt::format("there is no broker in {}, so all replicas are in {}",
                                named_racks(empty), named_racks(used)),
         .next_step = fmt::format(
             "add a broker with `ballast scale kafka {}`, or remove the rack from kafka.racks",
-            document.kafka.replicas + 1),
+            broker_count(document.kafka) + 1),
         .degrades = share_racks};
 }
 

@@ -18,6 +18,7 @@ struct BrokerSpace {
     std::int64_t room = INT64_MAX;  // on its disks, for replicas that come
     // It takes none, but keeps those of the partitions that need no other change.
     bool keeps = false;
+    double size = 1;  // of its disks, relative to those of the other brokers
 };
 
 class RackRule {
@@ -27,7 +28,7 @@ class RackRule {
     // Of one partition with so many replicas; 0: there are not enough brokers for them.
     std::uint8_t most_in_a_rack(std::size_t replicas) const { return most_.at(replicas); }
 
-    // For each broker its part of everything: equal ones, but where a rack cannot have as much
+    // For each broker its part of everything: by its size, but where a rack cannot have as much
     // without a partition's replicas in one place. `weights[n]`: of all partitions with n replicas,
     // each counted once.
     using Weights = std::array<double, kMaxReplicas + 1>;

@@ -213,7 +213,30 @@ class Maker {
                             fmt::format("kafka-{}", id)));
             }
         }
+        weigh_by_disks(out);
         return out;
+    }
+
+    // The brokers count as equal if one size is not known, or if all are nearly the same.
+    void weigh_by_disks(std::vector<BrokerSpace>& spaces) const {
+        constexpr double kNearlyEqual = 0.9;
+        std::map<std::size_t, double> totals;
+        double largest = 0;
+        for (std::size_t i = 0; i < spaces.size(); ++i) {
+            if (!spaces[i].takes) {
+                continue;
+            }
+            const auto use = disks_.find(table_.brokers()[i]);
+            const auto total = use == disks_.end() ? 0 : use->second.total_bytes.value_or(0);
+            if (total <= 0) {
+                return;
+            }
+            totals[i] = static_cast<double>(total);
+            largest = std::max(largest, totals[i]);
+        }
+        for (const auto& [i, total] : totals) {
+            spaces[i].size = total < kNearlyEqual * largest ? total / largest : 1;
+        }
     }
 
     void choose_topics(ReassignmentInput& input) {

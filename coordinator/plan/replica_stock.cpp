@@ -40,8 +40,11 @@ std::optional<std::uint32_t> ReplicaStock::take_of_size(
     std::size_t slot, std::int64_t most, const std::function<bool(std::uint32_t)>& fits) {
     constexpr std::uint32_t kLookedAt = 16;
     auto& end = end_[slot];
-    const auto last = std::max(first_[slot], end < kLookedAt ? 0 : end - kLookedAt);
-    for (auto at = end; at > last; --at) {
+    const auto count = end - first_[slot];
+    // Replicas that did not fit gather at the end, so a sample of the others follows. A broker with
+    // large disks already has many of them.
+    for (std::uint32_t back = 0; back < count; back += back < kLookedAt ? 1 : count / kLookedAt) {
+        const auto at = end - back;
         const auto partition = partitions_[at - 1];
         if (weights_[partition] <= most && fits(partition)) {
             std::swap(partitions_[at - 1], partitions_[end - 1]);

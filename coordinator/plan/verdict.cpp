@@ -15,6 +15,7 @@
 #include "coordinator/plan/evenness.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
+#include "coordinator/plan/lost_majority.hpp"
 #include "coordinator/plan/node_rule.hpp"
 #include "coordinator/plan/roll_plan.hpp"
 #include "coordinator/plan/stray_rules.hpp"
@@ -223,7 +224,7 @@ void add_lost_votes(const ClusterView& view, std::vector<Finding>& findings) {
         const auto* const voter =
             node.role == Role::zookeeper ? nullptr : find_voter(view, node.id);
         const bool only_observes =
-            voter == nullptr && node.role == Role::controller && has_fresh_quorum(view);
+            voter == nullptr && should_vote(view, node) && has_fresh_quorum(view);
         if (only_observes || (voter != nullptr && voter->has_left)) {
             findings.push_back(
                 {.code = "CONTROLLER_WITHOUT_VOTE",
@@ -366,7 +367,7 @@ std::string_view to_string(Verdict verdict) {
 }
 
 Health judge(const ClusterView& view, const PlannedRestarts& planned) {
-    std::vector<Finding> found;
+    auto found = find_lost_majority(view);
     add_snapshot(view, found);
     for (const auto& ensemble : ensembles_of(view)) {
         add_ensemble(view, ensemble, found);

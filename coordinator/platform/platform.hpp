@@ -72,6 +72,10 @@ class Platform {
         // As store_chart_declarations(). Blocks.
         std::function<Result<void>(const document::Declarations&, ChartValues)> store_declarations =
             {};
+        // As `scale`, for the brokers of all pools.
+        std::function<boost::asio::awaitable<Result<Operation>>(const document::Kafka&,
+                                                                std::string key)>
+            scale_pools = {};
     };
     // For as long as the event loop runs.
     virtual boost::asio::awaitable<void> attend(Coordinator coordinator) = 0;

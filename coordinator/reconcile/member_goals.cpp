@@ -8,10 +8,14 @@
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
+#include "common/document/pools.hpp"
+#include "coordinator/operations/pool_change.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/lost_majority.hpp"
 #include "coordinator/plan/migration.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
+#include "coordinator/reconcile/split_stages.hpp"
 #include "coordinator/upkeep/former_brokers.hpp"
 
 namespace ballast::coordinator {
@@ -23,16 +27,14 @@ Result<void> check_quorum_may_scale(Role role, const document::Document& present
                     "cannot scale ZooKeeper or the controllers during a migration to KRaft; run "
                     "`ballast migrate finalize` or `ballast migrate revert` first");
     }
-    if (replicas_of(present, role) > 0) {
+    if (replicas_of(present, role) > 0 || (role == Role::controller && is_combined(present))) {
         return {};
     }
     return fail(ErrorKind::refused,
-                role == Role::zookeeper ? "cannot scale ZooKeeper: this cluster runs in KRaft mode"
-                : has_zookeeper(present)
-                    ? "cannot scale the controllers: this cluster uses ZooKeeper; "
-                      "`ballast migrate kraft` migrates it to KRaft"
-                    : "cannot scale the controllers: in KRaft combined mode, their "
-                      "number is fixed when the cluster is created");
+                role == Role::zookeeper
+                    ? "cannot scale ZooKeeper: this cluster runs in KRaft mode"
+                    : "cannot scale the controllers: this cluster uses ZooKeeper; "
+                      "`ballast migrate kraft` migrates it to KRaft");
 }
 
 Result<void> check_named_nodes(const std::vector<std::string>& named, const Goal& goal) {
@@ -68,11 +70,40 @@ Result<void> check_voters_stay(const Goal& goal, const document::Document& prese
     for (const auto& name : goal.leaving) {
         const auto* const node = find_node(view, name);
         if (node != nullptr && find_voter(view, node->id) != nullptr) {
-            return fail(ErrorKind::refused,
-                        fmt::format("cannot remove {}: it is one of the {} KRaft controllers, and "
-                                    "the quorum cannot be resized in combined mode",
-                                    name, view.kafka.quorum.voters.size()));
+            return fail(
+                ErrorKind::refused,
+                fmt::format(
+                    "cannot remove {}: it is one of the {} KRaft controllers in combined mode; "
+                    "first move to dedicated controllers with `ballast scale controllers 3`",
+                    name, view.kafka.quorum.voters.size()));
         }
+        if (node != nullptr && should_vote(view, *node)) {
+            return fail(ErrorKind::refused,
+                        fmt::format("cannot remove {0}: it is a KRaft controller in combined mode "
+                                    "that has lost its vote; run `ballast node replace {0}`",
+                                    name));
+        }
+    }
+    return {};
+}
+
+// Controllers can be removed during a split, for example those for which there is no room.
+Result<void> plan_split(Goal& goal, const document::Document& present, const ClusterView& view,
+                        const Instances& instances) {
+    const bool of_controllers = goal.role == Role::controller;
+    const bool removes_combined = std::ranges::any_of(
+        first_brokers(view),
+        [&](const NodeView* node) { return std::ranges::count(goal.leaving, node->name) != 0; });
+    if (is_splitting(present) && (removes_combined || (of_controllers && !goal.joining.empty()))) {
+        return fail(ErrorKind::refused,
+                    fmt::format("the move to dedicated controllers is not finished; run `ballast "
+                                "scale controllers {}` first",
+                                present.controllers.replicas));
+    }
+    if (of_controllers && goal.leaving.empty() && (is_combined(present) || is_splitting(present))) {
+        goal.step = kSplitStep;
+        return is_combined(present) ? check_split_may_begin(goal, view, instances)
+                                    : check_split_downtime(goal, view);
     }
     return {};
 }
@@ -126,11 +157,97 @@ Result<void> check_migration_plan(const MigrationPlan& plan) {
                 std::ranges::all_of(plan.refused, &Blocker::unknown) ? "NOT_KNOWN" : "NOT_SAFE");
 }
 
+// An older agent would refuse every configuration that has a pool.
+Result<void> check_agents_know_pools(const ClusterView& view) {
+    for (const auto& node : view.nodes) {
+        if (!node.heard) {
+            return fail(ErrorKind::refused,
+                        fmt::format("the agent of {} does not respond, so it is not known to "
+                                    "support broker pools",
+                                    node.name),
+                        "NOT_KNOWN");
+        }
+        if (!node.knows_pools) {
+            return fail(
+                ErrorKind::refused,
+                fmt::format("the agent of {} is too old for broker pools; first {}", node.name,
+                            remedy(Deployment::kubernetes, Remedy::upgrade_agents)),
+                "NOT_SAFE");
+        }
+    }
+    return {};
+}
+
+// No reassignment can be planned before the new brokers exist, but their number is known.
+Result<void> check_replicas_fit(const ClusterView& view, int brokers) {
+    if (!has_fresh_metadata(view)) {
+        return fail(ErrorKind::refused, "no broker has reported the partitions yet", "NOT_KNOWN");
+    }
+    const auto& table = view.kafka.partitions;
+    for (std::size_t place = 0; place < table.partitions(); ++place) {
+        if (const auto replicas = std::ssize(table.replicas(place)); replicas > brokers) {
+            return fail(ErrorKind::refused,
+                        fmt::format("{} has {} replicas, but only {} would remain",
+                                    table.name(place), replicas, counted(brokers, "broker")),
+                        "NOT_SAFE");
+        }
+    }
+    return {};
+}
+
+Result<Goal> pools_goal(Goal goal, const document::Document& present, const ClusterView& view,
+                        const Instances& instances) {
+    if (!goal.pools) {
+        return fail(
+            ErrorKind::refused,
+            "this cluster has broker pools; set kafka.replicas or the replicas of a pool in "
+            "your values, and run `helm upgrade` with -f",
+            "KEPT_BY_CHART");
+    }
+    if (instances.control != NodeControl::chart || goal.role != Role::kafka ||
+        !goal.leaving.empty()) {
+        return fail(ErrorKind::invalid,
+                    "/pools: applies only to brokers in Kubernetes, and not with /remove");
+    }
+    auto wanted = present;
+    wanted.kafka.pools = goal.pools->after;
+    wanted.kafka.replicas = goal.replicas - broker_count(wanted.kafka.pools);
+    if (const auto problems = document::check(wanted); !problems.empty()) {
+        return fail(ErrorKind::invalid, document::to_lines(problems));
+    }
+    if (auto why = why_pools_cannot_change(present.kafka, wanted.kafka); !why.empty()) {
+        return fail(ErrorKind::invalid, std::move(why));
+    }
+    goal.pools->before = pools_with_brokers(present.kafka.pools);
+    goal.replicas_before = broker_count(present.kafka);
+    if (const auto problems = document::check(with_pools(present, goal, PoolPhase::both));
+        !problems.empty()) {
+        return fail(ErrorKind::invalid, document::to_lines(problems));
+    }
+    goal.joining = nodes_only_in(wanted, present, Role::kafka);
+    goal.leaving = nodes_only_in(present, wanted, Role::kafka);
+    if (goal.joining.empty() && goal.leaving.empty()) {
+        return fail(ErrorKind::refused, "the pools already have these brokers", "NOTHING_TO_DO");
+    }
+    TRY_VOID(check_voters_stay(goal, present, view));
+    TRY_VOID(plan_split(goal, present, view, instances));
+    if (goal.pools->before.empty()) {
+        TRY_VOID(check_agents_know_pools(view));
+    }
+    if (moves_between_pools(goal)) {
+        TRY_VOID(check_replicas_fit(view, goal.replicas));
+    }
+    return goal;
+}
+
 }  // namespace
 
 Result<Goal> scale_goal(Goal asked, const document::Document& present, const ClusterView& view,
                         const Instances& instances) {
     const auto role = asked.role;
+    if (asked.pools || (role == Role::kafka && broker_count(present.kafka.pools) > 0)) {
+        return pools_goal(std::move(asked), present, view, instances);
+    }
     if (role != Role::kafka) {
         TRY_VOID(check_quorum_may_scale(role, present));
     }
@@ -147,6 +264,7 @@ Result<Goal> scale_goal(Goal asked, const document::Document& present, const Clu
     goal.leaving = nodes_only_in(present, wanted, role);
     TRY_VOID(check_named_nodes(named, goal));
     TRY_VOID(check_voters_stay(goal, present, view));
+    TRY_VOID(plan_split(goal, present, view, instances));
     if (!problems.empty()) {
         return fail(ErrorKind::refused,
                     fmt::format("nothing was changed, because the cluster configuration would be "

@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/pool_change.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/settled.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
@@ -171,6 +172,14 @@ Decision restart_leaving_nodes(const StageInput& input) {
 }  // namespace
 
 document::Document with_goal(const document::Document& present, const Goal& goal) {
+    if (goal.role == Role::controller && goal.replicas > 0 && is_combined(present)) {
+        auto splitting = with_replicas(present, goal.role, goal.replicas);
+        splitting.controllers.split = document::kSplitVoting;
+        return splitting;
+    }
+    if (goal.pools) {
+        return with_pools(present, goal, PoolPhase::after);
+    }
     auto gaps = goal.leaving;
     if (goal.role == Role::kafka && !goal.joining.empty()) {  // New brokers may have skipped IDs.
         const auto members = ids_of(present, Role::kafka);
@@ -183,6 +192,12 @@ document::Document with_goal(const document::Document& present, const Goal& goal
         }
     }
     return with_replicas(present, goal.role, goal.replicas, gaps);
+}
+
+document::Document with_stage_members(const document::Document& present, const Staged& staged) {
+    return staged.goal.pools && staged.current() == staged.stages.data()
+               ? with_pools(present, staged.goal, PoolPhase::both)
+               : with_goal(present, staged.goal);
 }
 
 Decision add_joining_nodes(const StageInput& input) {

@@ -23,10 +23,13 @@ inline constexpr std::string_view kAnnounceEnsemble = "announce-ensemble";
 inline constexpr std::string_view kFindDependentBrokers = "find-dependent-brokers";
 
 inline constexpr std::string_view kDrainStage = "drain";
+inline constexpr std::string_view kVotersStage = "voters";
 inline constexpr std::string_view kStopStage = "stop";
 
 // The cluster configuration with the members of the goal.
 document::Document with_goal(const document::Document& present, const Goal& goal);
+// The same, but while the first stage adds brokers to pools, the leaving ones are still members.
+document::Document with_stage_members(const document::Document& present, const Staged& staged);
 
 // Makes the joining nodes members, starts them, and waits until they serve.
 Decision add_joining_nodes(const StageInput& input);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/pool_change.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
@@ -37,8 +38,18 @@ std::string attempt_of(const Operation& operation, const StageRecord& stage) {
     return fmt::format("{}:{}:{}", operation.id, stage.name, stage.attempts);
 }
 
+// A move between pools starts some brokers in its first stage, and stops the others later.
+bool is_changed_by_stage(const Staged& staged, const std::string& node) {
+    const bool joins = std::ranges::count(staged.goal.joining, node) > 0;
+    return !moves_between_pools(staged.goal) || joins == (staged.current() == staged.stages.data());
+}
+
 void set_turns(Operation& operation, Turn turn, WallTime at) {
     for (auto& node : operation.nodes) {
+        if (turn == Turn::in_hand && !is_changed_by_stage(*operation.staged, node.name)) {
+            node.turn = Turn::waiting;
+            continue;
+        }
         node.turn = turn;
         if (turn == Turn::in_hand && !node.began) {
             node.began = at;

@@ -77,7 +77,9 @@ std::vector<Stage> replace_stages(const Goal& goal) {
     if (goal.step != kReplaceVote) {
         stages.push_back({"start", "start the broker", start_replaced_broker});
     }
-    if (loses_records && !goal.also_lost.empty()) {
+    // KRaft may unfence the broker before it knows the new directory of a replica, and then does
+    // not elect even a partition's only replica.
+    if (loses_records) {
         stages.push_back({"elect", "elect leaders for the partitions that lost all replicas",
                           elect_abandoned_partitions});
     }

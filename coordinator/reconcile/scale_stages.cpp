@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/protocol_version.hpp"
+#include "coordinator/operations/pool_change.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/migration.hpp"
@@ -13,6 +14,7 @@
 #include "coordinator/plan/settled.hpp"
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
+#include "coordinator/reconcile/split_stages.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
 namespace ballast::coordinator {
@@ -33,7 +35,8 @@ OperationRequest reassignment(const Goal& goal) {
 Decision start_uncordoned(const StageInput& input) {
     auto added = add_joining_nodes(input);
     const auto& document = input.seen.document;
-    if (!added.is_done() || input.goal.replicas == input.goal.replicas_before ||
+    if (!added.is_done() ||
+        (input.goal.replicas == input.goal.replicas_before && !input.goal.pools) ||
         has_zookeeper(document) || document::is_older_minor(document.kafka.version, "4.3")) {
         return added;
     }
@@ -107,7 +110,9 @@ Decision drain_brokers(const StageInput& input) {
             return cordoned;
         }
     }
-    if (auto moved = run_child(input, reassignment(input.goal)); !moved.is_done()) {
+    if (auto moved = moves_between_pools(input.goal) ? fill_new_brokers(input)
+                                                     : run_child(input, reassignment(input.goal));
+        !moved.is_done()) {
         return moved;
     }
     const auto* const held = input.memory.outcome_of(kFindHeldReplicas);
@@ -235,7 +240,7 @@ constexpr Stage kDefaults{"defaults", "apply the replication defaults for this n
                           update_replication_defaults};
 constexpr Stage kEnsemble{"ensemble", "change the ensemble, one server at a time", change_ensemble};
 constexpr Stage kAnnounce{"announce", "tell the agents the new ensemble", announce_ensemble};
-constexpr Stage kVoters{"voters", "add the missing voters, one at a time", add_missing_voters};
+constexpr Stage kVoters{kVotersStage, "add the missing voters, one at a time", add_missing_voters};
 constexpr Stage kBootstrap{"restart", "restart the brokers that know only one controller",
                            update_bootstrap_servers};
 constexpr Stage kFewerVoters{"remove-voters", "remove the voters, one at a time",
@@ -244,7 +249,8 @@ constexpr Stage kUnregister{"unregister", "unregister the controllers, where Kaf
                             unregister_controllers, true};
 
 std::vector<Stage> broker_stages(const Goal& goal) {
-    std::vector<Stage> stages{{kAddNodes.name, kAddNodes.summary, add_brokers, true}};
+    constexpr Stage kAddBrokers{kAddNodes.name, kAddNodes.summary, add_brokers, true};
+    std::vector stages{kAddBrokers};
     if (!goal.leaving.empty()) {
         stages = {{kDrainStage,
                    goal.cordoned.empty()
@@ -255,6 +261,9 @@ std::vector<Stage> broker_stages(const Goal& goal) {
                   {"verify", "check again that the brokers are empty", verify_brokers_empty, true},
                   {"unregister", "unregister the brokers", unregister_brokers, true},
                   kRemoveLeaving};
+    }
+    if (moves_between_pools(goal)) {
+        stages.insert(stages.begin(), kAddBrokers);
     }
     // A request that finishes an earlier scale-out does not know how many brokers there were.
     if (std::min(goal.replicas, goal.replicas_before) < kFullReplication ||
@@ -273,6 +282,9 @@ std::vector<Stage> scale_stages(const Goal& goal) {
     const bool shrinks = !goal.leaving.empty();
     if (goal.role == Role::kafka) {
         return broker_stages(goal);
+    }
+    if (goal.step == kSplitStep) {
+        return split_stages(kAddNodes, kVoters);
     }
     if (goal.role == Role::controller) {
         return shrinks

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "common/document/broker_ids.hpp"
 #include "common/document/members.hpp"
 #include "common/kafka/canary_topic_name.hpp"
+#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
@@ -79,6 +81,21 @@ std::set<std::int32_t> brokers_to_unregister(const ClusterView& view,
         }
     }
     return ids;
+}
+
+std::optional<Notice> split_notice(const ClusterView& view, const document::Document& document) {
+    if (!is_splitting(document)) {
+        return std::nullopt;
+    }
+    const auto voters = ensemble_of(view, Role::controller).members;
+    return Notice{.code = "CONTROLLER_SPLIT_UNFINISHED",
+                  .message =
+                      "the move from combined mode to dedicated controllers is not finished; the "
+                      "voters are " +
+                      (voters.empty() ? "not known" : join(voters, ", ")),
+                  .next_step = fmt::format(
+                      "unless that operation is still running, run `ballast scale controllers {}`",
+                      document.controllers.replicas)};
 }
 
 std::optional<Notice> former_brokers_notice(const ClusterView& view) {

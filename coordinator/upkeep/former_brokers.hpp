@@ -34,4 +34,7 @@ std::set<std::int32_t> brokers_to_unregister(const ClusterView& view,
 // About brokers that are not members and still hold replicas.
 std::optional<Notice> former_brokers_notice(const ClusterView& view);
 
+// Reports a move from combined mode to dedicated controllers until it is finished.
+std::optional<Notice> split_notice(const ClusterView& view, const document::Document& document);
+
 }  // namespace ballast::coordinator

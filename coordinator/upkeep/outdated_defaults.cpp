@@ -60,7 +60,7 @@ std::vector<std::string> replication_factor_keys() {
 
 OutdatedDefaults find_outdated_defaults(const SettingsFacts& facts) {
     const auto& kafka = facts.document.kafka;
-    const int fitting = std::clamp(kafka.replicas, 1, 3);
+    const int fitting = std::clamp(broker_count(kafka), 1, 3);
     OutdatedDefaults out;
     auto factors = facts.record.controller_factors;
     for (const auto& broker : facts.brokers) {

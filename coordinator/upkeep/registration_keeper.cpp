@@ -106,8 +106,17 @@ net::awaitable<void> keep_registrations(UpkeepParts parts) {
     for (auto next = 3s;; next = registrations.has_candidates() ? 3s : 10s) {
         pause.expires_after(next);
         (void)co_await pause.async_wait(kAwait);
-        const auto notice = former_brokers_notice(parts.views.view());
-        parts.set_notices(notice ? std::vector{*notice} : std::vector<Notice>{});
+        const auto document = co_await run_blocking(
+            parts.disk, [&place = parts.platform] { return place.document(); });
+        const auto& view = parts.views.view();
+        std::vector<Notice> notices;
+        for (const auto& notice : {former_brokers_notice(view),
+                                   document ? split_notice(view, *document) : std::nullopt}) {
+            if (notice) {
+                notices.push_back(*notice);
+            }
+        }
+        parts.set_notices(std::move(notices));
         const auto looked = co_await registrations.look();
         if (!looked && looked.error().kind == ErrorKind::refused &&
             std::exchange(refusal, looked.error().code) != looked.error().code) {

@@ -17,6 +17,7 @@
 #include "coordinator/agents/min_isr_cache.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/operations/new_settings.hpp"
+#include "coordinator/operations/pool_change.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/plan/rack_coverage.hpp"
@@ -164,6 +165,12 @@ net::awaitable<void> SettingsKeeper::learn_configurations(document::Document pre
     for (const auto& operation : book_.all() | std::views::reverse) {
         const auto& change = operation.work.document;
         texts.insert(texts.end(), {change.text, change.reached, change.before});
+        if (operation.staged && operation.staged->goal.pools) {
+            for (const auto phase : {PoolPhase::before, PoolPhase::both}) {
+                texts.push_back(
+                    document::to_yaml(with_pools(present, operation.staged->goal, phase)));
+            }
+        }
     }
     std::map<std::string, std::string> holders;
     for (const auto& node : parts_.views.view().nodes) {

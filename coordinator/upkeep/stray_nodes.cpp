@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/document/members.hpp"
+#include "common/document/pools.hpp"
 #include "coordinator/agents/min_isr_cache.hpp"
 #include "coordinator/agents/setting_rules.hpp"
 #include "coordinator/plan/document_change.hpp"
@@ -77,7 +78,8 @@ StrayNode compare_node(const NodeView& node, const Document& runs, const Setting
     const auto change = compare_documents(*stray.runs, facts.document, {});
     for (const auto& difference : change.differences) {
         const auto& key = difference.parts.key;
-        if (affects(difference, node.role) && !is_overridden(key, facts) &&
+        if (affects(difference, node.role) &&
+            applies_to_broker(key, facts.document.kafka, node.id) && !is_overridden(key, facts) &&
             !has_started_with(key, node, facts)) {
             stray.keys.push_back(key);
         }
@@ -140,8 +142,11 @@ KnownConfigurations find_configurations(const std::set<std::string>& revisions,
             continue;
         }
         offer(*stored);
-        const int most = tried.size() <= kScaledTexts ? stored->kafka.replicas + kMoreBrokers : 0;
-        for (int brokers = 1; brokers <= most && found.size() < revisions.size(); ++brokers) {
+        const int pooled = broker_count(stored->kafka.pools);
+        const int most =
+            tried.size() <= kScaledTexts ? broker_count(stored->kafka) + kMoreBrokers : 0;
+        for (int brokers = std::max(pooled, 1); brokers <= most && found.size() < revisions.size();
+             ++brokers) {
             offer(document::with_replicas(*stored, Role::kafka, brokers));
         }
     }

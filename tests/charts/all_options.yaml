@@ -27,6 +27,8 @@ kafka:
       parentRefs: [{name: gateway}]
     - {name: clients, port: 9092, type: internal, tls: true, authentication: kerberos}
     - {name: proxied, port: 9096, type: name, advertised: "proxy-{id}.example.com:9092"}
+  pools:
+    - {name: large, firstId: 20, replicas: 1, jvm: {heap: 4Gi}, nodeSelector: {}, storage: {size: 4Ti, volumes: [{name: disk-3, size: 4Ti}]}}
   plugins: [/opt/plugins]
   secrets: [orders-tls, orders-keytab]
   storage:

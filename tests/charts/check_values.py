@@ -17,8 +17,11 @@ AUTHENTICATION = LISTENER + ",kafka.listeners[0].authentication"
 PROVIDERS = ("kerberos.realm=EXAMPLE.ORG,kerberos.keytab=/secrets/keytab,"
              "oauth.issuer=https://login.invalid,oauth.keys=https://login.invalid/keys,oauth.audience=kafka")
 
+POOL = "kafka.pools[0].name=large,kafka.pools[0].replicas=3,kafka.pools[0].storage.size=1Gi,kafka.pools[0].firstId="
+
 # Spellings that cluster.yaml accepts.
 ACCEPTED = [
+    POOL + "20,kafka.replicas=0",
     "kafka.jvm.heap=1.5Gi,kafka.resources.limits.memory=2.5Gi,zookeeper.jvm.heap=0.25g",
     "kafka.version=4.4.0,controllers.replicas=3,controllers.jvm.heap=0.5G",
     *(f"{AUTHENTICATION}={name}" for name in ("none", "mtls", "tls", "scram-sha-256", "SCRAM-SHA-512", "Scram-Sha-512")),
@@ -39,7 +42,10 @@ REFUSED = [
     ("kafka.rack.topologykey=zone", "'/kafka/rack': additional properties 'topologykey' not allowed"),
     ("kafka.rack.topologyKey=a b", "'/kafka/rack/topologyKey'"),
     ("fullnameOverride=a,kafka.secrets[0]=a-user-credentials", "kafka.secrets must not contain a-user-credentials"),
-    ("kafka.replicas=0", "'/kafka/replicas'"),
+    ("kafka.replicas=0", "kafka.replicas must be at least 1"),
+    (POOL + "2", "the pool large cannot have the broker ID 2"),
+    (POOL + "98", "the pool large cannot have the broker ID 100"),
+    ("kafka.pools[0].name=large", "missing properties 'firstId', 'replicas', 'storage'"),
     ("kafka.replicas=three", "'/kafka/replicas': got string, want integer"),
     ("zookeeper.replicas=2", "'/zookeeper/replicas': value must be one of 0, 1, 3, 5, 7, 9"),
     ("kafka.version=5.0.0", "'/kafka/version'"),

@@ -113,6 +113,9 @@ def selectors_match(objects):
         selector = item.get("spec", {}).get("selector") or item.get("spec", {}).get("podSelector")
         if not selector or item["kind"] == "ServiceMonitor":
             continue
+        # It protects the dedicated controllers that outlive a rollback to combined mode.
+        if key == "NetworkPolicy/demo-controller" and "StatefulSet/demo-controller" not in objects:
+            continue
         pod = selector.get("statefulset.kubernetes.io/pod-name")
         if pod:
             if f"StatefulSet/{pod.rpartition('-')[0]}" not in objects:

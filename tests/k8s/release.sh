@@ -45,6 +45,28 @@ helm_waits() { # VERB [OPTION...], with the test's $values
   in_node helm "$1" demo "$chart" "${values[@]}" --wait --timeout "${HELM_TIMEOUT:-600s}" "${@:2}"
 }
 
+# install_release_of COMMIT KAFKA. Both versions have the same tag, so the released images are imported
+# under another repository.
+install_release_of() {
+  local tree images image
+  tree=$("$here/../integration/released/build" "$1")
+  images=$tree/build/images-$2
+  [ -e "$images/ballast-coordinator.tar" ] || "$tree/images/build" --yes --kafka "$2" --output "$images"
+  for image in "$images"/*.tar; do
+    in_node ctr images import "$image"
+  done
+  for image in $(in_node ctr images list --quiet | grep /ballast/); do
+    in_node ctr images tag --force "$image" "${image/\/ballast\//\/released\/}" >/dev/null
+  done
+  "$here/load" "$2"
+  chart=$tree/charts/ballast helm_demo install "${values[@]}" --set image.repository=released,image.pullPolicy=Never
+}
+
+jvms() {
+  # shellcheck disable=SC2016  # for the shell in the pod
+  kube get pods --selector "$nodes" -o name | xargs -I{} "$here/in" kubectl exec --quiet {} -- sh -c 'echo "$(hostname) $(pidof java)"'
+}
+
 node_image() {
   kube get pod demo-kafka-0 -o 'jsonpath={.spec.containers[0].image}'
 }
@@ -162,12 +184,12 @@ install() { # [OPTION...] of Helm
 # The judge runs beside the pods, as a client that knows their names and the operator's certificate.
 # shellcheck disable=SC2120  # most callers pass no options
 start_clients() { # [OPTION...] of `ballast canary run`
-  rm -rf "$work/cluster"
+  rm -rf "$work/cluster" "$work/clients.log"
   kube exec deploy/demo-coordinator -c coordinator -- tar -C /data/ballast -cf - demo | tar -C "$work" -xf -
   ballast topic create judged --partitions 12 --replication-factor 3 --config min.insync.replicas=2 >/dev/null 2>&1 || true
   in_cluster "$program" canary run --dir "$work/demo" --topic judged -o json "$@" >"$work/report" 2>"$work/clients.log" &
   clients=$!
-  sleep 3
+  says '^(producing|error)' cat "$work/clients.log"
 }
 
 # With the cluster's names.
@@ -284,7 +306,7 @@ run_steps() {
   fi
   [ "${steps[0]}" != "$first" ] || remove_release
   "$here/load" ${1:+"$1"}
-  [ "${steps[0]}" = "$first" ] || { coordinator_answers && says '^yes' ballast may-stop kafka-0; }
+  [ "${steps[0]}" = "$first" ] || { coordinator_answers && says '^yes|no node' ballast may-stop kafka-0; }
   for step in "${steps[@]}"; do
     say "== $step"
     "$step"

@@ -27,27 +27,11 @@ else
   pods=5
 fi
 
-# Both versions have the same tag, so the released images are imported under another repository.
 install_released() {
-  local tree image
-  tree=$("$here/../integration/released/build" "$RELEASE")
-  [ -e "$tree/build/images/ballast-coordinator.tar" ] || "$tree/images/build" --yes
-  for image in "$tree"/build/images/*.tar; do
-    in_node ctr images import "$image"
-  done
-  for image in $(in_node ctr images list --quiet | grep /ballast/); do
-    in_node ctr images tag --force "$image" "${image/\/ballast\//\/released\/}" >/dev/null
-  done
-  "$here/load"
-  chart=$tree/charts/ballast helm_demo install "${values[@]}" --set image.repository=released,image.pullPolicy=Never
+  install_release_of "$RELEASE" 3.9.2
   check "the released cluster is ready" ready
   check "and healthy" settled
   check "it has a user" ballast user create billing
-}
-
-jvms() {
-  # shellcheck disable=SC2016  # for the shell in the pod
-  kube get pods --selector "$nodes" -o name | xargs -I{} "$here/in" kubectl exec {} -- sh -c 'echo "$(hostname) $(pidof java)"'
 }
 
 upgrade() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The production example on three workers in three zones: drains, and evictions without a coordinator.
+# The production example on three workers in three zones: drains, evictions without a coordinator, and lost workers.
 # The exit code is 77, "skipped", without root or where tests/k8s/build was not run.
 # shellcheck disable=SC2317  # functions that are called by their names
 set -euo pipefail
@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(spread drains no_coordinator uninstall)
+steps=(spread drains no_coordinator cut_off lost_worker uninstall)
 workers=3
 
 install_example() {
@@ -81,6 +81,71 @@ no_coordinator() {
   kube scale deployment demo-coordinator --replicas 1 >/dev/null
   check "the cluster recovers" recovers
   check "no record was refused, lost or duplicated" clients_noticed_nothing
+}
+
+nodes_on() { # WORKER
+  kube get pods --selector "$nodes" --field-selector "spec.nodeName=$1" -o name | sed 's|pod/demo-||' | xargs
+}
+
+# The CLI on an administrator's machine.
+own_ballast() {
+  in_node env XDG_DATA_HOME="$work/own" "$program" "$@"
+}
+
+coordinator_log() { # WORKER, which need not be reachable
+  # shellcheck disable=SC2016  # for the shell inside
+  in_mounts sh -c 'cat "/proc/$0/root"/var/log/pods/*_demo-coordinator-*/coordinator/*.log' "$(cat "$RIG_RUN/$1/pid")"
+}
+
+# A machine that fails without warning may delay a record past its timeout.
+clients_lost_nothing() {
+  clients_noticed_nothing >/dev/null || true
+  python3 -c 'import json, sys
+report = json.load(sys.stdin)
+print({key: report[key] for key in ("acknowledged", "failed", "strict_failed", "lost", "duplicated", "unread")})
+sys.exit(bool(not report["acknowledged"] or report["lost"] or report["duplicated"] or report["unread"]))' <"$work/report" >&3
+}
+
+cut_off() {
+  local worker begin
+  worker=$(workers_of coordinator)
+  start_clients
+  begin=$SECONDS
+  "$here/worker" cut "${worker#worker-}"
+  check "the coordinator that is cut off stops itself" says 'another coordinator may take over: the Kubernetes API' coordinator_log "$worker"
+  check "before it has a successor, after $((SECONDS - begin)) s" prints "^$worker$" workers_of coordinator
+  check "the successor deletes the old pod" says "^worker-[^${worker#worker-}]$" workers_of coordinator
+  check "and answers" coordinator_answers
+  check "within 90 s: $((SECONDS - begin)) s" test $((SECONDS - begin)) -le 90
+  check "health names the worker with its pods and claims" \
+    says "node $worker has stopped reporting.*demo-kafka-. \(claims: data-demo-kafka-.\)" ballast health
+  "$here/worker" heal "${worker#worker-}"
+  check "the cluster recovers when the worker returns" recovers
+  check "and the successor stayed in control" prints '^0$' \
+    kube get pods --selector app.kubernetes.io/component=coordinator -o 'jsonpath={.items[*].status.containerStatuses[0].restartCount}'
+  check "no acknowledged record was lost or duplicated" clients_lost_nothing
+}
+
+lost_worker() {
+  local number=1 controller broker replace
+  [ "$(workers_of coordinator)" != worker-1 ] || number=2
+  read -r controller broker < <(nodes_on "worker-$number")
+  replace=(own_ballast node replace --name demo --lost-host "worker-$number")
+  own_ballast context add demo --kubernetes -n default >/dev/null
+  check "a broker whose agent responds is not replaced" fails_with 'responds, so its machine is not lost' "${replace[@]}" "$broker" --yes
+  start_clients
+  "$here/worker" lose "$number"
+  "$here/worker" add 4 "zone-$number"
+  "$here/load" 4.4.0 >/dev/null
+  check "health names the command" health_tells "node replace $broker --lost-host worker-$number"
+  check "it needs a confirmation" fails_with 'confirm with --yes' "${replace[@]}" "$broker" </dev/null
+  check "and the user's own rights" fails_with 'may not delete volume claims' ballast node replace "$broker" --lost-host "worker-$number" --yes
+  check "the controller is replaced" "${replace[@]}" "$controller" --yes
+  check "the broker is replaced" "${replace[@]}" "$broker" --yes -o json
+  check "both run on the new worker" prints "^$controller $broker$" nodes_on worker-4
+  check "the cluster recovers" recovers
+  check "with a broker in each zone" prints '^zone-1 zone-2 zone-3$' racks
+  check "no acknowledged record was lost or duplicated" clients_lost_nothing
 }
 
 uninstall() {

@@ -48,6 +48,11 @@ controller: 100
 app.kubernetes.io/name: ballast
 app.kubernetes.io/instance: {{ include "ballast.name" (first .) }}
 app.kubernetes.io/component: {{ last . }}
+{{- /* Another firstId would delete a pool's pods. The API server refuses to change a selector. */}}
+{{- with (first .).Pool }}
+ballast.dev/pool: {{ quote .name }}
+ballast.dev/first-id: {{ int .firstId | quote }}
+{{- end }}
 {{- end }}
 
 {{- define "ballast.labels" -}}

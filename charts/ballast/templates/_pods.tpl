@@ -24,7 +24,14 @@ priorityClassName: {{ . }}
 nodeSelector:
   {{- toYaml . | nindent 2 }}
 {{- end }}
-{{- with $values.tolerations }}
+{{- $tolerations := $values.tolerations | default list }}
+{{- /* Kubernetes would wait 300 s. By 15 s, the old coordinator has stopped itself (own_pod.hpp). */}}
+{{- range eq (last .) "coordinator" | ternary (list "node.kubernetes.io/unreachable" "node.kubernetes.io/not-ready") list }}
+{{- if not (contains . (toJson $values.tolerations)) }}
+{{- $tolerations = prepend $tolerations (dict "key" . "operator" "Exists" "effect" "NoExecute" "tolerationSeconds" 15) }}
+{{- end }}
+{{- end }}
+{{- with $tolerations }}
 tolerations:
   {{- toYaml . | nindent 2 }}
 {{- end }}
@@ -61,7 +68,7 @@ affinity:
           topologyKey: kubernetes.io/hostname
           labelSelector:
             matchLabels:
-              {{- include "ballast.selector" $ | nindent 14 }}
+              {{- omit (include "ballast.selector" $ | fromYaml) "ballast.dev/pool" "ballast.dev/first-id" | toYaml | nindent 14 }}
   {{- end }}
 topologySpreadConstraints:
 {{- range $values.topologySpreadConstraints }}

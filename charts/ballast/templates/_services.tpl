@@ -1,5 +1,5 @@
 {{/* A Service of an external listener, and its TLSRoute. It takes a dict with root, listener and
-either id or, for the bootstrap Service, none. */}}
+id and pod. The bootstrap Service has no id. */}}
 {{- define "ballast.listener_service" -}}
 {{- $root := .root -}}
 {{- $listener := .listener -}}
@@ -35,7 +35,7 @@ spec:
   {{- if $is_broker }}
   publishNotReadyAddresses: true
   selector:
-    statefulset.kubernetes.io/pod-name: {{ include "ballast.name" $root }}-kafka-{{ $id }}
+    statefulset.kubernetes.io/pod-name: {{ .pod }}
   {{- else }}
   selector:
     {{- include "ballast.selector" (list $root "kafka") | nindent 4 }}

@@ -22,7 +22,7 @@ spec:
         apiVersions: [v1]
         operations: [UPDATE]
         resources: [statefulsets]
-        resourceNames: [{{ $name }}-kafka, {{ $name }}-controller]
+        resourceNames: [{{ $name }}-kafka, {{ $name }}-controller{{ include "ballast.pool_sets" . }}]
   variables:
     - name: oldest
       expression: "has(params.data) && 'oldest-kafka' in params.data ? params.data['oldest-kafka'] : '0.0'"

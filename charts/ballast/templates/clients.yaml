@@ -34,12 +34,15 @@ spec:
 {{- else if .bootstrap }}
 {{- fail "a listener named bootstrap cannot have a bootstrap address, because its Service would have the name of the internal one: rename the listener" }}
 {{- end }}
-{{- range $id := until (eq .type "name" | ternary 0 100) }}
-{{- $service := printf "%s-%d" $bootstrap $id }}
-{{- if or (lt $id (int $.Values.kafka.replicas)) (hasKey $in_use $service) }}
-{{ include "ballast.listener_service" (dict "root" $ "listener" $listener "id" $id) }}
-{{- $_ := unset $in_use $service }}
+{{- $pods := include "ballast.broker_pods" $ | fromJson }}
+{{- range $service, $live := $in_use }}
+{{- with regexFind "^[0-9]+$" (trimPrefix (print $bootstrap "-") $service) }}
+{{- $pods = merge $pods (dict . (index $live.spec.selector "statefulset.kubernetes.io/pod-name")) }}
 {{- end }}
+{{- end }}
+{{- range $id, $pod := eq .type "name" | ternary dict $pods }}
+{{ include "ballast.listener_service" (dict "root" $ "listener" $listener "id" $id "pod" $pod) }}
+{{- $_ := unset $in_use (printf "%s-%s" $bootstrap $id) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -33,7 +33,7 @@
 {{- end -}}
 {{- range $role, $first_id := $roles -}}
 {{- $values := index $.Values (include "ballast.section" $role) -}}
-{{- $part := omit $values "image" "resources" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "storage" "rack" "secrets" "podLabels" "podAnnotations" "env" "extraVolumes" "extraVolumeMounts" "sidecars" "initContainers" "serviceAccountName" -}}
+{{- $part := omit $values "pools" "image" "resources" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "storage" "rack" "secrets" "podLabels" "podAnnotations" "env" "extraVolumes" "extraVolumeMounts" "sidecars" "initContainers" "serviceAccountName" -}}
 {{- $dirs := $values.storage.dirs -}}
 {{- range $values.storage.volumes -}}
 {{- $dirs = append ($dirs | default (list "data")) (printf "/disks/%s/data" .name) -}}
@@ -51,10 +51,26 @@
 {{- end -}}
 {{- $_ := set $part "listeners" $listeners -}}
 {{- end -}}
+{{- range $values.pools -}}
+{{- $dirs := list "data" -}}
+{{- range .storage.volumes -}}
+{{- $dirs = append $dirs (printf "/disks/%s/data" .name) -}}
+{{- end -}}
+{{- $pool := set (pick . "name" "firstId" "replicas" "jvm") "storage" (dict "dirs" $dirs) -}}
+{{- $_ := set $part "pools" (append ($part.pools | default list) $pool) -}}
+{{- end -}}
 {{- $_ := set $document (include "ballast.section" $role) $part -}}
-{{- range $index := until (int $values.replicas) -}}
-{{- $id := add $first_id $index -}}
-{{- $address := printf "%s-%s-%d.%s-%s.%s.svc.%s" $name $role $id $name $role $.Release.Namespace $.Values.clusterDomain -}}
+{{- $pods := eq $role "kafka" | ternary (include "ballast.broker_pods" $ | fromJson) dict -}}
+{{- $ids := list -}}
+{{- range until (int $values.replicas) -}}
+{{- $ids = append $ids (add $first_id .) -}}
+{{- end -}}
+{{- range untilStep (int $values.replicas) (empty $values.pools | ternary 0 10000) 1 -}}
+{{- if hasKey $pods (toString .) }}{{ $ids = append $ids . }}{{ end -}}
+{{- end -}}
+{{- range $id := $ids -}}
+{{- $pod := get $pods (toString $id) | default (printf "%s-%s-%d" $name $role $id) -}}
+{{- $address := printf "%s.%s-%s.%s.svc.%s" $pod $name $role $.Release.Namespace $.Values.clusterDomain -}}
 {{- $nodes = append $nodes (dict "name" (printf "%s-%d" $role $id) "role" $role "id" $id "address" $address) -}}
 {{- end -}}
 {{- end }}

@@ -48,6 +48,8 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
           env:
             - {name: BALLAST_VALUES_CHECKSUM, value: {{ include "ballast.checksum" . | quote }}}
+            - name: BALLAST_POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - {name: KAFKA_HEAP_OPTS, value: -Xmx128m}
             - {name: XDG_DATA_HOME, value: /data}
             - {name: XDG_CACHE_HOME, value: /tmp}

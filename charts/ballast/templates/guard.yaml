@@ -15,6 +15,24 @@
 {{- if and $present (not (dig "zookeeper" "replicas" 0 $present)) $roles.zookeeper -}}
 {{- fail (print "this cluster runs in KRaft mode, and these values select ZooKeeper" $keep $anew) -}}
 {{- end -}}
+{{- $first_ids := dict -}}
+{{- range .Values.kafka.pools -}}
+{{- $_ := set $first_ids .name (int .firstId) -}}
+{{- end -}}
+{{- range dig "kafka" "pools" list $present -}}
+{{- if not (hasKey $first_ids .name) -}}
+{{- fail (printf "the pool %s still has brokers, and these values would delete their pods: keep it with replicas: 0 until `ballast status` no longer lists them%s%s" .name $keep $anew) -}}
+{{- else if ne (int .firstId) (get $first_ids .name) -}}
+{{- fail (printf "firstId of the pool %s must remain %d; for other broker IDs, add another pool" .name (int .firstId)) -}}
+{{- end -}}
+{{- end -}}
+{{- $pods := include "ballast.broker_pods" . | fromJson -}}
+{{- range (dig "data" "nodes.json" "{}" $mark | fromJson).nodes -}}
+{{- $pod := get $pods (toString (int .id)) -}}
+{{- if and (eq .role "kafka") $pod (not (hasPrefix (print $pod ".") .address)) -}}
+{{- fail (printf "%s cannot move to another pool; give the new brokers IDs that are not in use" .name) -}}
+{{- end -}}
+{{- end -}}
 {{- with dig "data" "oldest-kafka" "" $mark -}}
 {{- if semverCompare (printf "<%s.0" .) $.Values.kafka.version -}}
 {{- fail (printf "Kafka %s cannot read the data of this cluster, which needs %s or later%s%s" $.Values.kafka.version . $keep $anew) -}}

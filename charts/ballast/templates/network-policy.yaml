@@ -2,7 +2,10 @@
 {{- /* Who reaches which port. Kubelets always reach the pods of their node. */ -}}
 {{- if .Values.networkPolicy.enabled }}
 {{- $cluster := dict "app.kubernetes.io/name" "ballast" "app.kubernetes.io/instance" (include "ballast.name" .) }}
-{{- range $part := append (include "ballast.roles" . | fromYaml | keys | sortAlpha) "coordinator" }}
+{{- $roles := include "ballast.roles" . | fromYaml }}
+{{- /* Dedicated controllers outlive a rollback to combined mode, and still need their policy. */ -}}
+{{- if not $roles.zookeeper }}{{ $_ := set $roles "controller" 100 }}{{ end }}
+{{- range $part := append (keys $roles | sortAlpha) "coordinator" }}
 {{- $ports := include "ballast.ports" $part | fromYaml }}
 ---
 apiVersion: networking.k8s.io/v1

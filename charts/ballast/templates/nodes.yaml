@@ -1,17 +1,32 @@
 {{- if include "ballast.enabled" . }}
 {{- /* The pods of each role, and the headless Services that give them their names. */ -}}
 {{- $name := include "ballast.name" . -}}
-{{- range $role, $first_id := include "ballast.roles" . | fromYaml }}
-{{- $part := list $ $role }}
-{{- $values := index $.Values (include "ballast.section" $role) }}
+{{- $sets := list -}}
+{{- range $role, $first_id := include "ballast.roles" . | fromYaml -}}
+{{- $sets = append $sets (dict "root" $ "role" $role "suffix" $role "firstId" $first_id) -}}
+{{- end -}}
+{{- /* A pool gets a root of its own, in which each of its keys replaces that of `kafka`. */ -}}
+{{- range .Values.kafka.pools -}}
+{{- $kafka := omit $.Values.kafka "pools" -}}
+{{- range $key, $value := . -}}
+{{- $_ := set $kafka $key $value -}}
+{{- end -}}
+{{- $root := dict "Values" (set (omit $.Values "kafka") "kafka" $kafka) "Release" $.Release "Chart" $.Chart "Pool" . -}}
+{{- $sets = append $sets (dict "root" $root "role" "kafka" "suffix" (print "kafka-" .name) "firstId" .firstId) -}}
+{{- end -}}
+{{- range $sets }}
+{{- $role := .role }}
+{{- $part := list .root $role }}
+{{- $values := index .root.Values (include "ballast.section" $role) }}
 {{- /* The claim templates cannot change, so a global class applies only to a new StatefulSet. */}}
-{{- $live := lookup "apps/v1" "StatefulSet" $.Release.Namespace (printf "%s-%s" $name $role) }}
+{{- $live := lookup "apps/v1" "StatefulSet" $.Release.Namespace (printf "%s-%s" $name .suffix) }}
 {{- $class := ($.Values.global).defaultStorageClass | default ($.Values.global).storageClass }}
 {{- with $live }}
 {{- $class = (first .spec.volumeClaimTemplates).spec.storageClassName }}
 {{- end }}
 {{- $volumes := prepend ($values.storage.volumes | default list) (merge (dict "name" "data") $values.storage) }}
 {{- $logs_in := and (eq $role "kafka") (eq "kubernetes" (dig "vault" "login" "" ($.Values.secrets | default dict))) }}
+{{- if not .root.Pool }}
 ---
 apiVersion: v1
 kind: Service
@@ -24,12 +39,13 @@ spec:
     {{- include "ballast.selector" $part | nindent 4 }}
   ports:
     {{- include "ballast.service_ports" $role | trim | nindent 4 }}
+{{- end }}
 ---
 # Without replicas: the coordinator sets them, since a smaller number deletes pods at once.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  {{- include "ballast.metadata" $part | nindent 2 }}
+  {{- include "ballast.metadata" (append $part .suffix) | nindent 2 }}
   annotations:
     ballast.dev/replicas: {{ $values.replicas | quote }}
     ballast.dev/storage: {{ $values.storage.size | quote }}
@@ -40,8 +56,8 @@ spec:
   serviceName: {{ $name }}-{{ $role }}
   podManagementPolicy: Parallel
   updateStrategy: {type: OnDelete}
-  {{- if $first_id }}
-  ordinals: {start: {{ $first_id }}}
+  {{- with .firstId }}
+  ordinals: {start: {{ . }}}
   {{- end }}
   selector:
     matchLabels:

@@ -54,7 +54,7 @@ rules:
     verbs: [get, list, watch]
   - apiGroups: [apps]
     resources: [statefulsets]
-    resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper, {{ $name }}-controller]
+    resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper, {{ $name }}-controller{{ include "ballast.pool_sets" . }}]
     verbs: [patch, delete]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
@@ -70,7 +70,7 @@ rules:
   {{- end }}
   - apiGroups: [apps]
     resources: [statefulsets/scale]
-    resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper, {{ $name }}-controller]
+    resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper, {{ $name }}-controller{{ include "ballast.pool_sets" . }}]
     verbs: [get, update, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -69,7 +69,7 @@ int default_replication_factor(const AdminCluster& cluster) {
     }
     const auto in_force = cluster.document();
     if (!in_force || in_force->kafka.config.contains("default.replication.factor") ||
-        in_force->kafka.replicas !=
+        broker_count(in_force->kafka) !=
             std::ranges::count(cluster.nodes, Role::kafka, &NodeIdentity::role)) {
         return -1;
     }

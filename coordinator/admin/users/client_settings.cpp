@@ -16,6 +16,7 @@
 #include "common/tls/server_pair.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/credentials/client_config.hpp"
+#include "coordinator/state/bootstrap_service.hpp"
 
 namespace ballast {
 namespace {
@@ -146,6 +147,7 @@ std::filesystem::path authority_of(const AdminCluster& cluster, const document::
 }
 
 Result<std::string> bootstrap_servers_of(const AdminCluster& cluster,
+                                         const document::Security& security,
                                          const document::Listener& listener) {
     if (const auto any = bootstrap_endpoint(listener)) {
         return with_port(any->host, any->port);
@@ -157,7 +159,11 @@ Result<std::string> bootstrap_servers_of(const AdminCluster& cluster,
             servers.push_back(with_port(told.host, told.port));
         }
     }
-    return join(servers, ",");
+    // Kerberos principals, and certificates of another CA, may name only the pods.
+    const bool has_service = listener.type == "internal" && security.realm.empty() &&
+                             (!listener.tls || security.certificates.empty());
+    return join(servers, ",") +
+           (has_service ? and_bootstrap_service(cluster.nodes, listener.port) : "");
 }
 
 }  // namespace
@@ -194,7 +200,7 @@ Result<Json::Value> client_settings(const AdminCluster& cluster,
     const bool shows_password = options.with_password && files.contains(kUserPassword);
     const auto client =
         options.directory.empty() ? cluster.folder : ClusterFolder{options.directory};
-    TRY(auto bootstrap, bootstrap_servers_of(cluster, listener));
+    TRY(auto bootstrap, bootstrap_servers_of(cluster, document.security, listener));
     const ClientLogin login{
         .bootstrap = std::move(bootstrap),
         .listener = listener,

@@ -9,6 +9,7 @@
 #include "common/net/address.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
 #include "coordinator/cli/install/bundle_secrets.hpp"
+#include "coordinator/state/bootstrap_service.hpp"
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
@@ -18,7 +19,9 @@ Result<BrokerAccess> broker_access(const ClusterFolder& folder,
     const auto document = read_cluster_document(folder).value_or(document::Document{});
     const auto clients = clients_listener(document.kafka);
     if (!clients.tls && clients.authentication.empty()) {
-        return BrokerAccess{.bootstrap = bootstrap_of(nodes), .settings = {}};
+        return BrokerAccess{
+            .bootstrap = bootstrap_of(nodes) + and_bootstrap_service(nodes, clients.port),
+            .settings = {}};
     }
     auto password = read_file(folder.pki() / kReplicationPassword);
     // A workstation has no copy of it, or one from before a rotation.

@@ -38,6 +38,12 @@ Result<std::vector<Context>> parse(std::string_view text) {
     return contexts;
 }
 
+std::string deployment_of(const Context& context) {
+    return "deployment/" + context.release + "-coordinator";
+}
+
+}  // namespace
+
 std::vector<std::string> kubectl_for(const Context& context, const char* verb) {
     std::vector<std::string> command{"kubectl"};
     if (!context.kubectl.empty()) {
@@ -49,12 +55,6 @@ std::vector<std::string> kubectl_for(const Context& context, const char* verb) {
     command.emplace_back(verb);
     return command;
 }
-
-std::string deployment_of(const Context& context) {
-    return "deployment/" + context.release + "-coordinator";
-}
-
-}  // namespace
 
 std::vector<std::string> without_name(std::span<const std::string> words, const std::string& name) {
     std::vector<std::string> left;

@@ -44,6 +44,8 @@ class Contexts {
 // What the command in the pod gets of standard input.
 enum class PodInput : std::uint8_t { none, piped, terminal };
 
+// Starts a kubectl command for this context and its namespace.
+std::vector<std::string> kubectl_for(const Context& context, const char* verb);
 // What kubectl is started with, up to the program that it runs in the coordinator's pod.
 std::vector<std::string> kubectl_exec(const Context& context, PodInput input);
 // The same with `ballast` and `words`, which name the context by --name.

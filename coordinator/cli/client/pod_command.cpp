@@ -18,6 +18,7 @@
 #include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/client/pod_files.hpp"
+#include "coordinator/cli/node/lost_host.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/state/cluster_index.hpp"
@@ -82,25 +83,12 @@ KubectlWords in_pod_shell(const Context& context, const char* script, const Kube
     return words;
 }
 
-struct PodAnswer {
-    int exit_code = 0;
-    Json::Value json;  // null if the command printed none
-};
-
 // Its standard error is this process's.
 Result<PodAnswer> ask_pod(const Context& context, KubectlWords words) {
     TRY(const auto output, open_stream("", ""));
     TRY(const int code, run_kubectl(context, std::move(words), output.get(), STDOUT_FILENO));
     TRY(const auto text, read_file(fmt::format("/proc/self/fd/{}", ::fileno(output.get()))));
     return PodAnswer{code, parse_json(text).value_or(Json::Value())};
-}
-
-// The command in the pod has printed its error.
-int pass_on_failure(const PodAnswer& answer, Terminal& terminal) {
-    terminal.failure() = {.message = answer.json["error"]["message"].asString(),
-                          .code = answer.json["error"]["code"].asString(),
-                          .next = {}};
-    return answer.exit_code;
 }
 
 Result<void> copy_from_pod(const Context& context, const std::string& remote,
@@ -219,6 +207,13 @@ Result<int> run_with_files(const Context& context, const PodFiles& files, PodInp
 
 }  // namespace
 
+int pass_on_failure(const PodAnswer& answer, Terminal& terminal) {
+    terminal.failure() = {.message = answer.json["error"]["message"].asString(),
+                          .code = answer.json["error"]["code"].asString(),
+                          .next = {}};
+    return answer.exit_code;
+}
+
 std::optional<HelmRelease> release_of(const ClusterChoice& choice) {
     const auto folder = find_cluster(choice.name, choice.dir);
     return folder ? read_release(*folder).value_or(std::nullopt) : std::nullopt;
@@ -240,6 +235,14 @@ int run_in_pod(const Context& context, const Invocation& invocation,
     } else if (arguments.command->path == "dashboard") {
         code = forward_dashboard(context, Reader(arguments).flag("token-stdin"), invocation.format,
                                  terminal);
+    } else if (arguments.command->path == "node replace" && Reader(arguments).flag("lost-host")) {
+        if (invocation.collects_result) {
+            terminal.collect_result();
+        }
+        const Kubectl kubectl = [&](KubectlWords call) {
+            return ask_pod(context, std::move(call));
+        };
+        code = replace_on_lost_host(context, read_lost_host(Reader(arguments)), kubectl, terminal);
     } else if (files.copies.empty()) {
         code = become_kubectl(context, kubectl_command(context, words, input), terminal);
     } else {

@@ -2,6 +2,8 @@
 // support bundle comes back, and the dashboard's port is forwarded.
 #pragma once
 
+#include <json/value.h>
+
 #include <optional>
 #include <span>
 #include <string>
@@ -13,6 +15,14 @@
 #include "coordinator/state/helm_release.hpp"
 
 namespace ballast::cli {
+
+struct PodAnswer {
+    int exit_code = 0;
+    Json::Value json;  // null if the command printed none
+};
+
+// The command in the pod has printed its error.
+int pass_on_failure(const PodAnswer& answer, Terminal& terminal);
 
 // Empty unless this process runs in the pod of that cluster's coordinator.
 std::optional<HelmRelease> release_of(const ClusterChoice& choice);

@@ -231,6 +231,8 @@ int scale_as_applied(ScaleOptions scale, const ApplyOptions& options, const Clus
             {ErrorKind::refused, "the change was not confirmed, so nothing was changed", {}},
             "type yes at the prompt, or add --yes");
     }
+    scale.allow_unavailable =
+        options.allow_unavailable && role == Role::controller && is_combined(*present);
     scale.wait = options.wait;
     scale.deadline = options.deadline;
     return run_scale(scale, choice, terminal);

@@ -23,8 +23,8 @@ std::string summary(const std::string& file, const Document& document) {
             ? fmt::format("dedicated KRaft controllers: {}", document.controllers.replicas)
             : std::string("KRaft in combined mode");
     return fmt::format("{}: valid: cluster {}, Kafka {}, brokers: {}, {}, configuration hash {}\n",
-                       file, document.name, document.kafka.version, document.kafka.replicas, quorum,
-                       document::revision(document));
+                       file, document.name, document.kafka.version, broker_count(document.kafka),
+                       quorum, document::revision(document));
 }
 
 Answer to_answer(const Problem& problem) {

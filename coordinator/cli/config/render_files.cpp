@@ -38,11 +38,10 @@ QuorumLayout rendered_quorum(const document::Document& document,
                              const std::vector<NodeIdentity>& present) {
     // No rendered file has the cluster id, but a node without one counts as using ZooKeeper.
     QuorumLayout layout{.cluster_id = "AAAAAAAAAAAAAAAAAAAAAQ",
-                        .controllers = first_controllers(document.kafka.replicas)};
+                        .controllers = combined_brokers(document, present)};
     for (const auto& node : present) {
         if (node.quorum.is_used()) {
             layout.cluster_id = node.quorum.cluster_id;
-            layout.controllers = static_cast<int>(node.quorum.controllers.size());
         }
     }
     return layout;

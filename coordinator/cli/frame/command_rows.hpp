@@ -59,6 +59,7 @@ std::vector<CommandSpec> context_rows();
 std::vector<CommandSpec> agent_upgrade_rows();
 std::vector<CommandSpec> backup_rows();
 std::vector<CommandSpec> restore_rows();
+std::vector<CommandSpec> quorum_rows();
 std::vector<CommandSpec> support_rows();
 std::vector<CommandSpec> kafka_rows();
 std::vector<CommandSpec> help_rows();
@@ -114,6 +115,7 @@ inline constexpr std::array kCommandRows{up_rows,
                                          agent_upgrade_rows,
                                          backup_rows,
                                          restore_rows,
+                                         quorum_rows,
                                          support_rows,
                                          kafka_rows,
                                          doctor_rows,

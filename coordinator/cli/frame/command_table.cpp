@@ -40,6 +40,7 @@ std::span<const GroupSpec> command_groups() {
         GroupSpec{"hosts", "Manage the hosts that have joined", true},
         GroupSpec{"join-token", "Let a host join the cluster"},
         GroupSpec{"coordinator", "Move the coordinator, and protect its state"},
+        GroupSpec{"quorum", "Recover a KRaft quorum that has lost its majority"},
         GroupSpec{"context", "Manage connections to remote clusters", true},
         GroupSpec{"agent", "Upgrade the agents"}};
     return kGroups;
@@ -57,7 +58,7 @@ std::span<const SubjectSpec> command_subjects() {
         {"Security", {"user", "acl", "client-config", "certificates", "token", "secrets"}},
         {"Nodes and hosts",
          {"node", "nodes", "hosts", "init", "join-token", "join", "coordinator", "context"}},
-        {"Backup", {"backup", "restore"}},
+        {"Backup", {"backup", "restore", "quorum"}},
         {"Troubleshoot", {"canary", "jmx", "log-level", "support"}},
         {"Other", {"help", "completion", "version"}}};
     return kSubjects;

@@ -9,6 +9,7 @@
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/frame/interrupt_wait.hpp"
+#include "coordinator/cli/node/lost_host.hpp"
 #include "coordinator/cli/node/node_order_command.hpp"
 #include "coordinator/cli/node/node_result.hpp"
 #include "coordinator/cli/operations/operation_show.hpp"
@@ -234,6 +235,13 @@ Result<int> replace_directly(const NodeReplacement& replacement) {
 }
 
 int run_node_replace(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (read.flag("lost-host")) {
+        const auto checked = check_lost_host(read_lost_host(read), choice, terminal);
+        return checked ? kExitDone : report_error(terminal, checked.error());
+    }
+    if (read.flag("dry-run")) {
+        return report_error(terminal, {ErrorKind::invalid, "--dry-run needs --lost-host", {}});
+    }
     NodeReplacement replacement{.node = read.argument(),
                                 .request = {},
                                 .yes = read.flag("yes"),
@@ -265,7 +273,10 @@ CommandSpec node_replace_spec() {
             "replica may have newer records.\nThe coordinator runs the replacement as an "
             "operation, "
             "which continues after Ctrl-C or --timeout. If no coordinator responds, this command "
-            "performs the same steps itself.",
+            "performs the same steps itself.\nIn Kubernetes, --lost-host replaces a broker, "
+            "controller or ZooKeeper server whose machine is switched off for good. It deletes the "
+            "pod and the claims of its local volumes with your own kubectl permissions, so it "
+            "needs a context. It is refused while the node's agent responds.",
         .arguments = {{.value = value(ValueKind::node, "NODE"),
                        .help = "A node name, such as kafka-0",
                        .required = true}},
@@ -276,9 +287,13 @@ CommandSpec node_replace_spec() {
                      .value = value(ValueKind::node, "NODE"),
                      .help = "Another broker whose offline replicas are permanently lost",
                      .repeatable = true},
-                    {.name = "yes",
+                    {.name = "lost-host",
+                     .value = value(ValueKind::text, "HOST"),
+                     .help = "The Kubernetes node that is gone with the local volumes"},
+                    {.name = "dry-run",
                      .value = flag(),
-                     .help = "With --accept-loss, skip the confirmation prompt"},
+                     .help = "With --lost-host, only show what would be deleted"},
+                    {.name = "yes", .value = flag(), .help = "Skip the confirmation prompt"},
                     wait_by_default(),
                     timeout("10m", "How long to wait for the broker to become ready"),
                     result_output()},

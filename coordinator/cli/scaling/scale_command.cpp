@@ -32,6 +32,9 @@ Result<Json::Value> scale_request(const ScaleOptions& options) {
     request["remove"] = text_array(options.remove);
     request["purge"] = options.purge;
     request["rebalance"] = options.rebalance;
+    if (options.allow_unavailable) {  // An older coordinator refuses the member.
+        request["allow_unavailable"] = true;
+    }
     TRY(request["throttle"], parse_throttle(options.throttle));
     TRY_VOID(put_placement(options.placement, request));
     auto reason = fmt::format("scale {} {}", options.role, options.count);
@@ -197,6 +200,7 @@ int run_scale_command(const Reader& read, const ClusterChoice& choice, Terminal&
         .remove = read.texts("remove"),
         .purge = read.flag("purge"),
         .rebalance = !read.flag("no-rebalance"),
+        .allow_unavailable = read.flag("allow-unavailable"),
         .placement = read_placement(read),
         .dry_run = read.flag("dry-run"),
         .wait = read_wait(read),
@@ -215,7 +219,9 @@ CommandSpec scale_spec() {
             "starts the new brokers and then rebalances the replicas. Scaling in decommissions the "
             "brokers with the highest IDs: their replicas are reassigned, then they are stopped. "
             "ZooKeeper servers and dedicated controllers join the quorum one at a time, each when "
-            "it has caught up, and leave it one at a time.\nThe data of a removed node stays in "
+            "it has caught up, and leave it one at a time. In combined mode, `scale controllers` "
+            "moves the quorum to dedicated controllers and restarts the brokers; this cannot be "
+            "undone.\nThe data of a removed node stays in "
             "the cluster directory unless you add --purge. For hosts that have not joined the "
             "coordinator, the command writes the host bundles and waits until the new nodes are "
             "installed.\nThe coordinator runs all steps as one operation, which continues after "
@@ -237,6 +243,10 @@ CommandSpec scale_spec() {
              {.name = "purge",
               .value = flag(),
               .help = "Also delete the data of the removed nodes"},
+             {.name = "allow-unavailable",
+              .value = flag(),
+              .help = "When leaving combined mode, also restart brokers with partitions that can "
+                      "never spare a replica"},
              {.name = "hosts",
               .value = value(ValueKind::file, "FILE"),
               .help = "For a cluster on several hosts: a hosts.yaml that includes the new nodes"},

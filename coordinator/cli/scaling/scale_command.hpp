@@ -20,6 +20,7 @@ struct ScaleOptions {
     std::vector<std::string> remove;  // who shall go; none: the last ones
     bool purge = false;               // with what they have on their disks
     bool rebalance = true;            // new ones take their part
+    bool allow_unavailable = false;
     Placement placement = {};
     bool dry_run = false;
     bool wait = false;

@@ -173,14 +173,17 @@ void restore_quorum(Stop& stop) {
     std::size_t voters = 0;
     std::size_t stopping = 0;
     std::size_t stopped = 0;
+    bool has_dedicated = false;  // Which of the nodes vote is then not known here.
     for (const auto& node : stop.nodes) {
+        has_dedicated = has_dedicated || node.target.identity.role == Role::controller;
         if (node.was_voting) {
             voters = node.target.identity.quorum.controllers.size();
             ++(node.done ? stopped : stopping);
         }
     }
     const auto majority = voters / 2 + 1;
-    if (stopping == 0 || stopping >= majority || stopping + stopped < majority) {
+    if (stopping == 0 || stopped == 0 ||
+        (!has_dedicated && (stopping >= majority || stopping + stopped < majority))) {
         return;
     }
     const auto now = input.clock.steady();

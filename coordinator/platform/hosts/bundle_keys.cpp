@@ -8,7 +8,7 @@ namespace {
 // Whether the bundle lacks the nodes that hold the metadata, or brings ZooKeeper back.
 bool loses_metadata(const document::Document& current, const document::Document& bundle) {
     if (!has_zookeeper(current)) {
-        return has_zookeeper(bundle);
+        return has_zookeeper(bundle) || is_combined(current) != is_combined(bundle);
     }
     const auto& phase = current.controllers.migration;
     if (!has_zookeeper(bundle)) {  // earlier releases recorded no phase
@@ -33,8 +33,8 @@ Result<document::Document> with_bundle_keys(const document::Document& current,
                                             const document::Document& bundle) {
     if (loses_metadata(current, bundle)) {
         return fail(ErrorKind::refused,
-                    "nothing was changed: the bundle and the cluster disagree on whether ZooKeeper "
-                    "or the KRaft controllers hold the metadata; create new bundles while the "
+                    "nothing was changed: the bundle and the cluster disagree on which nodes hold "
+                    "the metadata; create new bundles while the "
                     "coordinator is running");
     }
     auto merged = with_startup_keys(current, bundle);

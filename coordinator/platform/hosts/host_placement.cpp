@@ -129,6 +129,17 @@ class Placement {
             return fmt::format("host {} already runs {}, which listens on the same ports",
                                host.name, other->second);
         }
+        if (const auto broker = slot.nodes.find(Role::kafka);
+            role == Role::controller && broker != slot.nodes.end()) {
+            const auto* const member = present_.members.named(broker->second);
+            if (member != nullptr && brokers_vote(present_.document) &&
+                member->id < present_.members.voting_brokers) {
+                return fmt::format(
+                    "host {} runs {} in combined mode, which uses the controller port {} (add a "
+                    "host with `ballast join-token create`)",
+                    host.name, member->name, ports::kController);
+            }
+        }
         for (const auto& entry : host.requests) {
             if (entry.first.starts_with(to_string(role))) {
                 return fmt::format("host {} has not removed {} yet", host.name, entry.first);

@@ -174,7 +174,7 @@ Result<void> add_quorum(const ClusterNodes& before, const std::string& running_i
                     "this cluster directory predates the cluster's KRaft migration: import the "
                     "newest operator bundle with `ballast context add`, then try again");
     }
-    cluster.voting_brokers = before.voting_brokers;
+    cluster.voting_brokers = brokers_vote(document) ? before.voting_brokers : 0;
     if (cluster.voting_brokers > document.kafka.replicas) {
         return fail(ErrorKind::refused,
                     fmt::format("kafka.replicas: {} brokers are also KRaft controllers (combined "

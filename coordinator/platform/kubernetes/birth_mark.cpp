@@ -77,11 +77,11 @@ Result<BirthMark> read_birth_mark(const Json::Value& config_map) {
     return mark;
 }
 
-int pods_of(const BirthMark& mark, Role role) {
+int pods_of(const BirthMark& mark, const SetId& set) {
     int members = 0;
     int pods = 0;
     for (const auto& node : mark.files.nodes.nodes) {
-        if (node.role == role) {
+        if (set_of(node) == set) {
             ++members;
             pods = mark.stopped.contains(node.name) ? pods : members;
         }

@@ -15,6 +15,7 @@
 #include "common/base/result.hpp"
 #include "coordinator/model/cluster_view.hpp"
 #include "coordinator/platform/kubernetes/cluster_files.hpp"
+#include "coordinator/platform/kubernetes/node_sets.hpp"
 
 namespace ballast::coordinator {
 
@@ -39,7 +40,7 @@ struct BirthMark {
 };
 
 // A StatefulSet can leave out only its last pods.
-int pods_of(const BirthMark& mark, Role role);
+int pods_of(const BirthMark& mark, const SetId& set);
 
 // The data of the ConfigMap. Agents take a `claims` that is not empty for a birth. Errors: invalid.
 Result<BirthMark> read_birth_mark(const Json::Value& config_map);

@@ -2,8 +2,10 @@
 
 #include <fmt/format.h>
 
+#include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
+#include "common/document/pools.hpp"
 #include "coordinator/plan/settled.hpp"
 
 namespace ballast::coordinator {
@@ -26,6 +28,20 @@ Notice overridden_notice(Role role, int present, int chart) {
                 replicas_value(role), present)};
 }
 
+// How the brokers differ. It is empty if they do not, or if neither side has a pool.
+std::string pool_differences(const document::Kafka& present, const document::Kafka& wanted) {
+    std::vector<std::string> lines;
+    if (present.replicas != wanted.replicas &&
+        broker_count(present.pools) + broker_count(wanted.pools) > 0) {
+        lines.push_back(fmt::format("kafka.replicas: {} -> {}", present.replicas, wanted.replicas));
+    }
+    for (const auto& change :
+         pool_changes(present.pools, with_heaps_of(present.pools, wanted.pools))) {
+        lines.push_back(to_string(change));
+    }
+    return join(lines, "; ");
+}
+
 // Whether the chart started this scale operation and has since taken back some of its change.
 bool is_withdrawn(const Operation& operation, const document::Document& chart) {
     if (operation.by != kByChart || operation.work.kind != OperationKind::scale ||
@@ -33,6 +49,14 @@ bool is_withdrawn(const Operation& operation, const document::Document& chart) {
         return false;
     }
     const auto& goal = operation.staged->goal;
+    if (goal.role == Role::kafka && (goal.pools || !chart.kafka.pools.empty())) {
+        const auto brokers = nodes_only_in(chart, {.kafka = {.replicas = 0}}, Role::kafka);
+        const auto is_wanted = [&](const std::string& name) {
+            return std::ranges::count(brokers, name) > 0;
+        };
+        return !std::ranges::all_of(goal.joining, is_wanted) ||
+               std::ranges::any_of(goal.leaving, is_wanted);
+    }
     const int wanted = replicas_of(chart, goal.role);
     return goal.leaving.empty() ? wanted < goal.replicas : wanted > goal.replicas;
 }
@@ -45,9 +69,14 @@ std::vector<Role> scalable_roles(const document::Document& present,
         has_zookeeper(chart)) {
         return {Role::zookeeper, Role::kafka};
     }
-    if (is_migrating(present) || present.controllers.replicas == 0 ||
+    if (has_zookeeper(present) || (is_combined(present) && has_zookeeper(chart)) ||
         chart.controllers.replicas == 0) {
         return {Role::kafka};
+    }
+    // Leaving combined mode restarts the brokers, which may be safe only with more of them.
+    if ((is_combined(present) || is_splitting(present)) &&
+        chart.kafka.replicas > present.kafka.replicas) {
+        return {Role::kafka, Role::controller};
     }
     return {Role::controller, Role::kafka};
 }
@@ -59,24 +88,36 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
                                                         const Platform::Coordinator& coordinator) {
     std::vector<Notice> notices;
     std::optional<Role> differs;
+    auto brokers = chart.kafka;
     auto overrides = keeper.mark()->overridden;
     for (const auto role : scalable_roles(present, chart)) {
-        const int count = replicas_of(present, role);
-        const int wanted = replicas_of(chart, role);
+        const int count = role == Role::kafka ? present.kafka.replicas : replicas_of(present, role);
+        const int wanted = role == Role::kafka ? chart.kafka.replicas : replicas_of(chart, role);
         const int overridden = overrides[role];
-        if (overridden == wanted && count != wanted) {
+        if (overridden != 0 && overridden == wanted && count != wanted) {
+            brokers.replicas = role == Role::kafka ? count : brokers.replicas;
             notices.push_back(overridden_notice(role, count, wanted));
-        } else if (count != wanted && !differs) {
+        } else if ((count != wanted || (role == Role::controller && is_splitting(present))) &&
+                   !differs) {
             differs = role;
         }
         if (overridden != 0 && overridden != wanted) {
             (void)co_await keeper.change_mark(override_data(role, 0));  // the next look retries
         }
     }
-    is_pending_ = differs.has_value();
+    const bool pools_differ = differs.value_or(Role::kafka) == Role::kafka &&
+                              !pool_differences(present.kafka, brokers).empty();
+    is_pending_ = differs.has_value() || pools_differ;
     if (const auto* const active = coordinator.active()) {
         if (is_withdrawn(*active, chart)) {
             co_await coordinator.cancel(active->id);
+        }
+        co_return notices;
+    }
+    if (pools_differ) {
+        co_await change_pools(present.kafka, brokers, version, coordinator);
+        if (notice_) {
+            notices.push_back(*notice_);
         }
         co_return notices;
     }
@@ -85,19 +126,42 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
         co_return notices;
     }
     const int wanted = replicas_of(chart, *differs);
+    const bool splits = *differs == Role::controller &&
+                        (is_combined(present) || present.controllers.replicas == wanted);
     const auto change = fmt::format("{}: {} -> {}", replicas_value(*differs),
-                                    replicas_of(present, *differs), wanted);
-    const auto key = fmt::format("scale-{}-{}", to_string(*differs), version);
+                                    splits ? 0 : replicas_of(present, *differs), wanted);
+    const auto key =
+        fmt::format("{}-{}-{}", splits ? "split" : "scale", to_string(*differs), version);
     if (auto waits = wait_for(window_, change, SystemClock().wall())) {
         notice_ = std::move(waits);
     } else if (throttle_.allows(key, SystemClock().steady())) {
         const auto begun = co_await coordinator.scale(*differs, wanted, key);
         notice_ = judge_wish(begun, change, SystemClock().wall());
+        if (notice_ && splits && is_splitting(present)) {
+            notice_->next_step =
+                fmt::format("run `ballast scale controllers {}` in the coordinator's pod", wanted);
+        }
     }
     if (notice_) {
         notices.push_back(*notice_);
     }
     co_return notices;
+}
+
+net::awaitable<void> ChartReplicas::change_pools(document::Kafka present, document::Kafka wanted,
+                                                 std::string version,
+                                                 const Platform::Coordinator& coordinator) {
+    const SystemClock clock;
+    const auto change = pool_differences(present, wanted);
+    const auto key = "scale-pools-" + version;
+    if (const auto why = why_pools_cannot_change(present, wanted); !why.empty()) {
+        notice_ = judge_wish(fail(ErrorKind::invalid, why), change, clock.wall());
+    } else if (auto waits = wait_for(window_, change, clock.wall())) {
+        waits->next_step = "to apply it now, change operations.window in your values";
+        notice_ = std::move(waits);
+    } else if (throttle_.allows(key, clock.steady())) {
+        notice_ = judge_wish(co_await coordinator.scale_pools(wanted, key), change, clock.wall());
+    }
 }
 
 // Finishes a scale-out of format 2, which recorded the new brokers in the mark. The key is the one

@@ -15,7 +15,7 @@
 
 namespace ballast::coordinator {
 
-// The roles that both configurations have and that can be scaled, brokers last.
+// The roles that can be scaled to the chart's numbers, in the order in which that happens.
 std::vector<Role> scalable_roles(const document::Document& present,
                                  const document::Document& chart);
 
@@ -39,6 +39,9 @@ class ChartReplicas {
     RequestThrottle throttle_;
     std::optional<Notice> notice_;  // the outcome of the last request
 
+    boost::asio::awaitable<void> change_pools(document::Kafka present, document::Kafka wanted,
+                                              std::string version,
+                                              const Platform::Coordinator& coordinator);
     boost::asio::awaitable<void> fill_joined_brokers(PodKeeper& keeper,
                                                      const Platform::Coordinator& coordinator);
 };

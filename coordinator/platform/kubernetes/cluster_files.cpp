@@ -5,6 +5,7 @@
 #include "common/base/files.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/migration.hpp"
+#include "coordinator/platform/kubernetes/node_sets.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -38,7 +39,8 @@ Result<ClusterFiles> parse_cluster_files(const std::string& document, const std:
     // Unlike a person's file, the chart may bring controllers to a cluster that has ZooKeeper.
     const auto known = accepted == nullptr ? document::Document{}
                                            : with_replicas(accepted->document, Role::controller, 1);
-    auto reading = document::read(document, document_file, accepted == nullptr ? nullptr : &known);
+    auto reading = document::read(document, document_file, accepted == nullptr ? nullptr : &known,
+                                  /*may_add_pools=*/true);
     if (!reading) {
         return fail(ErrorKind::invalid, document::to_lines(reading.error()));
     }
@@ -66,7 +68,8 @@ ClusterNodes settle(const ClusterNodes& born, const ClusterNodes& wanted) {
     cluster.cluster_id = born.cluster_id;
     cluster.voting_brokers = born.voting_brokers;
     for (auto& node : cluster.nodes) {
-        if (const auto* const now = wanted.named(node.name)) {
+        if (const auto* const now = wanted.named(node.name);
+            now != nullptr && set_of(*now) == set_of(node)) {
             node = *now;
         }
     }

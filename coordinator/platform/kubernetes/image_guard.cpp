@@ -62,8 +62,9 @@ std::string why_version_cannot_run(const std::string& version, const document::D
                : std::string();
 }
 
-Json::Value image_patch(const PodObjects& objects, Role role, const ClusterView& view,
+Json::Value image_patch(const PodObjects& objects, const SetId& id, const ClusterView& view,
                         const document::Document& present, const std::string& oldest) {
+    const auto role = id.role;
     std::set<std::string> working;
     for (const auto* const node : nodes_of(view, role)) {
         const auto pod = objects.pods.find(node->name);
@@ -73,7 +74,7 @@ Json::Value image_patch(const PodObjects& objects, Role role, const ClusterView&
             working.insert(image_of(pod->second["spec"], role));
         }
     }
-    const auto set = objects.sets.find(role);
+    const auto set = objects.sets.find(id);
     if (working.empty() || set == objects.sets.end()) {
         return {};
     }

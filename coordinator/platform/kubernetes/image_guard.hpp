@@ -25,7 +25,7 @@ std::string why_version_cannot_run(const std::string& version, const document::D
 
 // A patch that gives the role's StatefulSet the image of one of its pods whose Kafka can run the
 // cluster. Null if it has that image, or if there is no such pod.
-Json::Value image_patch(const PodObjects& objects, Role role, const ClusterView& view,
+Json::Value image_patch(const PodObjects& objects, const SetId& id, const ClusterView& view,
                         const document::Document& present, const std::string& oldest);
 
 }  // namespace ballast::coordinator

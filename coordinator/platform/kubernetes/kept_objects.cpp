@@ -73,7 +73,13 @@ net::awaitable<Result<bool>> settle_object(KubernetesApi api, KubernetesResource
         co_return false;
     }
     if (!is_needed && !needs.of_chart->contains(name)) {
-        CO_TRY_VOID(co_await api.remove(resource, std::move(object)));
+        // Without lookups, the chart cannot keep a removed pool in the Role. It has no pods.
+        const bool is_pool = object["metadata"]["labels"].isMember(kPoolLabel);
+        const auto removed = co_await api.remove(resource, std::move(object));
+        if (!removed && is_pool && removed.error().kind == ErrorKind::refused) {
+            co_return false;
+        }
+        CO_TRY_VOID(removed);
         co_return true;
     }
     if (object["metadata"]["labels"]["ballast.dev/listener-type"] == "tlsroute") {
@@ -99,6 +105,9 @@ std::set<std::string> objects_needed_by(const ClusterFiles& files, std::string_v
                 names.insert(fmt::format("{}-kafka-{}-{}", cluster, listener.name, node.id));
             }
         }
+    }
+    for (const auto& pool : files.document.kafka.pools) {
+        names.insert(set_name(cluster, {Role::kafka, pool.name}));
     }
     return names;
 }

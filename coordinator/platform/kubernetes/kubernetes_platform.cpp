@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <atomic>
 #include <boost/asio/as_tuple.hpp>
+#include <boost/asio/co_spawn.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
@@ -19,6 +20,7 @@
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/secrets.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/run_here.hpp"
@@ -32,6 +34,7 @@
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/config_map_journal.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
+#include "coordinator/platform/kubernetes/own_pod.hpp"
 #include "coordinator/platform/kubernetes/pod_folder.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
 #include "coordinator/platform/kubernetes/pod_nodes.hpp"
@@ -103,6 +106,14 @@ class KubernetesPlatform final : public Platform {
         const SystemClock clock;
         auto renewed = clock.steady();
         int silent = 0;
+        if (!in_.pod.empty()) {
+            net::co_spawn(
+                pause.get_executor(), watch_own_pod(*api_, in_.pod),
+                [this, end = coordinator.start_anew](const std::exception_ptr&, const Error& why) {
+                    is_replaced_ = is_replaced_ || why.kind != ErrorKind::not_found;
+                    end(why.message);
+                });
+        }
         while (!is_replaced_) {
             files_.document = present_document();
             std::vector<Notice> notices;
@@ -245,6 +256,7 @@ class KubernetesPlatform final : public Platform {
 
     Result<void> prepare_once() {
         TRY(api_, KubernetesApi::open(in_.api));
+        TRY_VOID(in_.pod.empty() ? Result<void>() : run_here(check_own_pod(*api_, in_.pod)));
         keeper_.emplace(*api_, in_.cluster);
         racks_.emplace(*api_, in_.rack_label);
         chart_.emplace(*api_, in_.cluster, folder());
@@ -322,6 +334,7 @@ class KubernetesPlatform final : public Platform {
         if (!in_.rack_label.empty()) {
             wanted.kafka.racks = present.kafka.racks;
         }
+        wanted.kafka.pools = with_heaps_of(wanted.kafka.pools, present.kafka.pools);
         for (const auto role : scalable_roles(present, wanted)) {
             wanted = with_replicas(std::move(wanted), role, replicas_of(present, role));
         }
@@ -353,6 +366,7 @@ class KubernetesPlatform final : public Platform {
                  .next_step = "correct your values and run `helm upgrade` with -f",
                  .outlook = Notice::Outlook::refused});
         } else {
+            CO_TRY_VOID(co_await store_controller_settings(wanted->document, coordinator));
             notices = co_await look_at_wish(*wanted, coordinator);
             CO_TRY_VOID(co_await follow_declarations(notices, coordinator));
             if (const auto& keys = chart_->literal_secrets(); !keys.empty()) {
@@ -383,13 +397,33 @@ class KubernetesPlatform final : public Platform {
         });
     }
 
+    // The first dedicated controllers start with the chart's JVM settings. No running node uses
+    // them.
+    net::awaitable<Result<void>> store_controller_settings(const document::Document& wanted,
+                                                           const Coordinator& coordinator) {
+        if (!is_combined(present_document()) || keeper_->born() == nullptr ||
+            coordinator.active() != nullptr) {
+            co_return Result<void>{};
+        }
+        co_return co_await run_blocking(coordinator.disk, [&] {
+            const auto present = present_document();
+            auto next = present;
+            next.controllers.jvm.heap = wanted.controllers.jvm.heap;
+            next.controllers.jvm.options = wanted.controllers.jvm.options;
+            next.controllers.memory = wanted.controllers.memory;
+            return document::changes(present, next).empty() ? Result<void>()
+                                                            : accept_document(next, {});
+        });
+    }
+
     // What the chart wants, and the cluster has not.
     net::awaitable<std::vector<Notice>> look_at_wish(const ClusterFiles& wanted,
                                                      const Coordinator& coordinator) {
         using Notices = std::vector<Notice>;
         if (keeper_->born() == nullptr) {
             if (!document::differences(files_.document, as_wished(wanted.document)).empty() ||
-                files_.nodes.nodes.size() != wanted.nodes.nodes.size()) {
+                files_.nodes.nodes.size() != wanted.nodes.nodes.size() ||
+                files_.document.kafka.pools != wanted.document.kafka.pools) {
                 coordinator.start_anew("the chart has changed");
             }
             differs_ = false;
@@ -408,8 +442,10 @@ class KubernetesPlatform final : public Platform {
         }
         auto notices = co_await replicas_.look(*keeper_, present.document, wanted.document,
                                                chart_->version(), coordinator);
-        // A configuration is applied only after the scaling that came with it.
-        if (std::ranges::count(notices, "DOCUMENT_NOT_APPLIED", &Notice::code) == 0) {
+        // A configuration is applied only after the scaling that came with it. An unfinished split
+        // cannot be taken back, and may need the new configuration.
+        if (is_splitting(present.document) ||
+            std::ranges::count(notices, "DOCUMENT_NOT_APPLIED", &Notice::code) == 0) {
             if (auto notice = co_await wish_.look(present_document(), as_wished(wanted.document),
                                                   chart_->version(), coordinator)) {
                 notices.push_back(*std::move(notice));

@@ -25,6 +25,7 @@ struct PodInputs {
     // Of the chart's values. It is empty with the chart of an earlier release, whose Role lacks the
     // rights for budgets, Services, user Secrets and the status.
     std::string checksum = {};
+    std::string pod = {};  // Its own pod. It is empty with the chart of an earlier release.
 };
 
 std::unique_ptr<Platform> make_kubernetes_platform(PodInputs inputs);

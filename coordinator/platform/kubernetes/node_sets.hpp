@@ -6,20 +6,35 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "common/base/result.hpp"
-#include "common/cluster/node_identity.hpp"
+#include "common/cluster/cluster_nodes.hpp"
 
 namespace ballast::coordinator {
 
-// As the chart names the one with the nodes of this role.
-std::string set_name(const std::string& cluster, Role role);
+inline constexpr const char* kPoolLabel = "ballast.dev/pool";
+
+// One StatefulSet: that of a role, or that of a broker pool.
+struct SetId {
+    Role role;
+    std::string pool;
+
+    explicit(false) SetId(Role of_role, std::string of_pool = {})
+        : role(of_role), pool(std::move(of_pool)) {}
+    auto operator<=>(const SetId&) const = default;
+};
+
+SetId set_of(const ClusterNode& node);
+// As the chart names it.
+std::string set_name(const std::string& cluster, const SetId& set);
 
 struct NodeSet {
     Role role = Role::kafka;
     int wanted = 0;      // annotation ballast.dev/replicas
     int pods = 1;        // spec.replicas; 1 where it is absent
     bool is_new = true;  // its spec has never been changed, as `helm upgrade --force` does
+    int first_id = 0;    // spec.ordinals.start
 };
 
 // Errors: invalid: the annotation is missing, or no number.

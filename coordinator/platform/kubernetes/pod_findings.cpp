@@ -4,7 +4,9 @@
 
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
+#include "coordinator/platform/kubernetes/lost_machines.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -79,7 +81,7 @@ std::string why_stuck(const Json::Value& claim, WallTime now) {
 
 bool is_abandoned(const PodObjects& objects, const ClusterNode& node) {
     const auto pod = objects.pods.find(node.name);
-    const auto set = objects.sets.find(node.role);
+    const auto set = objects.sets.find(set_of(node));
     if (pod == objects.pods.end() || !pod->second["metadata"].isMember("deletionTimestamp")) {
         return false;
     }
@@ -126,6 +128,13 @@ std::vector<Notice> pending_pod_notices(const PodObjects& objects, WallTime now)
                  .next_step = fmt::format("run `kubectl describe pod {} -n {}`", name_of(pod),
                                           pod["metadata"]["namespace"].asString()),
                  .degrades = true});
+            if (why.contains("volume node affinity") ||
+                why.contains("PersistentVolume's node affinity")) {
+                notices.back().next_step += fmt::format(
+                    "; if the Kubernetes node that holds {} is gone for good, run `ballast node "
+                    "replace {} --lost-host HOST`",
+                    join(claims_of_pod(pod), " and "), node);
+            }
         }
     }
     return notices;

@@ -11,12 +11,13 @@
 #include "common/base/clock.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 #include "coordinator/model/cluster_view.hpp"
+#include "coordinator/platform/kubernetes/node_sets.hpp"
 
 namespace ballast::coordinator {
 
 struct PodObjects {
     std::map<std::string, Json::Value> pods;  // by the name of the node; some have none
-    std::map<Role, Json::Value> sets;
+    std::map<SetId, Json::Value> sets;
 };
 
 // It is terminating, and the StatefulSet that it belonged to has been deleted.

@@ -30,7 +30,8 @@ std::string uid_of(const Json::Value& object) {
 }
 
 bool has_same_nodes(const ClusterNodes& one, const ClusterNodes& other) {
-    return std::ranges::equal(one.nodes, other.nodes, {}, &ClusterNode::name, &ClusterNode::name);
+    return one.voting_brokers == other.voting_brokers &&
+           std::ranges::equal(one.nodes, other.nodes, {}, &ClusterNode::name, &ClusterNode::name);
 }
 
 bool is_ready(const Json::Value& pod) {
@@ -66,8 +67,10 @@ bool PodKeeper::has_other_nodes(const ClusterFiles& files) const {
 net::awaitable<Result<void>> PodKeeper::begin() {
     CO_TRY_VOID(co_await read_mark());
     if (mark_) {
-        for (const auto role : kAllRoles) {
-            kept_pods_[role] = pods_of(*mark_, role);
+        for (const auto& node : mark_->files.nodes.nodes) {
+            if (const auto id = set_of(node); !kept_pods_.contains(id)) {
+                kept_pods_[id] = pods_of(*mark_, id);
+            }
         }
         if (mark_->claims.empty()) {
             CO_TRY(const auto found, co_await claims());
@@ -87,49 +90,72 @@ net::awaitable<Result<std::chrono::milliseconds>> PodKeeper::look(
             co_return kSoon;
         }
     }
-    bool all_there = true;
-    for (const auto role : kAllRoles) {
-        CO_TRY(const bool is_there, co_await look_at_set(role, coordinator));
-        all_there = all_there && (is_there || count(files.nodes, role) == 0);
+    CO_TRY_VOID(co_await read_sets());
+    std::vector<Notice> unscaled;
+    for (const auto& entry : sets_) {
+        const auto scaled = co_await look_at_set(entry.first, coordinator);
+        // After a rollback, the Role may lack a pool. That must not hold up everything else.
+        if (!scaled && !entry.first.pool.empty() && scaled.error().code == "FORBIDDEN") {
+            unscaled.push_back(
+                {.code = "KUBERNETES_REFUSES",
+                 .message = scaled.error().message,
+                 .next_step =
+                     "put the pool back into your values, and run `helm upgrade` with -f"});
+        } else {
+            CO_TRY_VOID(scaled);
+        }
     }
+    const bool all_there = std::ranges::all_of(
+        files.nodes.nodes, [&](const ClusterNode& node) { return sets_.contains(set_of(node)); });
     CO_TRY_VOID(co_await look_at_birth(files, coordinator));
+    std::erase_if(notices_, [](const Notice& one) { return one.code == "KUBERNETES_REFUSES"; });
+    notices_.insert(notices_.end(), unscaled.begin(), unscaled.end());
     co_return all_there ? kPeriod : kSoon;
 }
 
-net::awaitable<Result<bool>> PodKeeper::look_at_set(Role role,
+net::awaitable<Result<void>> PodKeeper::read_sets() {
+    std::map<SetId, Json::Value> sets;
+    for (const auto role : kAllRoles) {
+        CO_TRY(auto object, co_await api_.find(kStatefulSets, set_name(cluster_, role)));
+        if (!object.isNull()) {
+            sets[role] = std::move(object);
+        }
+    }
+    CO_TRY(const auto labelled, co_await api_.list_of(kStatefulSets, cluster_));
+    for (const auto& object : labelled) {
+        if (const auto pool = object["metadata"]["labels"][kPoolLabel].asString(); !pool.empty()) {
+            sets[{Role::kafka, pool}] = object;
+        }
+    }
+    sets_ = std::move(sets);
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<void>> PodKeeper::look_at_set(SetId id,
                                                     const Platform::Coordinator& coordinator) {
-    const auto name = set_name(cluster_, role);
-    const auto object = co_await api_.ask({.resource = kStatefulSets, .name = name});
-    if (!object && object.error().kind == ErrorKind::not_found) {
-        sets_.erase(role);
-        co_return false;
-    }
-    if (!object) {
-        co_return std::unexpected(object.error());
-    }
-    sets_[role] = *object;
-    CO_TRY(const auto set, read_node_set(role, *object));
-    const int members = mark_ ? pods_of(*mark_, role) : 0;
+    const auto role = id.role;
+    CO_TRY(const auto set, read_node_set(role, sets_.at(id)));
+    const int members = mark_ ? pods_of(*mark_, id) : 0;
     // The first pod of a role that the cluster has not yet would find no certificate.
     const auto change = mark_ && members == 0
                             ? plan_node_set({.role = role, .wanted = 0, .pods = set.pods}, 0)
                             : plan_node_set(set, members);
     if (change.pods) {
-        CO_TRY_VOID(co_await set_pods(role, *change.pods));
+        CO_TRY_VOID(co_await set_pods(id, *change.pods));
     }
     // A StatefulSet that follows a change of the mark was not scaled by anybody else.
-    if (std::exchange(kept_pods_[role], members) == members && !change.undone.empty()) {
+    if (std::exchange(kept_pods_[id], members) == members && !change.undone.empty()) {
         coordinator.tell(change.undone);
     }
-    co_return true;
+    co_return Result<void>{};
 }
 
-net::awaitable<Result<void>> PodKeeper::set_pods(Role role, int count) {
+net::awaitable<Result<void>> PodKeeper::set_pods(SetId id, int count) {
     Json::Value scale;
     scale["spec"]["replicas"] = count;
     CO_TRY([[maybe_unused]] const auto scaled, co_await api_.ask({.verb = KubernetesVerb::patch,
                                                                   .resource = kScale,
-                                                                  .name = set_name(cluster_, role),
+                                                                  .name = set_name(cluster_, id),
                                                                   .body = std::move(scale)}));
     co_return Result<void>{};
 }
@@ -193,8 +219,10 @@ net::awaitable<Result<void>> PodKeeper::grow(std::vector<Json::Value> claims,
         const auto name = name_of(claim);
         CO_TRY_VOID(co_await protect_object(api_, kVolumeClaims, claim));
         const auto role = parse_role(claim["metadata"]["labels"][kComponentLabel].asString());
-        const auto size =
-            role && sets_.contains(*role) ? size_to_grow_to(sets_.at(*role), claim) : std::nullopt;
+        const auto set =
+            role ? sets_.find({*role, claim["metadata"]["labels"][kPoolLabel].asString()})
+                 : sets_.end();
+        const auto size = set == sets_.end() ? std::nullopt : size_to_grow_to(set->second, claim);
         if (!size) {
             continue;
         }

@@ -55,7 +55,7 @@ class PodKeeper {
         const ClusterFiles& files, const Platform::Coordinator& coordinator);
 
     // As of the last look.
-    const std::map<Role, Json::Value>& sets() const { return sets_; }
+    const std::map<SetId, Json::Value>& sets() const { return sets_; }
     const std::vector<Notice>& notices() const { return notices_; }
 
     // As patch_mark(). The next look reads the change.
@@ -74,8 +74,8 @@ class PodKeeper {
     std::string cluster_;
     std::optional<BirthMark> mark_;
     SteadyTime claims_seen_;
-    std::map<Role, Json::Value> sets_;  // as they were seen last
-    std::map<Role, int> kept_pods_;     // the numbers that the mark had at the look before
+    std::map<SetId, Json::Value> sets_;  // as they were seen last
+    std::map<SetId, int> kept_pods_;     // the numbers that the mark had at the look before
     std::vector<Notice> notices_;
     bool has_unknown_volumes_ = false;  // none of the claims in the mark exists
     // Why claims cannot be expanded, by their names. Each is tried again with the next claims.
@@ -84,14 +84,14 @@ class PodKeeper {
     boost::asio::awaitable<Result<Claims>> claims() const;
     boost::asio::awaitable<Result<void>> read_mark();
     boost::asio::awaitable<Result<void>> keep_mark(VolumeClaims claims, ClusterFiles files);
-    boost::asio::awaitable<Result<void>> set_pods(Role role, int count);
+    boost::asio::awaitable<Result<void>> set_pods(SetId id, int count);
     boost::asio::awaitable<Result<void>> take_mark_back(VolumeClaims own, ClusterFiles files);
     boost::asio::awaitable<Result<void>> look_at_birth(const ClusterFiles& files,
                                                        const Platform::Coordinator& coordinator);
     boost::asio::awaitable<Result<void>> grow(std::vector<Json::Value> claims,
                                               const Platform::Coordinator& coordinator);
-    // False: the StatefulSet is not there yet.
-    boost::asio::awaitable<Result<bool>> look_at_set(Role role,
+    boost::asio::awaitable<Result<void>> read_sets();
+    boost::asio::awaitable<Result<void>> look_at_set(SetId id,
                                                      const Platform::Coordinator& coordinator);
 };
 

@@ -9,7 +9,9 @@
 
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
+#include "common/document/pools.hpp"
 #include "common/net/run_here.hpp"
+#include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
 
 namespace ballast::coordinator {
@@ -56,22 +58,25 @@ Result<void> check_broker_pods(const document::Document& wanted, int in_chart) {
     return {};
 }
 
-// A new pod has the domain of the other pods of its StatefulSet.
+// A pod's address is POD.SERVICE.NAMESPACE..., and each role has its own headless Service.
 ClusterNodes with_pods_of(Role role, const ClusterNodes& present,
                           const document::Document& wanted) {
-    const auto first = *std::ranges::find(present.nodes, role, &ClusterNode::role);
-    const auto domain = first.address.substr(host_of(first.address).size());
+    const auto sibling = std::ranges::find(present.nodes, role, &ClusterNode::role);
+    const auto& first = sibling == present.nodes.end() ? present.nodes.front() : *sibling;
+    auto domain = first.address.substr(host_of(first.address).size());
+    if (first.role != role) {
+        domain.replace(0, domain.find('.', 1), "." + set_name(present.cluster, role));
+    }
     ClusterNodes pods;
     for (const int id : ids_of(wanted, role)) {
         const auto name = fmt::format("{}-{}", to_string(role), id);
+        const auto pod = role == Role::kafka ? broker_pod(present.cluster, wanted.kafka, id)
+                                             : fmt::format("{}-{}", present.cluster, name);
         const auto* const known = present.named(name);
         pods.nodes.push_back(
             known != nullptr
                 ? *known
-                : ClusterNode{.name = name,
-                              .role = role,
-                              .id = id,
-                              .address = fmt::format("{}-{}{}", present.cluster, name, domain)});
+                : ClusterNode{.name = name, .role = role, .id = id, .address = pod + domain});
     }
     return with_nodes_of(role, {.document = wanted, .nodes = present}, pods).nodes;
 }
@@ -109,10 +114,10 @@ class PodNodes final : public NodePlatform {
             return {};
         }
         if (mark.files.nodes.of_role(*role).empty()) {
-            return refuse_in_pods(
-                "the Helm chart creates the controllers' StatefulSet; set controllers.replicas "
-                "in your values and run `helm upgrade` with -f",
-                "KEPT_BY_CHART");
+            return check_first_controllers(change.document);
+        }
+        if (*role == Role::kafka) {
+            TRY_VOID(check_pool_sets(mark.files, change.document));
         }
         TRY(const auto set, read_set(*role));
         return *role == Role::kafka ? check_broker_pods(change.document, set.wanted)
@@ -125,17 +130,30 @@ class PodNodes final : public NodePlatform {
         auto data = to_data(change.document);
         if (const auto role = resized_role(mark.files.document, change.document)) {
             if (mark.files.nodes.of_role(*role).empty()) {
-                return check_members(change);  // refuses
+                TRY_VOID(check_first_controllers(change.document));
+                TRY_VOID(check_no_early_controller());
             }
             TRY(const auto set, read_set(*role));
             const bool overrides =
                 change.note.by != kByChart && replicas_of(change.document, *role) != set.wanted;
+            const bool has_pools =
+                *role == Role::kafka &&
+                !(mark.files.document.kafka.pools.empty() && change.document.kafka.pools.empty());
             const auto nodes = with_pods_of(*role, mark.files.nodes, change.document);
+            // A rollback must not delete the StatefulSet of a member.
+            if (has_pools || is_splitting(change.document)) {
+                TRY_VOID(run_here(keep_needed_objects(
+                    api_, {.document = change.document, .nodes = nodes}, nullptr)));
+            }
             std::erase_if(mark.stopped,
                           [&](const std::string& name) { return nodes.named(name) == nullptr; });
-            data = merged_data({to_data(ClusterFiles{.document = change.document, .nodes = nodes}),
-                                stopped_data(mark.stopped),
-                                override_data(*role, overrides ? set.wanted : 0)});
+            data = merged_data(
+                {to_data(ClusterFiles{.document = change.document, .nodes = nodes}),
+                 stopped_data(mark.stopped),
+                 has_pools ? Json::Value() : override_data(*role, overrides ? set.wanted : 0)});
+        } else if (mark.files.nodes.voting_brokers > 0 && !brokers_vote(change.document)) {
+            mark.files.nodes.voting_brokers = 0;
+            data = to_data(ClusterFiles{.document = change.document, .nodes = mark.files.nodes});
         }
         TRY_VOID(run_here(patch_mark(api_, cluster_, std::move(data))));
         return stored_(change.document);
@@ -169,15 +187,62 @@ class PodNodes final : public NodePlatform {
         return *std::move(mark);
     }
 
-    Result<NodeSet> read_set(Role role) const {
+    Result<NodeSet> read_set(const SetId& id) const {
         TRY(const auto object,
-            run_here(api_.ask({.resource = kStatefulSets, .name = set_name(cluster_, role)})));
-        return read_node_set(role, object);
+            run_here(api_.ask({.resource = kStatefulSets, .name = set_name(cluster_, id)})));
+        return read_node_set(id.role, object);
+    }
+
+    Result<void> check_first_controllers(const document::Document& wanted) const {
+        if (is_splitting(wanted)) {
+            const auto set = read_set(Role::controller);
+            if (set || set.error().kind != ErrorKind::not_found) {
+                return set ? Result<void>() : std::unexpected(set.error());
+            }
+        }
+        return refuse_in_pods(
+            "the Helm chart creates the controllers' StatefulSet; set controllers.replicas "
+            "in your values and run `helm upgrade` with -f",
+            "KEPT_BY_CHART");
+    }
+
+    // A new StatefulSet starts one pod by itself, which has no certificate. PodKeeper removes it.
+    Result<void> check_no_early_controller() const {
+        const int id = kRoles[Role::controller].first_id;
+        const auto pod = fmt::format("{}-{}", set_name(cluster_, Role::controller), id);
+        TRY(const bool exists,
+            may_have_pod({.name = {}, .role = Role::controller, .id = id, .address = pod}));
+        return exists ? refuse_in_pods("the unconfigured pod " + pod + " is being removed",
+                                       kPlatformBusy)
+                      : Result<void>();
+    }
+
+    // A new StatefulSet starts one pod without a certificate, which must be gone first.
+    Result<void> check_pool_sets(const ClusterFiles& present,
+                                 const document::Document& wanted) const {
+        for (const auto& pool : wanted.kafka.pools) {
+            TRY(const auto set, read_set({Role::kafka, pool.name}));
+            if (set.wanted != pool.replicas || set.first_id != pool.first_id) {
+                return refuse_in_pods(fmt::format("the pool {} must match its StatefulSet; set it "
+                                                  "in your values and run `helm upgrade` with -f",
+                                                  pool.name),
+                                      "KEPT_BY_CHART");
+            }
+            if (pool_of(present.document.kafka, pool.first_id) == nullptr) {
+                const auto name = broker_pod(cluster_, wanted.kafka, pool.first_id);
+                TRY(const auto pod, run_here(api_.find(kPods, name)));
+                if (set.pods > 0 || !pod.isNull()) {
+                    return refuse_in_pods("the unconfigured pod " + name + " is being removed",
+                                          kPlatformBusy);
+                }
+            }
+        }
+        return {};
     }
 
     Result<bool> may_have_pod(const ClusterNode& node) const {
-        TRY(const auto set, read_set(node.role));
-        if (node.id - kRoles[node.role].first_id < set.pods) {
+        TRY(const auto set, read_set(set_of(node)));
+        if (node.id - set.first_id < set.pods) {
             return true;
         }
         const auto pod = run_here(api_.ask({.resource = kPods, .name = host_of(node.address)}));

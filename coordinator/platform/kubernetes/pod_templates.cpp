@@ -33,7 +33,7 @@ net::awaitable<Result<bool>> replace_outdated(const KubernetesApi& api, const st
                                               WallTime not_before) {
     const auto name = host_of(node.address);
     CO_TRY(const auto set,
-           co_await api.ask({.resource = kStatefulSets, .name = set_name(cluster, node.role)}));
+           co_await api.ask({.resource = kStatefulSets, .name = set_name(cluster, set_of(node))}));
     const auto pod = co_await api.ask({.resource = kPods, .name = name});
     if (!pod && pod.error().kind == ErrorKind::not_found) {
         co_return true;  // the new one is under way

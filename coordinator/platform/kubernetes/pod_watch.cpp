@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "common/base/text.hpp"
 #include "common/cluster/mark_keys.hpp"
@@ -14,6 +15,7 @@
 #include "coordinator/plan/evictions.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/platform/kubernetes/image_guard.hpp"
+#include "coordinator/platform/kubernetes/lost_machines.hpp"
 #include "coordinator/platform/kubernetes/pod_templates.hpp"
 
 namespace ballast::coordinator {
@@ -52,6 +54,8 @@ net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
     }
     coordinator.release(released_nodes(objects_, cluster, clock.wall()));
     auto notices = pending_pod_notices(objects_, clock.wall());
+    std::ranges::move(lost_machine_notices(objects_, coordinator.view()),
+                      std::back_inserter(notices));
     CO_TRY(const auto oldest, co_await find_oldest_kafka(present, keeper, coordinator));
     cannot_run_ = keeper.born() != nullptr &&
                   !why_version_cannot_run(inputs.chart_version, present, oldest).empty();
@@ -68,7 +72,7 @@ net::awaitable<Result<void>> PodWatch::look(Inputs inputs, PodKeeper& keeper,
              .next_step = "run `ballast roll` to replace them"});
     }
     notices_ = std::move(notices);
-    if (!is_migrating(present)) {
+    if (!is_migrating(present) && !is_splitting(present)) {
         co_await restore_vote(coordinator);
     }
     if (!inputs.has_budgets || !budgets) {
@@ -112,6 +116,15 @@ net::awaitable<Result<void>> PodWatch::read_pods(const ClusterNodes& cluster,
     for (const auto& pod : pods) {
         if (const auto* const node = cluster.on_host(name_of(pod))) {
             objects_.pods[node->name] = pod;
+        }
+    }
+    // Such a pod stays in the Service, blocks the next upgrade, and is what `kubectl exec` picks.
+    Json::Value at_once;
+    at_once["gracePeriodSeconds"] = 0;
+    for (const auto& pod : pods) {
+        if (is_stranded_coordinator(pod) && co_await api_.remove(kPods, pod, at_once)) {
+            coordinator.tell(fmt::format("deleted the previous coordinator's pod {} on {}",
+                                         name_of(pod), pod["spec"]["nodeName"].asString()));
         }
     }
     pods_seen_ = SystemClock().steady();
@@ -160,17 +173,17 @@ net::awaitable<Result<void>> PodWatch::close_budgets() const {
 // A StatefulSet cannot create a pod while the previous set's pod of that name terminates, and backs
 // off for minutes. Any change of the set makes it try again.
 net::awaitable<Result<void>> PodWatch::wake_new_sets(const ClusterNodes& cluster) {
-    for (const auto role : kAllRoles) {
+    for (const auto& id : std::views::keys(objects_.sets)) {
         const auto left =
             static_cast<int>(std::ranges::count_if(cluster.nodes, [&](const auto& node) {
-                return node.role == role && is_abandoned(objects_, node);
+                return is_abandoned(objects_, node) && set_of(node) == id;
             }));
-        if (left != abandoned_[role] && objects_.sets.contains(role)) {
+        if (left != abandoned_[id]) {
             Json::Value patch;
             patch["metadata"]["annotations"]["ballast.dev/previous-pods"] =
                 left == 0 ? Json::Value() : Json::Value(std::to_string(left));
-            CO_TRY_VOID(co_await api_.patch(kStatefulSets, set_name(cluster.cluster, role), patch));
-            abandoned_[role] = left;
+            CO_TRY_VOID(co_await api_.patch(kStatefulSets, set_name(cluster.cluster, id), patch));
+            abandoned_[id] = left;
         }
     }
     co_return Result<void>{};
@@ -205,9 +218,11 @@ net::awaitable<Notice> PodWatch::refuse_image(const Inputs& inputs, const std::s
                                               const Platform::Coordinator& coordinator) {
     const auto& [present, cluster] = inputs.present;
     std::string failure;
-    for (const auto role : {Role::kafka, Role::controller}) {
-        const auto name = set_name(cluster.cluster, role);
-        const auto patch = image_patch(objects_, role, coordinator.view(), present, oldest);
+    for (const auto& id : std::views::keys(objects_.sets)) {
+        const auto name = set_name(cluster.cluster, id);
+        const auto patch = runs_kafka(id.role)
+                               ? image_patch(objects_, id, coordinator.view(), present, oldest)
+                               : Json::Value();
         if (patch.isNull()) {
             continue;
         }
@@ -234,7 +249,7 @@ net::awaitable<std::vector<std::string>> PodWatch::find_outdated(
     std::vector<std::string> outdated;
     for (const auto& node : cluster.nodes) {
         const auto pod = objects_.pods.find(node.name);
-        const auto set = objects_.sets.find(node.role);
+        const auto set = objects_.sets.find(set_of(node));
         if (pod == objects_.pods.end() || set == objects_.sets.end() ||
             pod->second["metadata"].isMember("deletionTimestamp")) {
             continue;

@@ -47,7 +47,7 @@ class PodWatch {
     PodObjects objects_;
     std::set<std::string> budgets_;  // the names of those that this coordinator manages
     std::map<std::string, WallTime> certificates_;  // when each node's was issued
-    std::map<Role, int> abandoned_;                 // how many such pods were left at the last look
+    std::map<SetId, int> abandoned_;                // how many such pods were left at the last look
     std::function<const OperationBook&()> book_;    // empty until the chart's version was judged
     bool cannot_run_ = false;                       // that version
     bool is_unapplied_ = false;                     // it is another one, and its change is refused

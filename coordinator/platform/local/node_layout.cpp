@@ -7,12 +7,14 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdlib>
 #include <string_view>
 
 #include "common/base/files.hpp"
 #include "common/cluster/roles.hpp"
+#include "common/document/broker_ids.hpp"
 #include "common/document/members.hpp"
 #include "common/kafka/uuid.hpp"
 #include "coordinator/platform/local/addresses.hpp"
@@ -41,17 +43,32 @@ int first_controllers(int brokers) {
     return brokers < kControllers ? 1 : kControllers;
 }
 
+int combined_brokers(const document::Document& wanted, const std::vector<NodeIdentity>& present) {
+    if (!brokers_vote(wanted)) {
+        return 0;
+    }
+    int count = 0;
+    for (const auto& node : present) {
+        for (const auto& controller : node.quorum.controllers) {
+            if (!document::is_controller_id(controller.id)) {
+                count = std::max(count, controller.id + 1);
+            }
+        }
+    }
+    return count > 0 || is_splitting(wanted) ? count : first_controllers(wanted.kafka.replicas);
+}
+
 // As it was begun; more brokers are no more controllers.
 Result<QuorumLayout> quorum_layout(const ClusterFolder& folder, const document::Document& wanted,
                                    const std::vector<NodeIdentity>& present) {
     if (document::has_zookeeper(wanted) && wanted.controllers.replicas == 0) {
         return QuorumLayout{};
     }
-    QuorumLayout layout{.controllers = first_controllers(wanted.kafka.replicas)};
+    QuorumLayout layout{.controllers = combined_brokers(wanted, present),
+                        .are_born = is_splitting(wanted)};
     for (const auto& node : present) {
         if (node.quorum.is_used()) {
             layout.cluster_id = node.quorum.cluster_id;
-            layout.controllers = static_cast<int>(node.quorum.controllers.size());
         }
         layout.are_born = layout.are_born || (node.role == Role::controller && !node.birth);
     }
@@ -82,9 +99,12 @@ std::vector<NodeIdentity> lay_out_nodes(const document::Document& document,
     KafkaQuorum quorum;
     if (!has_zookeeper(document) || own_nodes > 0) {
         quorum = {.cluster_id = input.quorum.cluster_id,
-                  .controllers = own_nodes > 0 ? members(Role::controller, own_nodes)
-                                               : members(Role::kafka, input.quorum.controllers),
+                  .controllers = members(Role::controller, own_nodes),
                   .brokers = members(Role::kafka, document.kafka.replicas)};
+    }
+    if (brokers_vote(document)) {
+        const auto combined = members(Role::kafka, input.quorum.controllers);
+        quorum.controllers.insert(quorum.controllers.end(), combined.begin(), combined.end());
     }
     std::vector<NodeIdentity> nodes;
     const auto add = [&](Role role, int id, const std::filesystem::path& java) {

@@ -21,6 +21,8 @@ struct QuorumLayout {
 };
 // Of a cluster that begins: three bear the loss of one, two do not.
 int first_controllers(int brokers);
+// Returns how many of the first brokers start with the controller role.
+int combined_brokers(const document::Document& wanted, const std::vector<NodeIdentity>& present);
 // The quorum that the present nodes know, or a new one. Errors: as keep_cluster_id().
 Result<QuorumLayout> quorum_layout(const ClusterFolder& folder, const document::Document& wanted,
                                    const std::vector<NodeIdentity>& present);

@@ -34,7 +34,7 @@ Result<ActionContext> make_action_context(const AdminCluster& cluster, NodePlatf
 Result<ActionReport> run_action(const ActionContext& context, const Operation& operation,
                                 const Action& action) {
     // Kinds share some of their stages.
-    std::vector subjects{cordon_actions, ensemble_actions};
+    std::vector subjects{cordon_actions, ensemble_actions, split_actions};
     std::ranges::transform(kKindActions, std::back_inserter(subjects), &KindActions::actions);
     for (const auto subject : subjects) {
         const auto rows = subject();

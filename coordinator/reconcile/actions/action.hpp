@@ -61,4 +61,12 @@ std::vector<std::string> brokers_to_cordon(const ActionContext& context,
 
 std::vector<ActionRow> ensemble_actions();
 
+// Stores the configuration and its members through the platform.
+Result<ActionReport> store_member_document(const ActionContext& context, const Operation& operation,
+                                           document::Document document);
+
+std::vector<ActionRow> split_actions();
+// Refuses to leave combined mode while Kafka cannot unregister controllers.
+Result<void> check_kafka_can_split(const ActionContext& context);
+
 }  // namespace ballast::coordinator

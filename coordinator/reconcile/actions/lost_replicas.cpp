@@ -109,8 +109,7 @@ std::vector<kafka::TopicPartitions> find_abandoned_partitions(
     std::vector<kafka::TopicPartitions> abandoned;
     for (const auto& topic : metadata.topics) {
         for (const auto& partition : topic.partitions) {
-            if (partition.leader < 0 && partition.replicas.size() > 1 &&
-                std::ranges::all_of(partition.replicas, is_lost) &&
+            if (partition.leader < 0 && std::ranges::all_of(partition.replicas, is_lost) &&
                 accepted.contains(fmt::format("{}-{}", topic.name, partition.index))) {
                 add_partition(topic.name, partition.index, abandoned);
             }

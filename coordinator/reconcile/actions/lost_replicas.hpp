@@ -42,8 +42,8 @@ LostReplicas find_lost_replicas(const kafka::Metadata& metadata, std::int32_t br
 // The names of `behind` and `alone`, sorted.
 std::vector<std::string> partitions_losing_records(const LostReplicas& lost);
 
-// The accepted partitions that have no leader although the replaced broker is back, because Kafka
-// waits for one of their other replicas, all of which are lost too.
+// The accepted partitions that have no leader although the replaced broker is back, and whose
+// other replicas, if any, are lost too.
 std::vector<kafka::TopicPartitions> find_abandoned_partitions(
     const kafka::Metadata& metadata, std::int32_t broker, const std::set<std::int32_t>& also_lost,
     const std::set<std::string>& accepted);

@@ -8,7 +8,10 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
+#include "common/document/pools.hpp"
 #include "common/kafka/broker_registrations.hpp"
+#include "common/kafka/canary_topic_name.hpp"
+#include "coordinator/admin/topics/topic_client.hpp"
 #include "coordinator/operations/roll_options_json.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/rack_coverage.hpp"
@@ -47,15 +50,8 @@ Result<ActionReport> until_gone(const ActionContext& context, const Action& acti
 
 Result<ActionReport> set_members(const ActionContext& context, const Operation& operation,
                                  const Action& /*action*/) {
-    auto change = member_change(context, operation.staged->goal);
-    change.note = {
-        .at = to_rfc3339(context.view.wall),
-        .by = operation.by,
-        .reason = operation.reason.empty() ? operation.id : operation.id + ": " + operation.reason};
-    TRY_VOID(storable_text(change.document));  // A platform may write other files before it.
-    TRY(const auto lock, lock_state(context.cluster.folder));
-    TRY_VOID(context.platform.set_members(change));
-    return ActionReport{};
+    return store_member_document(context, operation,
+                                 with_stage_members(context.document, *operation.staged));
 }
 
 Result<ActionReport> ensure_nodes(const ActionContext& context, const Operation& /*operation*/,
@@ -78,11 +74,31 @@ Result<ActionReport> stop_nodes(const ActionContext& context, const Operation& /
     return until_gone(context, action, &Instances::running);
 }
 
+// A drained broker's agent can add a canary partition whose brokers all leave. It never gets a
+// leader.
+bool has_stranded_canary(const ActionContext& context) {
+    const auto& table = context.view.kafka.partitions;
+    const auto members = ids_of(context.document, Role::kafka);
+    for (const auto& topic : table.topics()) {
+        for (std::size_t i = 0; topic.name == kafka::kCanaryTopic && i < topic.count; ++i) {
+            if (std::ranges::none_of(table.replicas(topic.first + i), [&](BrokerIndex broker) {
+                    return std::ranges::binary_search(members, table.brokers()[broker]);
+                })) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 Result<ActionReport> remove_nodes(const ActionContext& context, const Operation& operation,
                                   const Action& action) {
     TRY_VOID(for_each_node(action, [&](const std::string& name) {
         return context.platform.remove_node(name, operation.staged->goal.purge);
     }));
+    if (has_stranded_canary(context)) {  // The remaining agents create the topic again.
+        TRY_VOID(TopicClient(broker_agents(context.cluster), {}).remove_canary());
+    }
     return until_gone(context, action, &Instances::present);
 }
 
@@ -90,10 +106,13 @@ Result<ActionReport> remove_nodes(const ActionContext& context, const Operation&
 Result<ActionReport> offer_configuration(const ActionContext& context, const Operation& operation,
                                          const Action& /*action*/) {
     const auto& goal = operation.staged->goal;
-    const auto text = document::to_yaml(with_goal(context.document, goal));
+    auto offered = with_stage_members(context.document, *operation.staged);
+    offered.controllers.split.clear();  // No agent needs it, and older ones would refuse it.
+    const auto text = document::to_yaml(offered);
     auto nodes = context.cluster.nodes;
     std::erase_if(nodes, [&](const NodeIdentity& node) {
-        return std::ranges::count(goal.leaving, node.name) != 0;
+        return std::ranges::count(goal.leaving, node.name) != 0 &&
+               !has_node(offered, node.role, node.id);
     });
     (void)agent_api::ask_each<void>(
         context.cluster.agents, nodes, [&](agent_api::Agent& agent, std::size_t /*index*/) {
@@ -174,6 +193,12 @@ Result<Json::Value> scale_details(const ActionContext& context, const Goal& goal
                          : goal.role == Role::controller
                              ? controller_removal_warning(context)
                              : emptied_racks_warning(context.document, context.view, goal.leaving);
+    if (goal.role == Role::controller && is_combined(context.document)) {
+        details["warnings"].append("the cluster cannot return to combined mode afterwards");
+        if (goal.replicas < std::ssize(context.view.kafka.quorum.voters)) {
+            details["warnings"].append("the new quorum is smaller and tolerates fewer failures");
+        }
+    }
     if (!warning.empty()) {
         details["warnings"].append(warning);
     }
@@ -220,6 +245,20 @@ Result<PreparedGoal> checked_by_platform(const ActionContext& context, Goal goal
 
 }  // namespace
 
+Result<ActionReport> store_member_document(const ActionContext& context, const Operation& operation,
+                                           document::Document document) {
+    auto change = member_change(context, operation.staged->goal);
+    change.document = std::move(document);
+    change.note = {
+        .at = to_rfc3339(context.view.wall),
+        .by = operation.by,
+        .reason = operation.reason.empty() ? operation.id : operation.id + ": " + operation.reason};
+    TRY_VOID(storable_text(change.document));  // A platform may write other files before it.
+    TRY(const auto lock, lock_state(context.cluster.folder));
+    TRY_VOID(context.platform.set_members(change));
+    return ActionReport{};
+}
+
 std::vector<ActionRow> member_actions() {
     return {{kSetMembers, set_members},
             {kEnsureNodes, ensure_nodes},
@@ -234,7 +273,8 @@ std::vector<ActionRow> member_actions() {
 Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Value& request) {
     constexpr int kMostReplicas = 1000;
     const JsonView view(request);
-    TRY_VOID(view.only({"role", "replicas", "remove", "purge", "rebalance", "throttle", "hosts"}));
+    TRY_VOID(view.only({"role", "replicas", "remove", "purge", "rebalance", "throttle",
+                        "allow_unavailable", "hosts", "pools"}));
     Goal asked;
     TRY(const auto role, view.string("role"));
     if (!parse_role(role)) {
@@ -255,14 +295,21 @@ Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Val
                     "--purge, then run `kubectl delete pvc` for the removed pods");
     }
     TRY(asked.rebalance, view.boolean_or("rebalance", true));
+    TRY(asked.allow_unavailable, view.boolean_or("allow_unavailable", false));
     TRY(asked.throttle, read_move_limit(request));
     TRY(asked.hosts, read_hosts(request));
+    if (request.isMember("pools")) {
+        TRY(asked.pools.emplace().after, document::parse_pools(to_json(request["pools"])));
+    }
     // A pod's ordinal is its broker ID, and on several hosts a broker has the rack of its host.
     if (asked.role == Role::kafka && context.instances.is_managed() &&
         !is_host_installation(context.cluster.folder)) {
         asked.joining = brokers_to_add(context.document, asked.replicas);
     }
     TRY(auto goal, scale_goal(std::move(asked), context.document, context.view, context.instances));
+    if (goal.role == Role::controller && is_combined(context.document)) {
+        TRY_VOID(check_kafka_can_split(context));
+    }
     goal.cordoned = brokers_to_cordon(context, goal.leaving);
     TRY(auto prepared, checked_by_platform(context, std::move(goal)));
     if (!prepared.refusal) {

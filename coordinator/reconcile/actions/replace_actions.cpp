@@ -239,6 +239,9 @@ Result<ActionReport> elect_abandoned(const ActionContext& context, const Operati
 // In combined mode, the configuration does not say which brokers are controllers.
 Result<bool> is_quorum_member(const ActionContext& context, const NodeIdentity& node,
                               const Result<agent_api::NodeReport>& report) {
+    if (node.role == Role::kafka && is_splitting(context.document)) {
+        return find_voter(context.view, node.id) != nullptr;
+    }
     if (node.role != Role::kafka || context.document.controllers.replicas > 0 ||
         has_zookeeper(context.document)) {
         return node.role == Role::controller;

@@ -170,6 +170,9 @@ net::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::strin
             reviewed.scaled = role;
         }
     }
+    if (reviewed.scaled == Role::controller && is_combined(wanted)) {
+        reviewed.scaled.reset();
+    }
     co_return reviewed;
 }
 
@@ -181,18 +184,22 @@ net::awaitable<std::vector<std::string>> review_as_scale(GateParts& parts, Revie
     std::erase_if(reviewed.change.refused,
                   [&](const Blocker& blocker) { return blocker.message.starts_with(key); });
     std::vector<std::string> notes;
+    // As for any other change, downtime is judged when it is applied.
     if (const auto settled = co_await settle_staged(parts, {.work = {.kind = OperationKind::scale}},
-                                                    scale_body(role, count));
+                                                    scale_body(role, count, true));
         !settled) {
         const auto& error = settled.error().error;
         reviewed.change.refused.push_back({.code = error.code, .message = key + error.message});
         co_return notes;
     }
-    difference.restarts = "none";
+    difference.restarts =
+        role == Role::controller && is_combined(reviewed.present) ? "kafka" : "none";
     notes.push_back(fmt::format(
         "this is the same as `ballast scale {} {}`{}", kSections[role], count,
         role == Role::zookeeper
             ? ", which restarts brokers whose zookeeper.connect lists only one server"
+        : role == Role::controller && is_combined(reviewed.present)
+            ? ", which ends combined mode for good and restarts every broker"
         : role == Role::controller ? ", which restarts brokers that know only one controller"
                                    : ""));
     if (role == Role::kafka && std::min(count, reviewed.present.kafka.replicas) < 3) {
@@ -216,9 +223,10 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
                            "CHANGED_MEANWHILE"});
     }
     if (scaled && request.accepts_scale) {
+        auto body =
+            scale_body(*scaled, replicas_of(wanted, *scaled), work.options.allow_unavailable);
         work = {.kind = OperationKind::scale};
-        co_return co_await settle_staged(parts, std::move(request),
-                                         scale_body(*scaled, replicas_of(wanted, *scaled)));
+        co_return co_await settle_staged(parts, std::move(request), std::move(body));
     }
     if (asker == Asker::person && parts.may_apply) {
         if (const auto may = co_await parts.may_apply(wanted); !may) {

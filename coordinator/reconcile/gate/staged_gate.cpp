@@ -21,7 +21,7 @@ net::awaitable<Result<void>> check_later_stages(GateParts& parts, const Operatio
         parse_migration_goal(goal.step) == MigrationGoal::finalize) {
         co_return co_await check_may_finalize(parts, wanted);
     }
-    const bool drains = goal.role == Role::kafka && !goal.leaving.empty();
+    const bool drains = goal.role == Role::kafka && !goal.leaving.empty() && goal.joining.empty();
     if ((!drains && goal.log_dir.empty()) || parts.operations.book().active() != nullptr) {
         co_return Result<void>{};
     }
@@ -97,8 +97,9 @@ net::awaitable<Gated<OperationRequest>> settle_staged(GateParts& parts, Operatio
     co_return request;
 }
 
-std::string scale_body(Role role, int replicas) {
+std::string scale_body(Role role, int replicas, bool allow_unavailable) {
     Json::Value body;
+    body["allow_unavailable"] = allow_unavailable;
     body["role"] = std::string(to_string(role));
     body["replicas"] = replicas;
     return to_json(body);

@@ -92,6 +92,16 @@ data:
         type: name
       plugins:
       - /opt/plugins
+      pools:
+      - firstId: 20
+        jvm:
+          heap: 4Gi
+        name: large
+        replicas: 1
+        storage:
+          dirs:
+          - data
+          - /disks/disk-3/data
       racks: []
       replicas: 2
       storage:
@@ -157,6 +167,7 @@ data:
     {"schema": 1, "cluster": "orders", "coordinator": "orders-coordinator.team-a.svc", "nodes": [
       {"address":"orders-kafka-0.orders-kafka.team-a.svc.example.internal","id":0,"name":"kafka-0","role":"kafka"},
       {"address":"orders-kafka-1.orders-kafka.team-a.svc.example.internal","id":1,"name":"kafka-1","role":"kafka"},
+      {"address":"orders-kafka-large-20.orders-kafka.team-a.svc.example.internal","id":20,"name":"kafka-20","role":"kafka"},
       {"address":"orders-zookeeper-1.orders-zookeeper.team-a.svc.example.internal","id":1,"name":"zookeeper-1","role":"zookeeper"},
       {"address":"orders-zookeeper-2.orders-zookeeper.team-a.svc.example.internal","id":2,"name":"zookeeper-2","role":"zookeeper"},
       {"address":"orders-zookeeper-3.orders-zookeeper.team-a.svc.example.internal","id":3,"name":"zookeeper-3","role":"zookeeper"},
@@ -248,7 +259,11 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 6c101d2564fd33475803f1ec8ef865eceedff1067173389a220167f0b17127fb
+          value: d96055ec90095af71a3ec96940bba3f27426d6d9d91c104bfbc0d3f6e8df7e56
+        - name: BALLAST_POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
         - name: KAFKA_HEAP_OPTS
           value: -Xmx128m
         - name: XDG_DATA_HOME
@@ -320,6 +335,14 @@ spec:
           type: RuntimeDefault
       serviceAccountName: orders-coordinator
       tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 15
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 15
       - key: kafka
         operator: Exists
       volumes:
@@ -684,6 +707,7 @@ rules:
   - orders-kafka
   - orders-zookeeper
   - orders-controller
+  - orders-kafka-large
   resources:
   - statefulsets
   verbs:
@@ -721,6 +745,7 @@ rules:
   - orders-kafka
   - orders-zookeeper
   - orders-controller
+  - orders-kafka-large
   resources:
   - statefulsets/scale
   verbs:
@@ -915,6 +940,30 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
     app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: nodeport
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-external-20
+  namespace: team-a
+spec:
+  ports:
+  - name: external
+    nodePort: 32110
+    port: 9094
+  publishNotReadyAddresses: true
+  selector:
+    statefulset.kubernetes.io/pod-name: orders-kafka-large-20
+  type: NodePort
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
     ballast.dev/listener-type: name
     cost-center: orders
     helm.sh/chart: ballast-0.1.0
@@ -1024,6 +1073,36 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    external-dns.alpha.kubernetes.io/hostname: broker-20.example.com
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: loadbalancer
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-public-20
+  namespace: team-a
+spec:
+  externalTrafficPolicy: Local
+  loadBalancerClass: example.com/balancer
+  loadBalancerSourceRanges:
+  - 203.0.113.0/24
+  ports:
+  - name: public
+    port: 9095
+    targetPort: 9095
+  publishNotReadyAddresses: true
+  selector:
+    statefulset.kubernetes.io/pod-name: orders-kafka-large-20
+  type: LoadBalancer
+---
+apiVersion: v1
+kind: Service
+metadata:
   labels:
     app.kubernetes.io/component: kafka
     app.kubernetes.io/instance: orders
@@ -1089,6 +1168,29 @@ spec:
   publishNotReadyAddresses: true
   selector:
     statefulset.kubernetes.io/pod-name: orders-kafka-1
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    ballast.dev/listener-type: tlsroute
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-routed-20
+  namespace: team-a
+spec:
+  ports:
+  - name: routed
+    port: 9097
+  publishNotReadyAddresses: true
+  selector:
+    statefulset.kubernetes.io/pod-name: orders-kafka-large-20
   type: ClusterIP
 ---
 apiVersion: v1
@@ -1486,6 +1588,320 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    ballast.dev/replicas: '1'
+    ballast.dev/storage: 4Ti
+    ballast.dev/storage-disk-3: 4Ti
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    ballast.dev/first-id: '20'
+    ballast.dev/pool: large
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-large
+  namespace: team-a
+spec:
+  ordinals:
+    start: 20
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: kafka
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: ballast
+      ballast.dev/first-id: '20'
+      ballast.dev/pool: large
+  serviceName: orders-kafka
+  template:
+    metadata:
+      annotations:
+        sidecar.istio.io/inject: 'false'
+      labels:
+        app.kubernetes.io/component: kafka
+        app.kubernetes.io/instance: orders
+        app.kubernetes.io/name: ballast
+        ballast.dev/first-id: '20'
+        ballast.dev/pool: large
+        cost-center: orders
+        team: a
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchLabels:
+                app.kubernetes.io/component: kafka
+            topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - --node-dir
+        - /ballast/node
+        - --agent
+        - /usr/bin/ballast-agent
+        command:
+        - ballast-init
+        env:
+        - name: TZ
+          value: UTC
+        image: registry.example.com:5000/team/kafka-with-plugins:7
+        imagePullPolicy: Always
+        livenessProbe:
+          failureThreshold: 6
+          httpGet:
+            path: /livez
+            port: probes
+          periodSeconds: 10
+          timeoutSeconds: 5
+        name: kafka
+        ports:
+        - containerPort: 7443
+          name: agent
+        - containerPort: 9092
+          name: clients
+        - containerPort: 9404
+          name: metrics
+        - containerPort: 7080
+          name: probes
+        - containerPort: 9091
+          name: replication
+        readinessProbe:
+          failureThreshold: 2
+          httpGet:
+            path: /readyz
+            port: probes
+          periodSeconds: 1
+          timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 8Gi
+          requests:
+            cpu: 2
+            memory: 8Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 21600
+          httpGet:
+            path: /startupz
+            port: probes
+          periodSeconds: 1
+          timeoutSeconds: 5
+        volumeMounts:
+        - mountPath: /ballast
+          name: data
+        - mountPath: /disks/disk-3
+          name: disk-3
+        - mountPath: /run/ballast
+          name: secrets
+        - mountPath: /tmp
+          name: tmp
+        - mountPath: /secrets/orders-tls
+          name: secret-orders-tls
+          readOnly: true
+        - mountPath: /secrets/orders-keytab
+          name: secret-orders-keytab
+          readOnly: true
+        - mountPath: /var/run/secrets/vault
+          name: vault
+          readOnly: true
+        - mountPath: /opt/plugins
+          name: plugins
+      - image: registry.example.com/tools:1
+        name: ship-logs
+        resources:
+          limits:
+            memory: 16Mi
+          requests:
+            cpu: 10m
+            memory: 16Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      initContainers:
+      - image: registry.example.com/tools:1
+        name: fetch-plugins
+        resources:
+          limits:
+            memory: 16Mi
+          requests:
+            cpu: 10m
+            memory: 16Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      - args:
+        - join
+        - --node-dir
+        - /ballast/node
+        - --nodes
+        - /cluster/nodes.json
+        - --document
+        - /cluster/cluster.yaml
+        - --pki
+        - /pki
+        - --secrets-dir
+        - /run/ballast
+        - --born
+        - /born/claims
+        - --kafka-home
+        - /opt/kafka
+        - --java-home
+        - /opt/java
+        - --archive-dir
+        - /opt/archives
+        - --rack-label
+        - topology.kubernetes.io/zone
+        command:
+        - ballast-agent
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        image: registry.example.com:5000/team/kafka-with-plugins:7
+        imagePullPolicy: Always
+        name: join
+        resources:
+          limits:
+            memory: 8Gi
+          requests:
+            cpu: 2
+            memory: 8Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - mountPath: /ballast
+          name: data
+        - mountPath: /disks/disk-3
+          name: disk-3
+        - mountPath: /run/ballast
+          name: secrets
+        - mountPath: /tmp
+          name: tmp
+        - mountPath: /cluster
+          name: cluster
+        - mountPath: /born
+          name: born
+        - mountPath: /pki/ca.crt
+          name: pki
+          subPath: ca.crt
+        - mountPath: /pki/replication.password
+          name: pki
+          subPath: replication.password
+        - mountPath: /pki/node.crt
+          name: pki
+          subPathExpr: $(POD_NAME).crt
+        - mountPath: /pki/node.key
+          name: pki
+          subPathExpr: $(POD_NAME).key
+      nodeSelector:
+        kubernetes.io/arch: amd64
+      priorityClassName: important
+      securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: kafka
+      terminationGracePeriodSeconds: 300
+      tolerations:
+      - key: kafka
+        operator: Exists
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: kafka
+            app.kubernetes.io/instance: orders
+            app.kubernetes.io/name: ballast
+            ballast.dev/first-id: '20'
+            ballast.dev/pool: large
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+      volumes:
+      - emptyDir:
+          medium: Memory
+          sizeLimit: 8Mi
+        name: secrets
+      - emptyDir: {}
+        name: tmp
+      - configMap:
+          name: orders
+        name: cluster
+      - configMap:
+          name: orders-born
+          optional: true
+        name: born
+      - name: pki
+        secret:
+          defaultMode: 288
+          secretName: orders-nodes
+      - name: secret-orders-tls
+        secret:
+          defaultMode: 288
+          secretName: orders-tls
+      - name: secret-orders-keytab
+        secret:
+          defaultMode: 288
+          secretName: orders-keytab
+      - name: vault
+        projected:
+          sources:
+          - serviceAccountToken:
+              audience: vault
+              expirationSeconds: 600
+              path: token
+      - emptyDir: {}
+        name: plugins
+  updateStrategy:
+    type: OnDelete
+  volumeClaimTemplates:
+  - metadata:
+      name: data
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 4Ti
+  - metadata:
+      name: disk-3
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 4Ti
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
     ballast.dev/replicas: '5'
     ballast.dev/storage: 20Gi
   labels:
@@ -1787,6 +2203,29 @@ spec:
     - name: orders-kafka-routed-1
       port: 9097
 ---
+apiVersion: gateway.networking.k8s.io/v1alpha2
+kind: TLSRoute
+metadata:
+  labels:
+    app.kubernetes.io/component: kafka
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.1.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.1.0
+  name: orders-kafka-routed-20
+  namespace: team-a
+spec:
+  hostnames:
+  - routed-20.example.com
+  parentRefs:
+  - name: gateway
+  rules:
+  - backendRefs:
+    - name: orders-kafka-routed-20
+      port: 9097
+---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -1814,6 +2253,7 @@ spec:
       resourceNames:
       - orders-kafka
       - orders-controller
+      - orders-kafka-large
       resources:
       - statefulsets
   paramKind:

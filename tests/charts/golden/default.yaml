@@ -83,6 +83,10 @@ spec:
         env:
         - name: BALLAST_VALUES_CHECKSUM
           value: d8d36712c290b8df2b25bcf8d518d440f992875cda522157645f7e7a890604dd
+        - name: BALLAST_POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
         - name: KAFKA_HEAP_OPTS
           value: -Xmx128m
         - name: XDG_DATA_HOME
@@ -149,6 +153,15 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: demo-coordinator
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 15
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 15
       volumes:
       - emptyDir:
           medium: Memory

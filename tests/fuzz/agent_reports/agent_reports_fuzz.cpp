@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "common/agent_api/node_report.hpp"
+#include "common/agent_api/quorum_recovery.hpp"
 #include "common/base/json.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -26,6 +27,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         const auto text = to_json(to_json_value(*server));
         const auto again = read_zookeeper_report(text);
         if (!again || to_json(to_json_value(*again)) != text) {
+            std::abort();
+        }
+    }
+    if (const auto log = read_metadata_log_report(json)) {
+        if (read_metadata_log_report(to_json(to_json_value(*log))) != *log) {
             std::abort();
         }
     }

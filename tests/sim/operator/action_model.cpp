@@ -6,6 +6,7 @@
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/rotation_stages.hpp"
+#include "coordinator/reconcile/split_stages.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"
 
 namespace ballast::sim::operators {
@@ -121,6 +122,9 @@ Result<ActionReport> CoordinatorModel::act(const Operation& operation, const Act
         return report_of(steer(
             operation.id, name == kPauseChild ? OperationEvent::pause : OperationEvent::cancel));
     }
+    if (operation.work.kind == OperationKind::recover_quorum) {
+        return act_on_recovery(goal, name);
+    }
     if (operation.work.kind != OperationKind::scale) {
         return rotate(name);
     }
@@ -130,6 +134,11 @@ Result<ActionReport> CoordinatorModel::act(const Operation& operation, const Act
     }
     if (name == kCordonBrokers || name == kUncordonBrokers) {
         return change_cordons(action);
+    }
+    if (auto report = cluster_.act_on_split(name)) {
+        const bool is_skipped =
+            setting_.plant == Plant::controllers_not_introduced && name == kFindUnawareBrokers;
+        return is_skipped ? ActionReport{} : *std::move(report);
     }
     if (name == kChangeEnsemble) {
         return step_ensemble(goal.replicas);

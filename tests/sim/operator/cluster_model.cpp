@@ -65,14 +65,14 @@ void ClusterModel::require(bool holds, const char* invariant, const std::string&
 bool ClusterModel::is_voter_up(int id) const {
     return voters_.contains(id) && std::ranges::any_of(nodes_, [&](const auto& entry) {
                const auto& node = entry.second;
-               return node.role == quorum_role_ && node.id == id && node.is_up();
+               return node.id == id && is_voter(node) && node.is_up();
            });
 }
 
 bool ClusterModel::has_majority() const {
     const auto up = std::ranges::count_if(nodes_, [&](const auto& entry) {
         const auto& node = entry.second;
-        return node.role == quorum_role_ && node.is_up() && voters_.contains(node.id);
+        return node.is_up() && is_voter(node);
     });
     return 2 * up > std::ssize(voters_);
 }
@@ -97,6 +97,7 @@ void ClusterModel::start_jvm(Node& node) {
     ++node.incarnation;
     node.starts_in = static_cast<int>(random_.between(2, 5));
     node.revision = node.next_revision;
+    read_controllers(node);
 }
 
 // The last replica in the ISR stays there.
@@ -157,6 +158,7 @@ void ClusterModel::pass_second() {
             registered_.insert(node.id);
         }
     }
+    replicate_metadata();
     std::erase_if(sessions_, [](const auto& session) { return session.second <= 0; });
     for (auto& [name, partitions] : topics_) {
         for (auto& partition : partitions) {
@@ -249,6 +251,7 @@ Result<void> ClusterModel::ensure_node(const std::string& name) {
     if (auto& node = found->second; !node.runs) {
         check_not_outdated();
         node.next_revision = files_.revision;
+        node.controllers = configured_controllers();
         start_jvm(node);
     }
     return {};
@@ -256,7 +259,7 @@ Result<void> ClusterModel::ensure_node(const std::string& name) {
 
 void ClusterModel::check_may_stop(const std::string& name) {
     const auto& node = nodes_.at(name);
-    if (node.role != quorum_role_ || !is_voter_up(node.id) || !has_majority()) {
+    if (!is_voter(node) || !is_voter_up(node.id) || !has_majority()) {
         return;
     }
     const auto others =
@@ -294,8 +297,7 @@ void ClusterModel::remove_node(const std::string& name) {
     stop_node(name);
     if (const auto found = nodes_.find(name); found != nodes_.end() && !found->second.runs) {
         check_empty(name);
-        require(found->second.role != quorum_role_ || !voters_.contains(found->second.id),
-                "majority", name + " was removed while it was a voter");
+        require(!is_voter(found->second), "majority", name + " was removed while it was a voter");
         nodes_.erase(found);
     }
 }
@@ -329,7 +331,7 @@ bool ClusterModel::set_cordon(const std::string& name, bool is_cordoned) {
 }
 
 bool ClusterModel::set_voter(int id, bool votes) {
-    const auto node = nodes_.find(name_of(quorum_role_, id));
+    const auto node = nodes_.find(name_of(quorum_role(), id));
     if (!has_majority() || (votes && (node == nodes_.end() || !node->second.is_up()))) {
         return false;
     }
@@ -344,7 +346,8 @@ bool ClusterModel::set_voter(int id, bool votes) {
         voters_ = before;
         return false;
     }
-    require(has_majority(), "majority", "the vote of " + name_of(quorum_role_, id) + " changed");
+    require(has_majority(), "majority", fmt::format("the vote of node {} changed", id));
+    check_quorum_is_found();
     return true;
 }
 
@@ -427,6 +430,7 @@ Result<OrderState> ClusterModel::obey(const Order& order, std::uint64_t epoch) {
 }
 
 void ClusterModel::check_settled() {
+    check_split_ended();
     std::size_t members = 0;
     for (const auto role : kAllRoles) {
         for (const int id : ids_of(files_.document, role)) {

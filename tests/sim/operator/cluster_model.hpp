@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -12,6 +13,8 @@
 #include "coordinator/model/instances.hpp"
 #include "coordinator/operations/advance.hpp"
 #include "coordinator/plan/generations.hpp"
+#include "coordinator/reconcile/recovery_plan.hpp"
+#include "coordinator/reconcile/stage.hpp"
 #include "coordinator/upkeep/stray_nodes.hpp"
 #include "tests/sim/agent/random.hpp"
 #include "tests/sim/coordinator/kafka_reassignment.hpp"
@@ -35,8 +38,14 @@ class ClusterModel {
         std::int64_t placement = 0;
         std::string drains = {};
         std::string drains_digest = {};
+        // The controllers that its agent knows, and those that its JVM has started with.
+        std::vector<int> controllers = {};
+        std::vector<int> bootstrap = {};
+        agent_api::LogPosition log = {};  // where its metadata log ends
+        std::int64_t joined_epoch = 0;
+        bool is_stopped = false;  // Its agent runs, but keeps the JVM down.
 
-        bool is_up() const { return runs && starts_in == 0 && stops_in == 0; }
+        bool is_up() const { return runs && !is_stopped && starts_in == 0 && stops_in == 0; }
     };
 
     // What a coordinator has on its disk, apart from the journal.
@@ -91,6 +100,20 @@ class ClusterModel {
     void check_leaders(const std::set<std::int32_t>& drained);
     void check_orders();
 
+    // The move from combined mode to dedicated controllers is in split_model.cpp.
+    void introduce_controllers();
+    // Returns nothing if the action is not one of that move.
+    std::optional<coordinator::ActionReport> act_on_split(std::string_view action);
+
+    // The loss of a KRaft majority and its recovery are in recovery_model.cpp.
+    Result<void> lose_disks(std::uint64_t choice);
+    Result<void> return_disks();
+    bool has_lost_disks() const { return !lost_logs_.empty(); }
+    coordinator::LogSurvey survey_logs() const;
+    void set_stopped(const std::string& name, bool is_stopped);
+    void install_log(const coordinator::RecoveryGoal& recovery);
+    void reset_log(const std::string& name);
+
     // A rotation writes several files, and it must not end between them.
     void set_certificates_complete(bool are_complete) { has_all_certificates_ = are_complete; }
 
@@ -109,7 +132,9 @@ class ClusterModel {
 
     const std::map<std::string, Node>& nodes() const { return nodes_; }
     const coordinator::KnownConfigurations& configurations() const { return configurations_; }
-    Role quorum_role() const { return quorum_role_; }
+    Role quorum_role() const {
+        return files_.document.controllers.replicas > 0 ? Role::controller : quorum_role_;
+    }
     const std::set<int>& voters() const { return voters_; }
     bool has_majority() const;
 
@@ -139,19 +164,31 @@ class ClusterModel {
     std::map<std::string, std::string> revisions_;  // by the text of the configuration
     std::map<std::string, Node> nodes_;             // that the platform has
     std::set<int> voters_;
-    std::map<int, int> sessions_;  // the seconds left to each live broker without a heartbeat
-    std::set<int> registered_;     // KRaft also places new replicas on the fenced ones
+    std::set<int> registered_combined_;  // the brokers that Kafka knows as controllers
+    std::map<int, int> sessions_;        // the seconds left to each live broker without a heartbeat
+    std::set<int> registered_;           // KRaft also places new replicas on the fenced ones
     std::map<std::string, std::vector<Partition>> topics_;
     std::set<int> cordoned_;  // A cordon outlives its broker.
     std::set<int> throttled_brokers_;
     std::set<std::string> throttled_topics_;
     bool has_all_certificates_ = true;
+    agent_api::LogPosition log_end_{.epoch = 1};
+    std::map<int, agent_api::LogPosition> lost_logs_;  // of the voters whose disks are gone
     std::string violation_;
     std::string violation_detail_;
 
     bool serves(const Node& node) const { return node.is_up() && has_majority(); }
     bool broker_serves(int id) const;
     bool is_voter_up(int id) const;
+    bool is_voter(const Node& node) const {
+        return (node.role == Role::zookeeper) == (quorum_ == Quorum::zookeeper) &&
+               voters_.contains(node.id) && !lost_logs_.contains(node.id);
+    }
+    std::vector<int> configured_controllers() const;
+    void read_controllers(Node& node);
+    void check_quorum_is_found();
+    void check_split_ended();
+    void replicate_metadata();
     const std::string& revision_of(const std::string& text);
     void start_jvm(Node& node);
     void end_session(int id);

@@ -357,6 +357,7 @@ void CoordinatorModel::step() {
         return;
     }
     run_due_action();
+    cluster_.introduce_controllers();
     step_drains();
     restore_orders_left();
     auto* const worker = process_.book.worker();

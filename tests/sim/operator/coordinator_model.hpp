@@ -36,6 +36,9 @@ class CoordinatorModel {
     // Errors: the refusals of the API.
     Result<void> apply(const std::string& text);
     Result<void> roll_back();
+    Result<void> recover_quorum();
+    // As `ballast node replace` does for the controllers that are not voters.
+    Result<void> restore_votes();
     Result<void> scale(coordinator::Goal asked);
     Result<void> begin(coordinator::OperationRequest request);
     Result<void> steer(const std::string& id, coordinator::OperationEvent event);
@@ -91,6 +94,10 @@ class CoordinatorModel {
     void restore_orders_left();
     void excuse_handovers();
     void note_rebalance_end(const coordinator::Operation& operation);
+
+    // This is in recovery_model.cpp.
+    Result<coordinator::ActionReport> act_on_recovery(const coordinator::Goal& goal,
+                                                      std::string_view action);
 
     // These are in action_model.cpp.
     Result<coordinator::ActionReport> act(const coordinator::Operation& operation,

@@ -196,6 +196,19 @@ class History {
         return {};
     }
 
+    // What an operation leaves behind if it loses the quorum for good is not modeled.
+    Result<void> lose_majority(std::uint64_t choice) {
+        if (coordinator_.book().active() != nullptr) {
+            return fail(ErrorKind::refused, "an operation is active");
+        }
+        TRY_VOID(cluster_.lose_disks(choice));
+        has_lost_majority_ = true;
+        return coordinator_.recover_quorum();
+    }
+
+    Result<void> return_disks(std::uint64_t /*choice*/) { return cluster_.return_disks(); }
+    Result<void> recover_quorum(std::uint64_t /*choice*/) { return coordinator_.recover_quorum(); }
+
     Result<void> kill_coordinator(std::uint64_t choice) {
         coordinator_.kill_after(1 + static_cast<int>(choice % 40));
         return {};
@@ -220,6 +233,7 @@ class History {
     int coordinator_away_ = 0;  // seconds until it starts again
     bool is_down_ = false;      // `ballast up` follows when that time is over
     bool has_edited_file_ = false;
+    bool has_lost_majority_ = false;
     std::vector<Copy> backups_{{cluster_.files(), coordinator_}};
     std::optional<Copy> replaced_;
     // A restore has dropped an unfinished operation, so nothing cleans up after it.
@@ -311,12 +325,30 @@ class History {
 
     // A cancelled change of the quorum asks for a repeated request, and one voter cannot restart.
     Result<void> repair() {
+        if (cluster_.has_lost_disks()) {
+            return coordinator_.recover_quorum();
+        }
+        if (coordinator_.restore_votes()) {
+            return {};
+        }
         const auto role = cluster_.quorum_role();
         const int members = replicas_of(cluster_.document(), role);
+        if (is_splitting(cluster_.document())) {
+            return coordinator_.scale(
+                {.role = role, .replicas = members, .allow_unavailable = true});
+        }
         if (role != Role::kafka && (members == 1 || members != std::ssize(cluster_.voters()))) {
             return coordinator_.scale({.role = role, .replicas = std::max(members, 3)});
         }
         return coordinator_.apply(document::to_yaml(cluster_.document()));
+    }
+
+    // A restart rightly waits for as long as an interrupted recovery leaves no voter to spare.
+    bool waits_for_lost_voters(const Operation& operation) const {
+        return has_lost_majority_ && operation.work.kind == OperationKind::restart &&
+               operation.state == OperationState::running &&
+               cluster_.wall() - operation.created > std::chrono::minutes{10} &&
+               (!cluster_.has_majority() || cluster_.voters().size() < 3);
     }
 
     // Without new faults, the operator resumes or cancels what waits, and then applies the
@@ -337,7 +369,7 @@ class History {
             if (const auto* const active = coordinator_.book().active()) {
                 quiet = 0;
                 obstacle = fmt::format("{} is {}", active->id, to_string(active->state));
-                if (!acts(active->state)) {
+                if (!acts(active->state) || waits_for_lost_voters(*active)) {
                     const bool resume = resumes-- > 0;
                     trace(resume ? "resume" : "cancel");
                     (void)coordinator_.steer(
@@ -368,7 +400,7 @@ struct EventKind {
     bool needs_coordinator = true;
 };
 
-constexpr std::array<EventKind, 28> kEventKinds{{
+constexpr std::array<EventKind, 31> kEventKinds{{
     {"apply", &History::apply, 3},
     {"rollback", &History::roll_back, 1},
     {"pause", &History::steer<OperationEvent::pause>, 1},
@@ -395,6 +427,9 @@ constexpr std::array<EventKind, 28> kEventKinds{{
     {"revive the old coordinator", &History::revive_old_coordinator, 2},
     {"create a topic", &History::create_topic, 4, false},
     {"the platform fails", &History::fail_platform, 1, false},
+    {"lose the majority", &History::lose_majority, 2},
+    {"the lost disks return", &History::return_disks, 1, false},
+    {"quorum recover", &History::recover_quorum, 1},
     {"kill a broker", &History::kill_broker, 2, false},
     {"kill the coordinator", &History::kill_coordinator, 4, false},
 }};
@@ -427,6 +462,11 @@ Violation History::run(const std::vector<Event>& events) {
 }
 
 }  // namespace
+
+std::size_t event_kind(std::string_view name) {
+    return static_cast<std::size_t>(std::ranges::find(kEventKinds, name, &EventKind::name) -
+                                    kEventKinds.begin());
+}
 
 std::vector<Event> make_events(std::uint64_t seed) {
     std::vector<std::size_t> kinds;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace ballast::sim::operators {
@@ -20,6 +21,8 @@ enum class Plant : std::uint8_t {
     outdated_operation_continues,
     placement_ignored,
     drain_records_unread,
+    controllers_not_introduced,
+    old_logs_kept,
 };
 
 struct Setting {
@@ -42,6 +45,7 @@ struct Violation {
     std::string detail;
 };
 
+std::size_t event_kind(std::string_view name);
 std::vector<Event> make_events(std::uint64_t seed);
 Violation run_history(const Setting& setting, const std::vector<Event>& events, Counts& counts);
 

@@ -16,7 +16,7 @@ struct PlantedBug {
     const char* invariant;
 };
 
-constexpr std::array<PlantedBug, 10> kPlantedBugs{{
+constexpr std::array<PlantedBug, 12> kPlantedBugs{{
     {Plant::late_replicas_unseen, "replicas that arrive after the drain are not seen",
      "removed_empty"},
     {Plant::cancel_starts_nothing, "a cancel does not start the stopped nodes", "members_run"},
@@ -30,6 +30,9 @@ constexpr std::array<PlantedBug, 10> kPlantedBugs{{
     {Plant::outdated_operation_continues, "an apply continues after `up --file`", "never_back"},
     {Plant::placement_ignored, "a replaced coordinator ignores the placement", "fenced"},
     {Plant::drain_records_unread, "a restored coordinator ignores the nodes' drains", "drain_kept"},
+    {Plant::old_logs_kept, "a surviving controller keeps its log in a recovery", "one_quorum"},
+    {Plant::controllers_not_introduced,
+     "brokers lose their votes before they know the dedicated controllers", "quorum_found"},
 }};
 
 int find_planted_bugs() {
@@ -86,6 +89,74 @@ int run_histories(std::uint64_t from, std::uint64_t histories) {
     return failures == 0 ? 0 : 1;
 }
 
+// Interrupts a move to dedicated controllers in each of its seconds. A kill comes after each of the
+// next few writes and requests.
+int interrupt_splits() {
+    constexpr int kSeconds = 120;
+    constexpr std::array<std::pair<const char*, std::uint64_t>, 4> kFaults{
+        {{"cancel", 1}, {"down and up", 1}, {"kill a broker", 1}, {"kill the coordinator", 8}}};
+    Counts counts;
+    std::uint64_t histories = 0;
+    int failures = 0;
+    for (int second = 0; second < kSeconds; ++second) {
+        for (const auto& [fault, choices] : kFaults) {
+            for (std::uint64_t choice = 0; choice < choices; ++choice, ++histories) {
+                const auto violation =
+                    run_history({.seed = 3},
+                                {{.after = 1, .kind = event_kind("scale quorum"), .choice = 1},
+                                 {.after = second, .kind = event_kind(fault), .choice = choice},
+                                 {.after = 20, .kind = event_kind("create a topic")}},
+                                counts);
+                if (!violation.invariant.empty()) {
+                    ++failures;
+                    fmt::print("{} ({}) in second {}: '{}' is broken: {}\n", fault, choice, second,
+                               violation.invariant, violation.detail);
+                }
+            }
+        }
+    }
+    fmt::print("{} histories with {} cancels and {} coordinator kills: {} failed\n", histories,
+               counts["event cancel"], counts["coordinator killed"], failures);
+    // The last cancels must come too late, or the final stages were never interrupted.
+    const bool covers_all = counts["event scale quorum"] == histories &&
+                            counts["event cancel (refused)"] > 0 &&
+                            counts["coordinator killed"] > 0;
+    return failures == 0 && covers_all ? 0 : 1;
+}
+
+// Interrupts the recovery of a lost majority in each of its seconds, in both KRaft modes.
+int interrupt_recoveries() {
+    constexpr int kSeconds = 25;
+    constexpr std::uint64_t kChoices = 6;
+    Counts counts;
+    std::uint64_t histories = 0;
+    int failures = 0;
+    for (const auto* const fault :
+         {"cancel", "pause", "down and up", "the lost disks return", "kill the coordinator"}) {
+        for (int second = 0; second < kSeconds; ++second) {
+            for (std::uint64_t choice = 0; choice < 2 * kChoices; ++choice, ++histories) {
+                const auto violation = run_history(
+                    {.seed = 2 + choice % 2},
+                    {{.after = 1, .kind = event_kind("lose the majority"), .choice = choice / 2},
+                     {.after = second, .kind = event_kind(fault), .choice = choice / 2},
+                     {.after = 10, .kind = event_kind("create a topic")}},
+                    counts);
+                if (!violation.invariant.empty()) {
+                    ++failures;
+                    fmt::print("{} ({}) in second {}: '{}' is broken: {}\n", fault, choice, second,
+                               violation.invariant, violation.detail);
+                }
+            }
+        }
+    }
+    fmt::print("{} histories with {} cancels and {} coordinator kills: {} failed\n", histories,
+               counts["event cancel"], counts["coordinator killed"], failures);
+    const bool covers_all = counts["event lose the majority"] == histories &&
+                            counts["coordinator killed"] > 0 &&
+                            counts["event cancel (refused)"] > 0;
+    return failures == 0 && covers_all ? 0 : 1;
+}
+
 }  // namespace
 }  // namespace ballast::sim::operators
 
@@ -99,7 +170,17 @@ int main(int argc, char** argv) {
     app.add_option("--histories", histories, "the number of histories");
     const auto* const planted =
         app.add_flag("--planted")->description("look for each planted bug until it is found");
+    const auto* const split = app.add_flag("--split")->description(
+        "interrupt a move to dedicated controllers in each second");
+    const auto* const recovery =
+        app.add_flag("--recovery")->description("interrupt a quorum recovery in each second");
     CLI11_PARSE(app, argc, argv);
+    if (*recovery) {
+        return interrupt_recoveries();
+    }
+    if (*split) {
+        return interrupt_splits();
+    }
     if (*planted) {
         return find_planted_bugs();
     }

@@ -1,4 +1,6 @@
 // What the agents, Kafka and ZooKeeper report to the coordinator.
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -59,6 +61,7 @@ void ClusterModel::add_metadata(KafkaView& kafka) const {
         }
     }
     kafka.partitions = std::move(table).build();
+    kafka.cluster_id = "demo";
     kafka.taken = now_;
     kafka.controller = sessions_.begin()->first;
     kafka.reassignments_known = true;
@@ -78,15 +81,24 @@ ClusterView ClusterModel::view() const {
         const auto& node = nodes_.at(name);
         auto& seen =
             view.nodes.emplace_back(NodeView{.name = name, .role = node.role, .id = node.id});
+        seen.address = std::to_string(node.id);
         if (!node.runs) {
             seen.silence = "connection refused";
             continue;
+        }
+        if (quorum_role_ == Role::kafka) {
+            seen.controllers = fmt::to_string(fmt::join(node.controllers, ","));
         }
         seen.heard = now_;
         seen.ready = node.is_up() && has_leader;
         seen.state = seen.ready ? "SERVING" : node.stops_in > 0 ? "DRAINING" : "STARTING";
         seen.intent = "running";
         seen.incarnation = std::to_string(node.incarnation);
+        if (node.is_stopped) {
+            seen.state = "STOPPED";
+            seen.intent = "stopped";
+            seen.incarnation.clear();
+        }
         seen.drains_digest = node.drains_digest;
         seen.epoch = node.epoch;
         seen.config_revision = node.revision;

@@ -86,7 +86,7 @@ TEST_F(BashCompletion, OffersEveryCommand) {
             "plan", "dashboard", "log-level", "roll", "operations", "canary", "jmx", "metrics",
             "context", "nodes", "coordinator", "diff", "apply", "drift", "overrides", "upgrade",
             "edit", "revisions", "quota", "export", "import", "user", "acl", "client-config",
-            "certificates", "scale", "rebalance", "migrate", "backup", "restore", "token",
+            "certificates", "scale", "rebalance", "migrate", "backup", "restore", "quorum", "token",
             "secrets", "init", "join", "join-token", "hosts", "doctor", "attach", "detach"));
     EXPECT_THAT(offered({"agent", ""}), UnorderedElementsAre("upgrade"));
     EXPECT_THAT(offered({"st"}), UnorderedElementsAre("status"));

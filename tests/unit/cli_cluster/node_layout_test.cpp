@@ -104,6 +104,24 @@ TEST(NodeLayout, OnTheWayFromZooKeeperGivesBrokersBothKindsOfPeers) {
     EXPECT_TRUE(copied[4].quorum.has_controller(100) && copied[4].zookeepers.size() == 1);
 }
 
+TEST(NodeLayout, TheControllersOfASplitJoinTheQuorumOfTheBrokers) {
+    auto document = document::new_document("4.4.0");
+    auto nodes =
+        lay_out_nodes(document, {.block = 12, .quorum = {.cluster_id = "id", .controllers = 1}});
+    document.controllers.replicas = 3;
+    document.controllers.split = document::kSplitVoting;
+    const auto lay_out = [&] {
+        return lay_out_nodes(document,
+                             {.block = 12, .quorum = quorum_layout({}, document, nodes).value()});
+    };
+    nodes = lay_out();
+    EXPECT_FALSE(nodes.front().birth);
+    EXPECT_TRUE(lay_out().back().quorum.has_controller(0));
+    EXPECT_EQ(lay_out().back().quorum.controllers.size(), 4U);
+    document.controllers.split = document::kSplitRestarting;
+    EXPECT_FALSE(lay_out().back().quorum.has_controller(0));
+}
+
 TEST(SecretsFolder, IsInMemoryAndDiffersByBlock) {
     const test::ScopedVariable runtime("XDG_RUNTIME_DIR", "/tmp");  // not tmpfs, not private
     const auto one = secrets_folder("demo", 10);

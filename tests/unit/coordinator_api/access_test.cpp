@@ -66,7 +66,10 @@ TEST(AccessOf, EachRouteIsRefusedWithoutATokenACertificateOrALogin) {
         EXPECT_EQ(api.call(route.method, route.pattern, wrong).status, open ? served : 401);
         Ask node;
         node.connection.role = Role::node;
-        EXPECT_EQ(api.call(route.method, route.pattern, node).status, open ? served : 403);
+        // A former member may return with an old disk, so any node may ask about a recovery.
+        const bool for_any_node = operation.id == "getQuorumRecovery";
+        EXPECT_EQ(api.call(route.method, route.pattern, node).status,
+                  open || for_any_node ? served : 403);
     }
 }
 

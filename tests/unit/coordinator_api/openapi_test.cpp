@@ -151,7 +151,7 @@ TEST_F(OpenApi, ABodyThatIsNoObjectIsRefused) {
 
 TEST_F(OpenApi, HasEachKindOfOperation) {
     const auto& kinds = document["components"]["schemas"]["OperationKind"]["enum"];
-    for (int kind = 0; kind <= static_cast<int>(OperationKind::empty_log_dir); ++kind) {
+    for (int kind = 0; kind <= static_cast<int>(OperationKind::recover_quorum); ++kind) {
         const Json::Value name(std::string(to_string(static_cast<OperationKind>(kind))));
         EXPECT_NE(std::find(kinds.begin(), kinds.end(), name), kinds.end()) << name;
     }

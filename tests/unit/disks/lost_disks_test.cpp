@@ -86,7 +86,7 @@ TEST(LostDisks, OnlyAnAcceptedPartitionThatLostAllReplicasIsElectedAfterTheStart
                                    {.index = 3, .leader = 3, .replicas = {2, 3}},
                                    {.index = 4, .replicas = {2}}}}}};
     EXPECT_THAT(find_abandoned_partitions(metadata, 2, {3}, {"t-0", "t-2", "t-3", "t-4"}),
-                testing::ElementsAre(kafka::TopicPartitions{"t", {0}}));
+                testing::ElementsAre(kafka::TopicPartitions{"t", {0, 4}}));
 }
 
 TEST(LostDisks, TheMetadataLogIsInThePinnedDirectoryOrElseInTheFirst) {

@@ -37,6 +37,32 @@ TEST(RebalancePlan, NamesWhatMovesAndWhatThatTakes) {
     EXPECT_THAT(plan.moves, Contains(Field(&PartitionMove::topic, "other")));
 }
 
+TEST(RebalancePlan, WeighsBrokersByTheSizeOfTheirDisks) {
+    TopicOf topic{"orders", 1, {}};
+    for (int i = 0; i < 120; ++i) {
+        topic.partitions.push_back({{i % 4, (i + 1) % 4}, {i % 4, (i + 1) % 4}});
+    }
+    const auto replicas_on_last = [&](std::optional<std::int64_t> gigabytes) {
+        std::map<std::int32_t, DiskUse> use;
+        for (int id = 0; id < 4; ++id) {
+            use[id].partitions["orders"].assign(120, 1'000'000);
+            if (id < 3 || gigabytes) {
+                use[id].total_bytes = use[id].free_bytes = (id < 3 ? 100 : *gigabytes) << 30U;
+            }
+        }
+        std::int64_t count = 60;
+        for (const auto& move : plan_rebalance(cluster_of(4, 1, {topic}), use, {}).moves) {
+            count += std::ranges::count(move.to, 3) - std::ranges::count(move.from, 3);
+        }
+        return static_cast<double>(count);
+    };
+    EXPECT_EQ(replicas_on_last(105), 60);
+    EXPECT_EQ(replicas_on_last(std::nullopt), 60);
+    EXPECT_NEAR(replicas_on_last(200), 96, 10);
+    EXPECT_NEAR(replicas_on_last(50), 34, 4);
+    EXPECT_NEAR(replicas_on_last(10'000), 120, 12) << "it holds each partition at most once";
+}
+
 TEST(RebalancePlan, PutsNoReplicasOnABrokerWithAnotherConfiguration) {
     auto view = cluster_of(3, 1, kTopics);
     node(view, "kafka-0").incarnation = node(view, "kafka-2").incarnation = "1:2:boot";

@@ -29,7 +29,7 @@ TEST(NodeSet, HasOnePodWhereTheChartLeavesTheNumberOut) {
 }
 
 TEST(NodeSet, NeedsAWish) {
-    for (const char* wish : {static_cast<const char*>(nullptr), "", "three", "0", "-1", "3.0"}) {
+    for (const char* wish : {static_cast<const char*>(nullptr), "", "three", "-1", "3.0"}) {
         const auto set = read_node_set(Role::kafka, stateful_set(wish));
         ASSERT_FALSE(set);
         EXPECT_EQ(set.error().kind, ErrorKind::invalid);

@@ -77,6 +77,24 @@ class PodKeeperTest : public ::testing::Test {
     }
 };
 
+TEST_F(PodKeeperTest, GivesEachPoolThePodsOfItsOwnMembers) {
+    for (const std::string pool : {"a-1", "new"}) {
+        auto set = test::chart_object("kafka");
+        set["metadata"]["labels"][kPoolLabel] = pool;
+        server_.put("statefulsets/demo-kafka-" + pool, set);
+        put_set("kafka-" + pool, "3");
+    }
+    files_.nodes.nodes.push_back({"kafka-7", Role::kafka, 7, "demo-kafka-a-1-7.demo-kafka.svc"});
+    files_.nodes.nodes.push_back({"kafka-8", Role::kafka, 8, "demo-kafka-a-1-8.demo-kafka.svc"});
+    be_born();
+    auto next = keeper();
+    begin(next);
+    look(next);
+    EXPECT_EQ(pods_of(*next.mark(), Role::kafka), 1);
+    EXPECT_EQ(pods("kafka-a-1"), 2);
+    EXPECT_EQ(pods("kafka-new"), 0);
+}
+
 TEST_F(PodKeeperTest, GivesStatefulSetsTheirPodsAsSoonAsTheyAreThere) {
     auto keeper = this->keeper();
     const auto early = run_here(keeper.look(files_, coordinator_));

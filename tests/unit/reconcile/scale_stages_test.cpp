@@ -71,7 +71,7 @@ class ScaleStages : public ::testing::Test {
             return fail(ErrorKind::refused, "no replica has to move", "NOTHING_TO_DO");
         }
         if (action.name == kSetMembers) {
-            document = with_goal(document, operation().staged->goal);
+            document = with_stage_members(document, *operation().staged);
             std::erase_if(view.nodes, [&](const NodeView& one) {
                 return !has_node(document, one.role, one.id);
             });
@@ -333,6 +333,62 @@ TEST_F(ScaleStages, OnlyAScaleOutStartsBesideARebalance) {
         {{.number = 1, .id = "rebalance-1", .work = {.kind = OperationKind::rebalance}}});
     EXPECT_FALSE(begin_scale(3));
     EXPECT_TRUE(begin_scale(5));
+}
+
+// The four brokers of the default pool make way for kafka-4 and kafka-5.
+class PoolMove : public ScaleStages {
+  protected:
+    PoolMove() {
+        instances.control = NodeControl::chart;
+        for (auto& one : view.nodes) {
+            one.knows_pools = true;
+        }
+    }
+
+    Result<Goal> move_to(int brokers) const {
+        return scale_goal({.replicas = brokers, .pools = PoolChange{{}, {{"large", 4, brokers}}}},
+                          document, view, instances);
+    }
+
+    // The coordinator starts again with each stage, and the replicas move during the drain.
+    void move_until(std::string_view last) {
+        ASSERT_TRUE(begin_scale(move_to(2).value()));
+        view = cluster_of(6, 1, {{"orders", 1, {{{4, 5}, {4, 5}}}}});
+        for (const auto* const stage : {"drain", "stop", "verify", "remove"}) {
+            run_until(stage);
+            memory = {};
+            ASSERT_THAT(ids_of(document, Role::kafka), ElementsAre(0, 1, 2, 3, 4, 5)) << stage;
+            if (stage == last) {
+                return;
+            }
+        }
+    }
+};
+
+TEST_F(PoolMove, KeepsTheOldBrokersUntilTheLastStage) {
+    ASSERT_NO_FATAL_FAILURE(move_until("remove"));
+    run_until();
+    EXPECT_EQ(operation().state, OperationState::done);
+    EXPECT_THAT(ids_of(document, Role::kafka), ElementsAre(4, 5));
+    EXPECT_EQ(goal_for(3).error().code, "KEPT_BY_CHART");
+}
+
+TEST_F(PoolMove, ACancelKeepsBothPoolsRunningAndTheRequestCanBeRepeated) {
+    ASSERT_NO_FATAL_FAILURE(move_until("verify"));
+    ASSERT_TRUE(book.steer(id, OperationEvent::cancel, "alice", {}));
+    run_until();
+    EXPECT_EQ(operation().state, OperationState::cancelled);
+    EXPECT_THAT(instances.running, ::testing::IsSupersetOf({"kafka-0", "kafka-3", "kafka-5"}));
+    EXPECT_THAT(move_to(2).value().joining, ElementsAre());
+    EXPECT_EQ(move_to(2).value().leaving.size(), 4);
+}
+
+TEST_F(PoolMove, IsRefusedWithTooFewBrokersAnOldAgentOrOutsideKubernetes) {
+    EXPECT_THAT(move_to(1).error().message, HasSubstr("orders-0 has 2 replicas"));
+    node(view, "zookeeper-1").knows_pools = false;
+    EXPECT_THAT(move_to(2).error().message, HasSubstr("zookeeper-1 is too old"));
+    instances = {};
+    EXPECT_THAT(move_to(2).error().message, HasSubstr("only to brokers in Kubernetes"));
 }
 
 TEST_F(ScaleStages, RefusesGoalsThatCannotBeReached) {

@@ -41,6 +41,7 @@ const TITLES: Record<OperationKind, string> = {
   "rotate-certificates": "Certificate rotation",
   "rotate-ca": "CA rotation",
   "rotate-password": "Password rotation",
+  "recover-quorum": "Quorum recovery",
   "empty-log-dir": "Log directory evacuation",
 };
 const TONES: Partial<Record<OperationState, Tone>> = {

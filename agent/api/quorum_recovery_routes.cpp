@@ -1,0 +1,129 @@
+#include "agent/api/quorum_recovery_routes.hpp"
+
+#include <json/value.h>
+
+#include <utility>
+
+#include "agent/node/metadata_volume.hpp"
+#include "common/base/json.hpp"
+#include "common/base/text.hpp"
+#include "common/cluster/cluster_nodes.hpp"
+#include "common/http/envelope.hpp"
+#include "common/net/blocking.hpp"
+
+namespace ballast::agent {
+namespace {
+
+struct VolumeCall {
+    http::Request request;
+    bool is_stopped = false;
+    WallTime now;
+
+    std::int64_t position() { return parse_integer(request.query["at"]).value_or(-1); }
+};
+using VolumeHandler = Result<http::Response> (*)(const MetadataVolume&, VolumeCall&);
+
+Result<std::set<std::int32_t>> parse_lost_ids(std::string_view list) {
+    std::set<std::int32_t> ids;
+    for (const auto word : list.empty() ? std::vector<std::string_view>() : split(list, ',')) {
+        const auto id = parse_integer(word);
+        if (!id || !std::in_range<std::int32_t>(*id)) {
+            return fail(ErrorKind::invalid, "lost: must be broker IDs, separated by commas");
+        }
+        ids.insert(static_cast<std::int32_t>(*id));
+    }
+    return ids;
+}
+
+Result<http::Response> get_known_recovery(const MetadataVolume& volume, VolumeCall& /*call*/) {
+    return http::json_response(to_json_value(volume.known_recovery()));
+}
+
+Result<http::Response> get_metadata_log(const MetadataVolume& volume, VolumeCall& call) {
+    TRY(const auto lost, parse_lost_ids(call.request.query["lost"]));
+    TRY(const auto report, volume.report(lost));
+    return http::json_response(to_json_value(report));
+}
+
+Result<http::Response> get_metadata_piece(const MetadataVolume& volume, VolumeCall& call) {
+    http::Response response;
+    response.content_type = agent_api::kMetadataPieceType;
+    TRY(response.body, volume.read_piece(call.request.parameters["file"], call.position()));
+    return response;
+}
+
+Result<http::Response> put_metadata_piece(const MetadataVolume& volume, VolumeCall& call) {
+    TRY_VOID(
+        volume.receive_piece(call.request.parameters["file"], call.position(), call.request.body));
+    return http::json_response(Json::Value(Json::objectValue));
+}
+
+Result<void> take_part_in_recovery(const MetadataVolume& volume, const VolumeCall& call) {
+    TRY(const auto root, parse_json(call.request.body));
+    const JsonView view(root);
+    TRY_VOID(view.only({"epoch", "offset", "part", "last_epoch", "lost"}));
+    TRY(const auto recovery, agent_api::read_log_position(root));
+    TRY(const auto part, view.string("part"));
+    if (part == agent_api::kFollowsRecovery) {
+        return volume.follow(recovery);
+    }
+    if (!call.is_stopped) {
+        return fail(ErrorKind::refused, "the node is not stopped", "NODE_RUNNING");
+    }
+    if (part == agent_api::kResetsForRecovery) {
+        return volume.reset(recovery);
+    }
+    if (part != agent_api::kLeadsRecovery) {
+        return fail(ErrorKind::invalid, "/part: must be leader, controller or broker");
+    }
+    TRY(const auto last_epoch, view.integer("last_epoch"));
+    TRY(const auto list, view.string("lost"));
+    TRY(const auto lost, parse_lost_ids(list));
+    return volume.lead(recovery, last_epoch, lost, call.now);
+}
+
+Result<http::Response> post_recovery(const MetadataVolume& volume, VolumeCall& call) {
+    TRY_VOID(take_part_in_recovery(volume, call));
+    return get_known_recovery(volume, call);
+}
+
+// A start is prepared on the same thread, so it cannot overtake a change of the log.
+boost::asio::awaitable<http::Response> serve_from_volume(ApiParts& parts, VolumeHandler handler,
+                                                         http::Request request) {
+    const auto node = parts.node.report();
+    VolumeCall call{.request = std::move(request),
+                    .is_stopped = parts.node.state() == State::stopped && !node.run_wanted(),
+                    .now = parts.clock.wall()};
+    auto response =
+        co_await run_blocking(parts.disk,
+                              [folders = parts.folders, handler,
+                               call = std::move(call)]() mutable -> Result<http::Response> {
+                                  TRY(const auto identity, read_identity(folders));
+                                  TRY(const auto volume, MetadataVolume::of(folders, identity));
+                                  return handler(volume, call);
+                              });
+    co_return response ? *std::move(response) : http::error_response(response.error());
+}
+
+}  // namespace
+
+std::vector<http::Route> quorum_recovery_routes(ApiParts& parts) {
+    const auto serve = [&parts](VolumeHandler handler) -> http::Handler {
+        return [&parts, handler](http::Request request) {
+            return serve_from_volume(parts, handler, std::move(request));
+        };
+    };
+    // The files contain credentials, so a viewer may not read them.
+    const auto file = std::string(agent_api::kMetadataLogPath) + "/{file}";
+    return {{"GET", agent_api::kQuorumRecoveryPath, http::Role::node, serve(get_known_recovery)},
+            {"POST", agent_api::kQuorumRecoveryPath, http::Role::operator_, serve(post_recovery)},
+            {"GET", agent_api::kMetadataLogPath, http::Role::operator_, serve(get_metadata_log)},
+            {"GET", file, http::Role::operator_, serve(get_metadata_piece)},
+            {.method = "PUT",
+             .pattern = file,
+             .handler = serve(put_metadata_piece),
+             .body_limit = agent_api::kMetadataPieceBytes,
+             .takes = agent_api::kMetadataPieceType}};
+}
+
+}  // namespace ballast::agent

@@ -1,0 +1,69 @@
+// A node's part in the recovery of a KRaft quorum. Everything here blocks on the disk, and is safe
+// to repeat after a crash at any step.
+//
+// volume/quorum-recovery/ holds a log that is being received, and the logs that were replaced. A
+// file in the metadata log's own directory names the recovery to which that log belongs, so an old
+// disk that returns lacks it. The same file in state/ names the latest recovery that the node
+// knows.
+#pragma once
+
+#include <filesystem>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "common/agent_api/quorum_recovery.hpp"
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
+#include "common/cluster/node_folder.hpp"
+#include "common/cluster/node_identity.hpp"
+
+namespace ballast::agent {
+
+class MetadataVolume {
+  public:
+    using LogPosition = agent_api::LogPosition;
+
+    MetadataVolume(const NodeFolder& folders, NodeIdentity identity,
+                   const std::filesystem::path& log_dir, FileCalls& calls = system_files());
+    // Errors: refused (WRONG_ROLE: the node does not use KRaft alone), those of load_accepted().
+    static Result<MetadataVolume> of(const NodeFolder& folders, const NodeIdentity& identity);
+
+    Result<bool> is_empty() const;
+    LogPosition known_recovery() const;
+    Result<agent_api::MetadataLogReport> report(const std::set<std::int32_t>& lost = {}) const;
+
+    Result<std::string> read_piece(const std::string& file, std::int64_t at) const;
+    // Appends to the received copy of a file, which must have `at` bytes.
+    Result<void> receive_piece(const std::string& file, std::int64_t at,
+                               std::string_view bytes) const;
+
+    // Replaces the log by the received one, with this node as the only voter from `recovery` on.
+    // A received log that does not end there, in `last_epoch`, is discarded. No JVM may run.
+    Result<void> lead(LogPosition recovery, std::int64_t last_epoch,
+                      const std::set<std::int32_t>& lost, WallTime now) const;
+    // Replaces the log by an empty one. No JVM may run.
+    Result<void> reset(LogPosition recovery) const;
+    // Keeps the log, and records that it belongs to this recovery.
+    Result<void> follow(LogPosition recovery) const;
+
+    // `reported` is the latest recovery that others know. Errors: refused (QUORUM_RECOVERED).
+    Result<void> check_start(LogPosition reported) const;
+    // For a recovery that only the coordinator's journal knows. That may be the journal of an
+    // earlier cluster, so nothing is recorded. Errors: refused (RECOVERY_UNCONFIRMED).
+    Result<void> check_unconfirmed(LogPosition recovery) const;
+
+  private:
+    NodeIdentity identity_;
+    std::filesystem::path state_;
+    std::filesystem::path work_;
+    std::filesystem::path log_;
+    FileCalls* calls_;
+
+    Result<std::string> directory_id() const;
+    Result<void> remember(LogPosition recovery) const;
+    Result<void> install_received(LogPosition recovery) const;
+    Result<void> finish_install() const;
+};
+
+}  // namespace ballast::agent

@@ -1,0 +1,165 @@
+// quorum recover: rebuilds a KRaft quorum from the newest surviving copy of the metadata log.
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include <algorithm>
+
+#include "common/base/json.hpp"
+#include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/node/node_order_command.hpp"
+#include "coordinator/cli/operations/staged_operation.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/cli/output/table.hpp"
+#include "coordinator/reconcile/recovery_plan.hpp"
+
+namespace ballast::cli {
+namespace {
+
+std::string metadata_copies_page(const Json::Value& details, const Terminal& terminal) {
+    Table table({{"NODE"}, {"EPOCH", true}, {"OFFSET", true}, {"LAST WRITE"}, {"METADATA LOG"}});
+    for (const auto& copy : details["copies"]) {
+        const auto node = copy["node"].asString();
+        if (copy.isMember("last_write")) {
+            table.add({{node},
+                       {copy["epoch"].asString()},
+                       {copy["offset"].asString()},
+                       {copy["last_write"].asString()},
+                       {details["source"] == node ? "chosen" : "readable"}});
+        } else {
+            table.add({{node},
+                       {"-"},
+                       {"-"},
+                       {"-"},
+                       {copy.get("problem", "empty").asString(), Colour::red}});
+        }
+    }
+    return table.render(terminal);
+}
+
+std::string offline_partitions_line(const Json::Value& names, std::string_view title) {
+    constexpr Json::ArrayIndex kShown = 50;
+    std::string line;
+    for (Json::ArrayIndex i = 0; i < std::min(names.size(), kShown); ++i) {
+        line += (i == 0 ? "" : ", ") + names[i].asString();
+    }
+    if (names.size() > kShown) {
+        line += fmt::format(" and {} more, which `-o json` lists", names.size() - kShown);
+    }
+    return line.empty() ? line : fmt::format("{}: {}\n", title, line);
+}
+
+std::string recovery_page(const Json::Value& details) {
+    const auto offline =
+        offline_partitions_line(details["out_of_sync"],
+                                "Partitions whose surviving replicas are outside the ISR") +
+        offline_partitions_line(details["without_replica"],
+                                "Partitions without a surviving replica");
+    return fmt::format(
+        "\n{} becomes the only voter, with the metadata log of {}. The other controllers then "
+        "rejoin.\n"
+        "Ballast cannot tell whether the lost disks had more: {}.\n{}{}",
+        details["leader"].asString(), details["source"].asString(), details["loss"].asString(),
+        offline,
+        offline.empty()
+            ? ""
+            : "They may stay offline until you run `ballast node replace NODE --accept-loss`.\n");
+}
+
+std::string recovery_command_line(const Json::Value& details) {
+    std::string line = "ballast quorum recover";
+    for (const auto& node : details["lost"]) {
+        line += " --lost " + node.asString();
+    }
+    return line;
+}
+
+// Shows the plan, and adds the operator's consent to the request. Returns the exit code.
+int review_recovery(Json::Value& request, const Reader& read, const ClusterChoice& choice,
+                    Terminal& terminal) {
+    const auto server = coordinator_of(choice);
+    auto plan = server ? plan_or_continue(request, choice, read.flag("dry-run"))
+                       : std::unexpected(server.error());
+    if (!plan) {
+        return report_error(terminal, plan.error());
+    }
+    const auto details = (*plan)["details"];
+    terminal.result()["plan"] = details;
+    const bool is_possible = details.isMember("loss_id");
+    if (details.isMember("copies")) {
+        terminal.write(metadata_copies_page(details, terminal) +
+                       (is_possible ? recovery_page(details) : ""));
+    }
+    const auto checked = check_staged_plan(*plan);
+    const auto code = checked ? "" : checked.error().code;
+    const bool lacks_names = code == coordinator::kLostNotNamed;
+    if (!checked && code != "NOT_CONFIRMED" && !(lacks_names && read.flag("dry-run"))) {
+        return report_error(terminal, checked.error(),
+                            lacks_names ? recovery_command_line(details) : "");
+    }
+    if (read.flag("dry-run")) {
+        terminal.write(
+            fmt::format("\nNothing was changed. If those disks are permanently lost, run: {}\n",
+                        recovery_command_line(details)));
+    } else if (!read.flag("yes") &&
+               !terminal.confirm("This cannot be undone, and no lost controller may still be "
+                                 "running with its old disk.",
+                                 server->cluster)) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused, "the recovery was not confirmed, so nothing was changed", {}});
+    }
+    request["loss_id"] = details["loss_id"].asString();
+    return kExitDone;
+}
+
+int run_quorum_recover(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    auto lost = read.texts("lost");
+    std::ranges::sort(lost);
+    Json::Value request;
+    request["kind"] = "recover-quorum";
+    request["reason"] = "recover the controller quorum";
+    request["lost"] = text_array(lost);
+    const bool is_dry_run = read.flag("dry-run");
+    if (is_dry_run || unfinished_operation(request, choice).isNull()) {
+        if (const int code = review_recovery(request, read, choice, terminal);
+            code != kExitDone || is_dry_run) {
+            return code;
+        }
+    }
+    return run_staged(request, choice, {.timeout = read.duration("timeout")}, terminal);
+}
+
+}  // namespace
+
+std::vector<CommandSpec> quorum_rows() {
+    return {{.path = "quorum recover",
+             .run = run_quorum_recover,
+             .summary = "Rebuild a KRaft quorum that lost most of its disks",
+             .text = "Finds the newest surviving copy of the metadata log, on a controller or a "
+                     "broker, and restarts the quorum from it. Changes that only the lost disks "
+                     "had are lost. Every log that is replaced is kept on its node's volume.\nThe "
+                     "command is refused while the quorum has a leader, or while a majority of the "
+                     "voters have their disks. Switch off any lost controller that Ballast cannot "
+                     "reach. The operation continues after Ctrl-C or --timeout.",
+             .options = {{.name = "lost",
+                          .value = value(ValueKind::node, "NODE"),
+                          .help = "A node whose disk is permanently lost",
+                          .repeatable = true},
+                         dry_run(),
+                         {.name = "yes", .value = flag(), .help = "Skip the confirmation prompt"},
+                         wait_by_default(),
+                         timeout("20m", "How long to wait for the recovery"),
+                         result_output()},
+             .examples = {{"ballast quorum recover --dry-run", "Show the surviving copies"},
+                          {"ballast quorum recover --lost kafka-1 --lost kafka-2",
+                           "Recover without these disks"}},
+             .exit_codes = {{0, "the quorum has a leader again, or the dry run found a way"},
+                            {1, "the operation halted or was cancelled"},
+                            {3, "the coordinator is not responding"},
+                            {4, "refused: a recovery is not needed, possible or confirmed"},
+                            {5, "the recovery did not finish before the timeout"}}}};
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,17 @@
+// What the agents' reports say about a KRaft quorum whose controllers have lost their disks. Pure.
+#pragma once
+
+#include <vector>
+
+#include "coordinator/model/cluster_view.hpp"
+#include "coordinator/plan/finding.hpp"
+
+namespace ballast::coordinator {
+
+// Whether the node is meant to be a voter. It needs no answer from the quorum.
+bool should_vote(const ClusterView& view, const NodeView& node);
+
+// CONTROLLER_DISKS_LOST, if so many metadata logs are known to be empty that no majority is left.
+std::vector<Finding> find_lost_majority(const ClusterView& view);
+
+}  // namespace ballast::coordinator

@@ -1,0 +1,53 @@
+#!/usr/bin/env bash
+# Three combined nodes recover a lost majority, and then move to dedicated controllers while clients work.
+# Exit code 77, "skipped", where tests/k8s/build was not run.
+#
+# quorum_test.sh [STEP...]: only these steps, on the node and images that are there.
+# shellcheck disable=SC2317  # functions that are called by their names
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=tests/k8s/rig.sh
+source "$here/rig.sh"
+# shellcheck source=tests/k8s/release.sh
+source "$here/release.sh"
+# shellcheck source=tests/k8s/quorum_recovery.sh
+source "$here/quorum_recovery.sh"
+newest=4.4.0
+values=(--values "$here/cluster_test.yaml" --set kafka.version="$newest" --set authorization.allowEveryoneIfNoAclFound=true)
+steps=(combined recover_quorum dedicated no_way_back)
+pods=4
+
+combined() {
+  check "three combined nodes are installed" helm_waits install
+  check "and are healthy" settled
+}
+
+check_role() { # BROKER
+  check "$1 is only a broker" prints '^broker$' ballast config get "$1" process.roles
+}
+
+dedicated() {
+  check "the command names the chart's value" fails_with 'set controllers.replicas' ballast scale controllers 3
+  start_clients --rate 60
+  check "helm upgrade moves the quorum" helm_waits upgrade --set controllers.replicas=3
+  check "and has waited for that" prints '^scale-.*DONE' ballast operations list
+  check "the cluster is healthy" settled
+  check "no record failed" clients_noticed_nothing
+  cat "$work/said"
+  check_role kafka-1
+  check_role kafka-2
+}
+
+no_way_back() {
+  pods=7
+  check "an upgrade without controllers is refused" fails_with 'needs its controllers' helm_waits upgrade
+  in_node helm rollback demo 1 --no-hooks >/dev/null
+  check "a rollback is not applied" health_tells 'controllers.replicas: 3 -> 0'
+  check "a broker's pod is deleted" kube delete pod demo-kafka-0
+  check "it returns, and the controllers remain" says '6 of 6 nodes ready' ballast status
+  check_role kafka-0
+  check "the values with controllers apply again" helm_waits upgrade --set controllers.replicas=3
+  check "the cluster is healthy" settled
+}
+
+run_steps "$newest" "$@"

@@ -1,0 +1,2 @@
+ballast_test(quorum_recovery_test SOURCES metadata_volume_test.cpp recovery_plan_test.cpp
+  DEPS ballast_agent_preparation ballast_coordinator_reconcile)
