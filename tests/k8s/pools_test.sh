@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(released old_agents move removal heap)
+steps=(released old_agents move removal heap fresh)
 pods=5
 values=(--values "$here/cluster_test.yaml" --set 'kafka.version=4.4.0,controllers.replicas=1')
 pool=(--set kafka.replicas=0 --set-json 'kafka.pools=[{"name": "large", "firstId": 20, "replicas": 3,
@@ -83,6 +83,17 @@ heap() {
   check "in its brokers" has_heap 420
   check "the cluster is healthy" settled
   check "and every node's configuration is known" lacks NODE_CONFIG ballast health
+}
+
+fresh() {
+  remove_release
+  pods=3
+  check "a new cluster starts with only a pool" helm_waits install "${pool[@]}" --set 'kafka.pools[0].replicas=1'
+  check "and passes a record" in_node helm test demo
+  check "the default pool takes over" helm_waits upgrade "${pool[@]}" --set 'kafka.replicas=1,kafka.pools[0].replicas=0'
+  check "the empty pool can leave the values" helm_waits upgrade --set kafka.replicas=1
+  check "and its StatefulSet is deleted" says NotFound kube get statefulset demo-kafka-large
+  check "the cluster is healthy" settled
 }
 
 run_steps 4.4.0 "$@"
