@@ -81,7 +81,7 @@ finds 'co_await asked()' "$here/each_source.py" dropped_results "$root" "$root/b
 plant agent/a.cpp <<<'#include "coordinator/cli/frame/args.hpp"'
 finds 'never know each other' "$here/check_sources.py" "$root"
 plant coordinator/reconcile/a.cpp <<<'#include "coordinator/api/routes.hpp"'
-finds 'the API calls the gate' "$here/check_sources.py" "$root"
+finds 'is not a lower layer' "$here/check_sources.py" "$root"
 git -C "$root" rm --quiet --force coordinator/reconcile/a.cpp
 
 plant agent/a.sh <<<$'#!/usr/bin/env bash\necho "$1"'
