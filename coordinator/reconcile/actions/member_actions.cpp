@@ -74,14 +74,13 @@ Result<ActionReport> stop_nodes(const ActionContext& context, const Operation& /
     return until_gone(context, action, &Instances::running);
 }
 
-// A drained broker's agent can add a canary partition whose brokers all leave. It never gets a
-// leader.
+// The agents can give a drained broker new canary replicas until it stops.
 bool has_stranded_canary(const ActionContext& context) {
     const auto& table = context.view.kafka.partitions;
     const auto members = ids_of(context.document, Role::kafka);
     for (const auto& topic : table.topics()) {
         for (std::size_t i = 0; topic.name == kafka::kCanaryTopic && i < topic.count; ++i) {
-            if (std::ranges::none_of(table.replicas(topic.first + i), [&](BrokerIndex broker) {
+            if (!std::ranges::all_of(table.replicas(topic.first + i), [&](BrokerIndex broker) {
                     return std::ranges::binary_search(members, table.brokers()[broker]);
                 })) {
                 return true;
@@ -97,7 +96,10 @@ Result<ActionReport> remove_nodes(const ActionContext& context, const Operation&
         return context.platform.remove_node(name, operation.staged->goal.purge);
     }));
     if (has_stranded_canary(context)) {  // The remaining agents create the topic again.
-        TRY_VOID(TopicClient(broker_agents(context.cluster), {}).remove_canary());
+        const auto removed = TopicClient(broker_agents(context.cluster), {}).remove_canary();
+        if (!removed && removed.error().kind != ErrorKind::not_found) {
+            return std::unexpected(removed.error());
+        }
     }
     return until_gone(context, action, &Instances::present);
 }
