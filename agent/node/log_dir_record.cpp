@@ -81,10 +81,10 @@ DirNames used_dirs(const NodeFolder& folders) {
 }
 
 DirNames dropped_dirs(const NodeFolder& folders, const document::Document& document) {
+    const auto configured = configured_dirs(folders, document);
     auto dropped = used_dirs(folders);
-    std::erase_if(dropped, [&](const std::string& name) {
-        return lists_dir(folders, configured_dirs(folders, document), name);
-    });
+    std::erase_if(dropped,
+                  [&](const std::string& name) { return lists_dir(folders, configured, name); });
     return dropped;
 }
 
