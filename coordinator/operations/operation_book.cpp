@@ -241,8 +241,16 @@ Operation& OperationBook::adopt(Operation operation) {
 }
 
 bool OperationBook::lacks_facts(const OperationRequest& request, const ClusterView& view) const {
-    return !has_stages(request.work.kind) && obstacle_to(request) == nullptr &&
-           is_not_known(row_of(request.work.kind).plan(view, request.work.options));
+    if (has_stages(request.work.kind) || obstacle_to(request) != nullptr) {
+        return false;
+    }
+    // A host that stalls for a few seconds, for example on its disk, is no reason for a refusal.
+    const auto is_briefly_silent = [&](const NodeView& node) {
+        return node.heard && !is_fresh(view, node.heard) && view.now - *node.heard < 3 * view.fresh;
+    };
+    const auto plan = row_of(request.work.kind).plan(view, request.work.options);
+    return is_not_known(plan) ||
+           (!plan.refused.empty() && std::ranges::any_of(view.nodes, is_briefly_silent));
 }
 
 void OperationBook::take_back(std::string_view id) {

@@ -94,6 +94,16 @@ TEST(OperationBook, LacksFactsWhereNothingElseIsInTheWay) {
     EXPECT_FALSE(book.lacks_facts({}, view)) << "it is known, and not safe";
 }
 
+TEST(OperationBook, WaitsForAnAgentThatHasJustStoppedResponding) {
+    auto view = cluster_of(3, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}});
+    OperationBook book;
+    view.nodes[0].heard = view.now - std::chrono::seconds{6};
+    EXPECT_TRUE(book.lacks_facts({}, view));
+    view.nodes[0].heard = view.now - std::chrono::seconds{16};
+    EXPECT_FALSE(book.lacks_facts({}, view));
+    EXPECT_EQ(book.begin({}, view, kNow).error().error.code, "NOT_SAFE");
+}
+
 TEST(OperationBook, LetsAWaitingOperationBeSupersededAndNoOtherOne) {
     OperationBook book;
     ASSERT_TRUE(book.begin({}, well(), kNow));
