@@ -1,4 +1,6 @@
 // What an agent does for clients once its broker is dead.
+#include <boost/asio/co_spawn.hpp>
+
 #include "agent/agent.hpp"
 #include "agent/facts/deregistration.hpp"
 #include "agent/stop/broker_fencing.hpp"
@@ -36,6 +38,15 @@ boost::asio::awaitable<void> Agent::fence_dead_broker() {
         disk_, [folders = in_.folders, broker] { return read_dead_registration(folders, broker); });
     if (dead && !*dead) {
         co_return;
+    }
+    if (dead) {
+        boost::asio::co_spawn(loop_, start_election(broker, **dead),
+                              [this](const std::exception_ptr& failure, bool is_started) {
+                                  if (!failure && is_started) {
+                                      log("the active controller died, so the other voters were "
+                                          "asked for an election");
+                                  }
+                              });
     }
     const auto fenced =
         dead ? co_await fence_broker(broker, **dead, clock_) : std::unexpected(dead.error());

@@ -4,13 +4,16 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/use_awaitable.hpp>
+#include <list>
 #include <map>
 #include "agent/node/log_dir_record.hpp"
 #include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "common/base/properties.hpp"
 #include "common/cluster/partition_name.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/kafka/broker_fence.hpp"
+#include "common/kafka/end_quorum_epoch.hpp"
 #include "common/kafka/metadata_log.hpp"
 
 namespace ballast::agent {
@@ -19,6 +22,15 @@ namespace {
 constexpr std::chrono::seconds kElectionPatience{6};
 constexpr std::chrono::milliseconds kElectionPoll{50};
 constexpr std::chrono::seconds kHeartbeatLimit{1};
+
+std::optional<std::int32_t> epoch_led_by(std::int32_t id, const std::filesystem::path& log) {
+    const auto state = parse_json(read_file(log / "quorum-state").value_or(""));
+    if (!state || !state->isObject() || (*state)["leaderId"] != id ||
+        !(*state)["leaderEpoch"].isInt()) {
+        return std::nullopt;
+    }
+    return (*state)["leaderEpoch"].asInt();
+}
 
 }  // namespace
 
@@ -47,7 +59,29 @@ Result<std::optional<DeadRegistration>> read_dead_registration(const NodeFolder&
     TRY(auto login,
         PeerLogin::for_brokers(folders, {.port = ports::kController,
                                          .tls = protocols.contains("CONTROLLER:SASL_SSL")}));
-    return DeadRegistration{.epoch = last->epoch, .login = std::move(login)};
+    return DeadRegistration{.epoch = last->epoch,
+                            .login = std::move(login),
+                            .led_epoch = epoch_led_by(broker.id, dir / kMetadataLog)};
+}
+
+boost::asio::awaitable<bool> start_election(NodeIdentity broker, DeadRegistration dead) {
+    if (!dead.led_epoch) {
+        co_return false;
+    }
+    std::list<kafka::Connection> connections;
+    std::map<std::int32_t, kafka::Exchange*> voters;
+    for (const auto& controller : broker.quorum.controllers) {
+        if (controller.id == broker.id) {
+            continue;
+        }
+        if (auto connection = co_await log_in_as_peer(dead.login, controller.address,
+                                                      controller.address, kHeartbeatLimit)) {
+            voters[controller.id] = &connections.emplace_back(*std::move(connection)).exchange();
+        }
+    }
+    const kafka::QuorumLeader leader{.id = broker.id, .epoch = *dead.led_epoch};
+    co_return co_await kafka::resign_for(leader, broker.quorum.cluster_id, std::move(voters),
+                                         {.time = kHeartbeatLimit}) > 0;
 }
 
 boost::asio::awaitable<Result<bool>> fence_broker(NodeIdentity broker, DeadRegistration dead,

@@ -11,7 +11,7 @@ ballast_library(kafka
     missing_replicas.cpp delete_records.cpp
     describe_new_groups.cpp share_group_offsets.cpp
     allowed_apis.cpp broker_fence.cpp produce.cpp metadata_log.cpp stored_metadata.cpp own_changes.cpp
-    metadata_copy.cpp partition_replicas.cpp
+    metadata_copy.cpp partition_replicas.cpp end_quorum_epoch.cpp
   DEPS ballast_http ballast_network PkgConfig::rdkafka IO)
 ballast_library(kafka_records SOURCES decompress.cpp fetch.cpp
   DEPS ballast_kafka PkgConfig::libarchive ${BALLAST_SNAPPY})

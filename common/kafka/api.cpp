@@ -10,7 +10,7 @@ namespace ballast::kafka {
 
 namespace {
 
-constexpr std::array<Api, 45> kApis{{
+constexpr std::array<Api, 46> kApis{{
     {ApiKey::produce, "Produce", 9, 9, 9},
     {ApiKey::fetch, "Fetch", 12, 12, 12},
     {ApiKey::list_offsets, "ListOffsets", 6, 6, 6},
@@ -42,6 +42,7 @@ constexpr std::array<Api, 45> kApis{{
     {ApiKey::alter_client_quotas, "AlterClientQuotas", 1, 1, 1},
     {ApiKey::describe_user_scram_credentials, "DescribeUserScramCredentials", 0, 0, 0},
     {ApiKey::alter_user_scram_credentials, "AlterUserScramCredentials", 0, 0, 0},
+    {ApiKey::end_quorum_epoch, "EndQuorumEpoch", 0, 0, 1},
     {ApiKey::describe_quorum, "DescribeQuorum", 0, 2, 0},
     {ApiKey::update_features, "UpdateFeatures", 1, 1, 0},
     {ApiKey::describe_cluster, "DescribeCluster", 0, 0, 0},

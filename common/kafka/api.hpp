@@ -45,6 +45,7 @@ enum class ApiKey : std::int16_t {
     alter_client_quotas = 49,
     describe_user_scram_credentials = 50,
     alter_user_scram_credentials = 51,
+    end_quorum_epoch = 54,
     describe_quorum = 55,
     update_features = 57,
     describe_cluster = 60,

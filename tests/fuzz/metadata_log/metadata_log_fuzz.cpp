@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "common/kafka/broker_fence.hpp"
+#include "common/kafka/end_quorum_epoch.hpp"
 #include "common/kafka/metadata_copy.hpp"
 #include "common/kafka/partition_epochs.hpp"
 #include "common/kafka/stored_metadata.hpp"
@@ -14,6 +15,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     ballast::kafka::StoredMetadata stored;
     static_cast<void>(stored.apply(batch));
     static_cast<void>(ballast::kafka::find_registration(batch, 0));
+    static_cast<void>(ballast::kafka::decode_end_quorum_epoch(batch));
     static_cast<void>(ballast::kafka::decode_fence_broker(batch));
     ballast::kafka::MetadataCopy copy;
     static_cast<void>(copy.apply(batch));

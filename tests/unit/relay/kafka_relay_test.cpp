@@ -94,8 +94,9 @@ TEST_F(Relay, KnowsEveryApiThatWeSpeakButLogins) {
     for (const auto& api : kafka::apis()) {
         const bool login =
             api.key == ApiKey::sasl_handshake || api.key == ApiKey::sasl_authenticate;
-        const bool is_sent_directly =
-            api.key == ApiKey::produce || api.key == ApiKey::broker_heartbeat;
+        const bool is_sent_directly = api.key == ApiKey::produce ||
+                                      api.key == ApiKey::broker_heartbeat ||
+                                      api.key == ApiKey::end_quorum_epoch;
         if (api.key == ApiKey::fetch) {
             continue;  // It depends on the body; see usage/records_test.cpp.
         }
