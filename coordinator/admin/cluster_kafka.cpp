@@ -1,9 +1,10 @@
 #include "coordinator/admin/cluster_kafka.hpp"
 
+#include "common/kafka/broker_questions.hpp"
 #include "coordinator/admin/declared/declared_users.hpp"
-#include "coordinator/admin/topics/inventory_routes.hpp"
 #include "coordinator/admin/users/user_directory.hpp"
 #include "coordinator/guard/requests.hpp"
+#include "coordinator/inventory/read_inventory.hpp"
 
 namespace ballast {
 namespace {
@@ -33,20 +34,37 @@ Result<void> ask_about_quota(const AdminCluster& cluster, const std::string& req
     return done;
 }
 
+boost::asio::awaitable<Result<KafkaState>> read_scope(kafka::Exchange& exchange, ReadScope scope,
+                                                      kafka::CallLimit limit) {
+    // The longest names then still fit into a request that an agent relays.
+    constexpr std::ptrdiff_t kNamesAtOnce = 2000;
+    KafkaState state;
+    // Even without topics, one request shows that the broker has loaded the metadata.
+    auto next = scope.topics.begin();
+    for (bool has_more = true; has_more; has_more = next != scope.topics.end()) {
+        const auto first =
+            std::exchange(next, std::ranges::next(next, kNamesAtOnce, scope.topics.end()));
+        const kafka::TopicSelection selection{.all = false, .names = {first, next}};
+        CO_TRY(auto metadata, co_await kafka::ask_metadata(exchange, selection, limit));
+        CO_TRY_VOID(co_await coordinator::add_topics(exchange, metadata, state.inventory, limit));
+        for (auto& topic : metadata.topics) {
+            state.topics.emplace(topic.name, std::move(topic));
+        }
+    }
+    if (scope.has_access) {
+        CO_TRY_VOID(co_await coordinator::add_access(exchange, state.inventory, limit));
+    }
+    co_return state;
+}
+
 }  // namespace
 
-Result<KafkaState> ClusterKafka::read() {
-    KafkaState state;
+Result<KafkaState> ClusterKafka::read(const ReadScope& scope) {
     TRY(document_, cluster_.document());
-    TRY(state.inventory, read_cluster_inventory(cluster_));
-    TRY(auto topics, topics_.list());
-    if (topics_.is_without_agents()) {
-        return fail(ErrorKind::unreachable, "no agent of a broker is responding");
-    }
-    for (auto& topic : topics) {
-        state.topics.emplace(topic.name, std::move(topic));
-    }
-    return state;
+    const auto ask = [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
+        return read_scope(exchange, scope, limit);
+    };
+    return ask_any_broker<KafkaState>(broker_agents(cluster_), ask, kLargeRequest);
 }
 
 Result<TopicDescription> ClusterKafka::describe(const std::string& topic) {

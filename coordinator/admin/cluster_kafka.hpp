@@ -12,7 +12,7 @@ class ClusterKafka final : public KafkaAdmin {
     explicit ClusterKafka(const AdminCluster& cluster)
         : cluster_(cluster), topics_(broker_agents(cluster), {}) {}
 
-    Result<KafkaState> read() override;
+    Result<KafkaState> read(const ReadScope& scope) override;
     Result<TopicDescription> describe(const std::string& topic) override;
     Result<UserState> read_user(const document::DeclaredUser& user,
                                 const std::set<std::string>& logins) override;

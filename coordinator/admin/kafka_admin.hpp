@@ -8,6 +8,11 @@
 
 namespace ballast {
 
+struct ReadScope {
+    std::vector<std::string> topics;
+    bool has_access = false;  // ACLs, quotas and logins
+};
+
 struct KafkaState {
     coordinator::Inventory inventory;
     std::map<std::string, kafka::Topic> topics;
@@ -29,7 +34,7 @@ class KafkaAdmin {
 
     virtual ~KafkaAdmin() = default;
 
-    virtual Result<KafkaState> read() = 0;
+    virtual Result<KafkaState> read(const ReadScope& scope) = 0;
     // Fails if the effective settings cannot be read.
     virtual Result<TopicDescription> describe(const std::string& topic) = 0;
     // `logins` are those of the inventory.

@@ -82,24 +82,18 @@ net::awaitable<Result<void>> read_topic_configs(kafka::Exchange& exchange, kafka
 
 }  // namespace
 
-net::awaitable<Result<Inventory>> read_inventory(kafka::Exchange& exchange,
-                                                 kafka::CallLimit limit) {
-    Inventory inventory;
-    CO_TRY(const auto metadata,
-           co_await kafka::ask_metadata(exchange, {.all = true, .names = {}}, limit));
+net::awaitable<Result<void>> add_topics(kafka::Exchange& exchange, const kafka::Metadata& metadata,
+                                        Inventory& inventory, kafka::CallLimit limit) {
     CO_TRY(const auto targets,
            co_await kafka::ask_target_factors(exchange, metadata.topics, limit));
-    inventory.topics = topics_in(metadata, targets);
-    CO_TRY_VOID(co_await read_topic_configs(exchange, limit, inventory.topics));
-    CO_TRY(
-        const auto brokers,
-        co_await ask_configs(
-            exchange,
-            {.resources = {{.resource = {kafka::ResourceType::broker, ""}, .keys = std::nullopt}}},
-            limit));
-    for (const auto& resource : brokers) {
-        inventory.brokers = settings_from(resource, kafka::ConfigSource::dynamic_broker_default);
-    }
+    auto topics = topics_in(metadata, targets);
+    CO_TRY_VOID(co_await read_topic_configs(exchange, limit, topics));
+    inventory.topics.merge(topics);
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<void>> add_access(kafka::Exchange& exchange, Inventory& inventory,
+                                        kafka::CallLimit limit) {
     CO_TRY(const auto quotas, co_await exchange.ask(ApiKey::describe_client_quotas,
                                                     kafka::encode_describe_client_quotas(),
                                                     kafka::decode_describe_client_quotas, limit));
@@ -122,6 +116,25 @@ net::awaitable<Result<Inventory>> read_inventory(kafka::Exchange& exchange,
                                                      : " SCRAM-SHA-512"));
         }
     }
+    co_return Result<void>{};
+}
+
+net::awaitable<Result<Inventory>> read_inventory(kafka::Exchange& exchange,
+                                                 kafka::CallLimit limit) {
+    Inventory inventory;
+    CO_TRY(const auto metadata,
+           co_await kafka::ask_metadata(exchange, {.all = true, .names = {}}, limit));
+    CO_TRY_VOID(co_await add_topics(exchange, metadata, inventory, limit));
+    CO_TRY(
+        const auto brokers,
+        co_await ask_configs(
+            exchange,
+            {.resources = {{.resource = {kafka::ResourceType::broker, ""}, .keys = std::nullopt}}},
+            limit));
+    for (const auto& resource : brokers) {
+        inventory.brokers = settings_from(resource, kafka::ConfigSource::dynamic_broker_default);
+    }
+    CO_TRY_VOID(co_await add_access(exchange, inventory, limit));
     co_return inventory;
 }
 

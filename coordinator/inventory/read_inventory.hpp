@@ -4,6 +4,7 @@
 #include <boost/asio/awaitable.hpp>
 
 #include "common/kafka/exchange.hpp"
+#include "common/kafka/metadata.hpp"
 #include "coordinator/inventory/inventory_changes.hpp"
 
 namespace ballast::coordinator {
@@ -13,6 +14,14 @@ namespace ballast::coordinator {
 // under-replicated, a ZooKeeper-mode broker that is not the controller refuses with NOT_CONTROLLER.
 boost::asio::awaitable<Result<Inventory>> read_inventory(kafka::Exchange& exchange,
                                                          kafka::CallLimit limit);
+
+// These read parts of an inventory: the topics in `metadata`, and all quotas, ACLs and logins. The
+// arguments outlive the call.
+boost::asio::awaitable<Result<void>> add_topics(kafka::Exchange& exchange,
+                                                const kafka::Metadata& metadata,
+                                                Inventory& inventory, kafka::CallLimit limit);
+boost::asio::awaitable<Result<void>> add_access(kafka::Exchange& exchange, Inventory& inventory,
+                                                kafka::CallLimit limit);
 
 boost::asio::awaitable<Result<ElrState>> read_elr_state(kafka::Exchange& exchange,
                                                         kafka::CallLimit limit);

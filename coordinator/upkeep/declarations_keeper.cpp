@@ -20,6 +20,7 @@
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "coordinator/upkeep/new_brokers.hpp"
+#include "coordinator/upkeep/pass_schedule.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -27,8 +28,6 @@ namespace {
 namespace net = boost::asio;
 
 constexpr std::chrono::seconds kFilePeriod{2};
-constexpr std::chrono::seconds kWhileWaiting{4};
-constexpr std::chrono::seconds kDriftPeriod{30};
 
 Notice pending_notice(const std::string& what, Notice::Outlook outlook) {
     return {.code = kDeclarationsPending,
@@ -148,17 +147,16 @@ std::string event_of_pass(const DeclarationReport& report) {
            (warnings.empty() ? "" : ". Warning: " + summary_of(warnings));
 }
 
-// True if something is left for the next pass.
-net::awaitable<bool> keep_once(const DeclarationParts& parts, SteadyTime first_response) {
+net::awaitable<PassOutcome> keep_once(const DeclarationParts& parts, SteadyTime first_response) {
     if (!check_state_current(parts.upkeep.views.view())) {
-        co_return true;
+        co_return PassOutcome::unfinished;
     }
     const auto awaited = awaited_new_brokers(parts.upkeep.views.view(),
                                              parts.upkeep.clock.steady() - first_response);
     if (!awaited.empty()) {
         parts.upkeep.set_notices({pending_notice(
             "these brokers have not started: " + join(awaited, ", "), Notice::Outlook::retried)});
-        co_return true;
+        co_return PassOutcome::unfinished;
     }
     DeclarationReport report;
     const auto ran = co_await parts.administer([&](const AdminCluster& cluster) {
@@ -183,7 +181,12 @@ net::awaitable<bool> keep_once(const DeclarationParts& parts, SteadyTime first_r
                            Notice::Outlook::scheduled));
     }
     parts.upkeep.set_notices(std::move(notices));
-    co_return !report.waiting.empty() && !report.is_outdated;
+    if (report.waiting.empty() || report.is_outdated) {
+        co_return PassOutcome::complete;
+    }
+    // An operation may be enabling the authorizer, which locks clients out until they have ACLs.
+    const bool is_urgent = !report.has_all_acls && parts.book.active() != nullptr;
+    co_return report.done.empty() && !is_urgent ? PassOutcome::blocked : PassOutcome::unfinished;
 }
 
 }  // namespace
@@ -198,7 +201,8 @@ net::awaitable<void> keep_declarations(DeclarationParts parts) {
     net::steady_timer pause(co_await net::this_coro::executor);
     std::optional<std::string> seen;
     std::optional<SteadyTime> first_response;  // of Kafka
-    SteadyTime due{};
+    PassSchedule schedule;
+    bool had_operation = false;
     report_unread();
     for (;;) {
         const auto text =
@@ -217,12 +221,17 @@ net::awaitable<void> keep_declarations(DeclarationParts parts) {
             report_unread(text.error().message);
         } else {
             if (std::exchange(seen, *text) != *text) {
-                due = {};
+                schedule = {};
                 report_unread();
             }
-            if (upkeep.clock.steady() >= due && has_metadata) {
-                const bool is_waiting = co_await keep_once(parts, *first_response);
-                due = upkeep.clock.steady() + (is_waiting ? kWhileWaiting : kDriftPeriod);
+            // A reassignment may have waited for that operation.
+            if (const bool has_operation = parts.book.active() != nullptr;
+                std::exchange(had_operation, has_operation) && !has_operation) {
+                schedule = {};
+            }
+            if (schedule.is_due(upkeep.clock.steady()) && has_metadata) {
+                const auto outcome = co_await keep_once(parts, *first_response);
+                schedule.note(outcome, upkeep.clock.steady());
             }
         }
         pause.expires_after(kFilePeriod);

@@ -44,6 +44,16 @@ PlannedStep step_for(const std::string& subject, std::string_view verb, std::str
             .done = {fmt::format("{} {}{}", past, subject, details)}};
 }
 
+// An ACL that is no longer declared is reported for as long as Kafka has it.
+ReadScope scope_of(const document::Declarations& declared, const AppliedRecord& record) {
+    const auto& applied = record.objects.acls;
+    ReadScope scope{.topics = {},
+                    .has_access = !declared.users.empty() || !declared.acls.empty() ||
+                                  !declared.quotas.empty() || (applied && !applied->empty())};
+    std::ranges::transform(declared.topics, std::back_inserter(scope.topics), &DeclaredTopic::name);
+    return scope;
+}
+
 class DeclarationPass {
   public:
     DeclarationPass(DeclaredState& state, KafkaAdmin& kafka, const Clock& clock,
@@ -56,7 +66,7 @@ class DeclarationPass {
           report_(report) {}
 
     Result<void> run() {
-        TRY(present_, kafka_.read());
+        TRY(present_, kafka_.read(scope_of(*state_.declared, record_)));
         report_.is_compared = true;
         if (record_.standing == Standing::unproven) {
             TRY_VOID(judge_unproven());
@@ -224,7 +234,7 @@ class DeclarationPass {
         const auto listed = present_.topics.find(topic.name);
         const bool exists = listed != present_.topics.end() && !listed->second.partitions.empty();
         if (exists != present_.inventory.topics.contains(topic.name)) {
-            return fail(ErrorKind::not_found, "not all brokers list it");
+            return fail(ErrorKind::not_found, "it was deleted while it was being read");
         }
         if (topic.is_deleted) {
             // A deletion by ID can be repeated safely, so its consent lasts until the ID is gone.

@@ -23,6 +23,11 @@ using coordinator::Inventory;
 constexpr std::chrono::seconds kEachAnswer{15};  // request: a large cluster's topics take seconds
 constexpr std::size_t kImportedTopicsPerRequest = 500;
 
+Result<Inventory> read_cluster_inventory(const AdminCluster& cluster) {
+    return ask_any_broker<Inventory>(broker_agents(cluster), coordinator::read_inventory,
+                                     kEachAnswer);
+}
+
 Result<AdminAnswer> export_inventory(const AdminCluster& cluster, const AdminRequest& /*request*/) {
     TRY(const auto inventory, read_cluster_inventory(cluster));
     return AdminAnswer{.body = coordinator::to_json_value(inventory)};
@@ -100,11 +105,6 @@ Result<AdminAnswer> apply_import(const AdminCluster& cluster, const AdminRequest
 }
 
 }  // namespace
-
-Result<Inventory> read_cluster_inventory(const AdminCluster& cluster) {
-    return ask_any_broker<Inventory>(broker_agents(cluster), coordinator::read_inventory,
-                                     kEachAnswer);
-}
 
 std::vector<AdminRoute> inventory_routes() {
     auto exported =

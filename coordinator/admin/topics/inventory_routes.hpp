@@ -10,7 +10,4 @@ namespace ballast {
 
 std::vector<AdminRoute> inventory_routes();
 
-// Both block. Errors: as ask_any_broker().
-Result<coordinator::Inventory> read_cluster_inventory(const AdminCluster& cluster);
-
 }  // namespace ballast

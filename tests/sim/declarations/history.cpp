@@ -387,7 +387,11 @@ class History {
     }
 
     void import() {
-        const auto present = kafka_.read();
+        ReadScope everything{.topics = {}, .has_access = true};
+        for (const auto& [name, topic] : kafka_.topics) {
+            everything.topics.push_back(name);
+        }
+        const auto present = kafka_.read(everything);
         if (!present) {
             return;
         }

@@ -163,10 +163,16 @@ Result<void> KafkaModel::drop(const std::string& name) {
     return state.save();
 }
 
-Result<KafkaState> KafkaModel::read() {
+Result<KafkaState> KafkaModel::read(const ReadScope& scope) {
     TRY_VOID(reach());
-    KafkaState state{.inventory = {.quotas = quotas, .acls = acls}};
+    KafkaState state;
+    if (scope.has_access) {
+        state.inventory = {.quotas = quotas, .acls = acls};
+    }
     for (const auto& [name, topic] : topics) {
+        if (std::ranges::count(scope.topics, name) == 0) {
+            continue;
+        }
         state.inventory.topics[name] = {topic.partitions, topic.replicas, topic.config};
         state.topics[name] = describe(name)->topic;
     }

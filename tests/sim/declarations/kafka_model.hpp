@@ -64,7 +64,7 @@ class KafkaModel final : public KafkaAdmin {
     Result<void> change_user(const guard::UserChange& change);
     Result<void> drop(const std::string& name);
 
-    Result<KafkaState> read() override;
+    Result<KafkaState> read(const ReadScope& scope) override;
     Result<TopicDescription> describe(const std::string& topic) override;
     Result<UserState> read_user(const document::DeclaredUser& user,
                                 const std::set<std::string>& listed) override;
