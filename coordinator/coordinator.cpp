@@ -296,7 +296,8 @@ int Coordinator::run() {
         start_upkeep();
     }
     attend_to_platform();
-    net::co_spawn(loop_, keep_lag(api_, api_.usage, upkeep_parts(NoticesOf::lag).set_notices),
+    net::co_spawn(loop_,
+                  keep_lag(loop_, api_, api_.usage, upkeep_parts(NoticesOf::lag).set_notices),
                   rethrow_failure);
     net::co_spawn(loop_, keep_load_history(api_, api_.usage), rethrow_failure);
     net::co_spawn(loop_, keep_topic_use(api_, api_.usage), rethrow_failure);

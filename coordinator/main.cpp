@@ -127,6 +127,8 @@ int main(int argc, char** argv) {
     ::umask(077);  // keys and tokens are nobody else's
     // Without a fixed threshold, glibc keeps the memory of each metadata snapshot in its heap.
     ::mallopt(M_MMAP_THRESHOLD, 128 * 1024);
+    // With an arena for each thread, every worker would keep the memory of its largest request.
+    ::mallopt(M_ARENA_MAX, 1);
     auto inputs = load(*verb);
     if (!inputs) {
         fmt::print(stderr, "{}\n", inputs.error().message);

@@ -10,6 +10,7 @@
 #include "coordinator/agents/topic_traffic.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/partition_counts.hpp"
+#include "coordinator/usage/borrowed_agents.hpp"
 #include "coordinator/usage/lag_metrics.hpp"
 #include "coordinator/usage/log_tails.hpp"
 
@@ -115,20 +116,24 @@ void add_topic_use(const DiskUse& disk, std::unordered_map<std::string, TopicUse
 
 }  // namespace
 
-net::awaitable<void> keep_lag(const GateParts& parts, Usage& usage,
+net::awaitable<void> keep_lag(boost::asio::io_context& loop, const GateParts& parts, Usage& usage,
                               std::function<void(std::vector<Notice>)> set_notices) {
     if (is_lag_turned_off(*parts.view())) {
         usage.lag = {.warnings = {"reading the consumer lag is turned off"}, .is_turned_off = true};
         co_return;
     }
     LagTracker tracker;
+    const bool has_agents = !parts.view()->agentless;
     while (!parts.view()->kafka.taken) {
         co_await pause_for(1s);
     }
     for (;;) {
         const auto began = parts.clock.steady();
         LagReading reading;
-        const auto done = co_await parts.administer([&](const AdminCluster& cluster) {
+        const auto done = co_await parts.administer([&](AdminCluster cluster) {
+            if (has_agents) {
+                cluster.agents = borrow_agents(loop, parts.agent);
+            }
             reading = read_lag(cluster, tracker, parts.clock);
             return std::string();
         });
