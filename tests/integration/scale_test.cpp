@@ -8,6 +8,7 @@
 
 #include <set>
 
+#include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "tests/integration/support/roll_fixture.hpp"
 
@@ -56,6 +57,13 @@ class Scale : public RollFixture<Scale> {
             out += told.out;
         }
         return out;
+    }
+    static bool has_three_in_sync(const std::string& topic) {
+        const auto described = parse_json(run("topic", {"describe", topic, "-o", "json"}).out);
+        const auto partitions = described.value_or(Json::Value())["partitions"];
+        return !partitions.empty() &&
+               std::all_of(partitions.begin(), partitions.end(),
+                           [](const auto& one) { return one["isr"].size() >= 3; });
     }
     static bool moves() {
         return eventually([] { return operation()["moves"]["bytes_done"].asInt64() > 0; }, kMoves);
@@ -137,6 +145,8 @@ TEST_F(Scale, MovesGoOnAfterTheDeathOfASourceAndATarget) {
             },
             Seconds{120}))
             << cluster().node(broker);
+        // With two replicas out of sync, writes would rightly fail until one of them is back.
+        EXPECT_TRUE(eventually([] { return has_three_in_sync(kTopic); }, kMoves));
     }
     ASSERT_TRUE(eventually([] { return state() == "DONE"; }, kMoves)) << operation();
     EXPECT_TRUE(eventually([] { return !limits().contains("throttled"); }, Seconds{30}));
