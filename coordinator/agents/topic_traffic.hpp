@@ -1,6 +1,7 @@
 // Reads a broker's client traffic for each topic from its agent.
 #pragma once
 
+#include <set>
 #include <unordered_map>
 #include "common/agent_api/agent.hpp"
 
@@ -12,6 +13,11 @@ using TopicTraffic = std::unordered_map<std::string, double>;
 // invalid.
 boost::asio::awaitable<Result<TopicTraffic>> read_topic_traffic(agent_api::Agent& agent,
                                                                 std::chrono::milliseconds limit);
+
+// The topics that clients write to or read from on this broker.
+// Errors: likewise; invalid if the broker has no such meters.
+boost::asio::awaitable<Result<std::set<std::string>>> read_busy_topics(
+    agent_api::Agent& agent, std::chrono::milliseconds limit);
 
 // The same average of one meter, such as BytesInPerSec, for all topics together.
 boost::asio::awaitable<Result<double>> read_broker_rate(agent_api::Agent& agent, std::string meter,

@@ -132,6 +132,8 @@ struct HandoverAttention {
     SteadyTime began{};
     SteadyTime ordered{};
     bool is_over = false;
+    // Topics that these brokers led without any traffic. All others count as busy.
+    std::set<std::string> idle_topics = {};
 };
 
 // What a coordinator knows of the nodes in hand beside the journal: how patient it has been. Gone
@@ -167,12 +169,13 @@ struct Attention {
         std::string problem;   // with that order; or empty
         bool is_handed_back = false;
     } quorum;
-    std::size_t leaders_away = 0;  // at the last look
-    SteadyTime leaders_moved{};    // when that was less than before
-    SteadyTime leaders_excused{};  // when clients waited, so that none was asked to move
-    SteadyTime elected{};          // the last order
-    std::size_t elections = 0;     // orders since the batch in hand was begun
-    SteadyTime clients_waited{};   // when that was seen last between two batches
+    std::size_t leaders_away = 0;    // at the last look
+    SteadyTime leaders_moved{};      // when that was less than before
+    SteadyTime leaders_excused{};    // when clients waited, so that none was asked to move
+    SteadyTime elected{};            // the last order
+    std::size_t elections = 0;       // orders since the batch in hand was begun
+    std::size_t idle_elections = 0;  // those of them that were for idle partitions
+    SteadyTime clients_waited{};     // when that was seen last between two batches
     // What clients wait while nothing is restarted does not hold a roll for ever: learnt between
     // two batches, from the longest wait since the first that was too long.
     std::chrono::milliseconds clients_may_wait{500};
@@ -245,6 +248,10 @@ struct Step {
     Asked written = {};  // all that moves, by who has every record of it
     // What a cancel would leave undone if it ended now, in whole sentences; empty: nothing.
     std::string remains = {};
+    // The brokers whose traffic note_traffic() should get before the next step.
+    std::vector<std::string> traffic_wanted = {};
+    // What this step elects, by new leader. The next step waits until they serve it.
+    Asked elected = {};
 };
 
 struct Situation {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/plan/ensemble.hpp"
@@ -36,32 +37,37 @@ bool is_led_by(const BrokerSet& brokers, const PartitionView& partition) {
            brokers[partition.replicas[static_cast<std::size_t>(partition.leader)]];
 }
 
-struct Succession {
-    std::size_t place = 0;
-    std::size_t successor = 0;  // its position among the replicas
-};
+// A controlled shutdown elects the first of the other in-sync replicas.
+std::size_t kafkas_successor(const PartitionView& partition) {
+    const auto leader = ReplicaSet{1} << static_cast<unsigned>(partition.leader);
+    return static_cast<std::size_t>(std::countr_zero(partition.isr & ~leader));
+}
 
-std::vector<Succession> find_successions(const Operation& operation, const ClusterView& view,
-                                         const std::set<std::string>& tried) {
+std::vector<Election> find_successions(const Operation& operation, const ClusterView& view,
+                                       const HandoverAttention& progress) {
     const auto& table = view.kafka.partitions;
     const auto leaving = brokers_in_turn(operation, view);
     const Successors successors(view, &operation);
-    std::vector<Succession> found;
+    std::vector<Election> found;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
         const auto partition = table.at(place);
         if (!is_led_by(leaving, partition) || (partition.adding | partition.removing) != 0 ||
-            is_canary(table, place) || tried.contains(table.name(place))) {
+            is_canary(table, place) || progress.tried.contains(table.name(place))) {
             continue;
         }
-        if (const auto successor = successors.find(partition)) {
-            found.push_back({.place = place, .successor = *successor});
+        // An idle partition is handed over only if Kafka would choose badly, such as a drained
+        // broker.
+        const auto successor = successors.find(partition);
+        if (successor &&
+            (!is_idle(progress, table, place) || *successor != kafkas_successor(partition))) {
+            found.push_back({.place = place, .leader = *successor});
         }
     }
     return found;
 }
 
 // A partition is never reordered twice, because a late request could then follow its restore.
-std::vector<PartitionMove> journal_reorders(const std::vector<Succession>& successions,
+std::vector<PartitionMove> journal_reorders(const std::vector<Election>& successions,
                                             const PartitionTable& table, Handover& handover) {
     std::vector<PartitionMove> moves;
     auto journaled = handover.reordered;
@@ -110,6 +116,41 @@ std::optional<std::size_t> Successors::find(const PartitionView& partition) cons
     return std::nullopt;
 }
 
+void note_traffic(HandoverAttention& handover, const ClusterView& view,
+                  const std::vector<std::string>& asked, const BusyTopics& busy) {
+    const auto& table = view.kafka.partitions;
+    std::map<std::int32_t, std::string> names;
+    for (const auto& name : asked) {
+        if (const auto* const node = find_node(view, name)) {
+            names[node->id] = name;
+        }
+    }
+    for (const auto& topic : table.topics()) {
+        // A group or transaction coordinator serves its clients without writing anything.
+        bool may_be_busy = topic.internal || topic.name == kafka::kCanaryTopic;
+        bool is_measured = false;
+        for (auto place = topic.first; place < topic.first + topic.count && !may_be_busy; ++place) {
+            const auto partition = table.at(place);
+            if (partition.leader < 0) {
+                continue;
+            }
+            const auto leader = partition.replicas[static_cast<std::size_t>(partition.leader)];
+            if (const auto name = names.find(table.brokers()[leader]); name != names.end()) {
+                const auto reported = busy.find(name->second);
+                may_be_busy = reported == busy.end() || reported->second.contains(topic.name);
+                is_measured = true;
+            }
+        }
+        if (is_measured && !may_be_busy) {
+            handover.idle_topics.insert(topic.name);
+        }
+    }
+}
+
+bool is_idle(const HandoverAttention& handover, const PartitionTable& table, std::size_t place) {
+    return handover.idle_topics.contains(table.topics()[table.at(place).topic].name);
+}
+
 std::size_t handed_over_at_once(std::size_t partitions) {
     return std::max(kLeastAtOnce, partitions / kMostSteps);
 }
@@ -121,24 +162,27 @@ bool hand_over_leaders(Operation& operation, Attention& attention, const Situati
         std::ranges::find(operation.nodes, Turn::in_hand, &OperationNode::turn)->command_id;
     if (progress.batch != batch) {
         progress = {.batch = batch, .began = now.now};
+        for (const auto& node : operation.nodes) {
+            if (node.turn == Turn::in_hand && !now.view.agentless) {
+                step.traffic_wanted.push_back(node.name);
+            }
+        }
     }
     if (progress.is_over || now.now - progress.began >= kHandoverPatience) {
         return true;
     }
     const auto* const controller = way_to_controller(now.view);
-    if (controller != nullptr && missing_facts(now.view).empty() &&
+    if (step.traffic_wanted.empty() && controller != nullptr && missing_facts(now.view).empty() &&
         *now.view.kafka.taken > progress.ordered) {
         const auto& table = now.view.kafka.partitions;
-        auto next = find_successions(operation, now.view, progress.tried);
+        auto next = find_successions(operation, now.view, progress);
         progress.is_over = next.empty();
         if (progress.is_over) {
             return true;
         }
         const auto at_once = handed_over_at_once(next.size() + progress.tried.size());
         next.resize(std::min(next.size(), at_once));
-        std::vector<std::size_t> places;
         for (const auto& one : next) {
-            places.push_back(one.place);
             progress.tried.insert(table.name(one.place));
         }
         if (auto moves = journal_reorders(next, table, operation.handover); !moves.empty()) {
@@ -146,9 +190,7 @@ bool hand_over_leaders(Operation& operation, Attention& attention, const Situati
             step.orders.push_back(
                 {.kind = OrderKind::reorder, .node = controller->name, .moves = std::move(moves)});
         }
-        step.orders.push_back({.kind = OrderKind::elect,
-                               .node = controller->name,
-                               .partitions = by_topic(table, places)});
+        order_elections(table, next, *controller, step);
         progress.ordered = now.now;
         attention.progress.last = now.now;
     }

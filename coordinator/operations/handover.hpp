@@ -1,6 +1,6 @@
-// Moves leadership away from brokers a few partitions at a time. A controlled shutdown moves all at
-// once, and the last client then waits for all. No request names a leader, so another replica is
-// put first and a preferred election follows. Pure.
+// Moves the leadership of busy partitions away from brokers, a few at a time. A controlled shutdown
+// moves all at once, and the last client then waits for all. No request names a leader, so another
+// replica is put first and a preferred election follows. Pure.
 #pragma once
 
 #include "coordinator/operations/advance.hpp"
@@ -9,10 +9,20 @@
 
 namespace ballast::coordinator {
 
-// Takes the next step for the brokers whose turn it is. It returns true once every partition has
-// had one attempt. It never blocks a restart for long: the controlled shutdown moves what is left.
+// Takes the next step for the brokers whose turn it is. It returns true once every busy partition
+// has had one attempt. It never blocks a restart for long: the controlled shutdown moves what is
+// left.
 bool hand_over_leaders(Operation& operation, Attention& attention, const Situation& now,
                        Step& step);
+
+// The busy topics of each broker that has reported them, by node name.
+using BusyTopics = std::map<std::string, std::set<std::string>>;
+
+// Takes the answers to Step::traffic_wanted.
+void note_traffic(HandoverAttention& handover, const ClusterView& view,
+                  const std::vector<std::string>& asked, const BusyTopics& busy);
+
+bool is_idle(const HandoverAttention& handover, const PartitionTable& table, std::size_t place);
 
 // Chooses the leader that Kafka would elect, but none that is drained or is being restarted.
 class Successors {

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <array>
+#include <tuple>
 #include <utility>
 
 #include "common/base/plural.hpp"
+#include "coordinator/operations/handover.hpp"
 #include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -24,6 +26,8 @@ constexpr seconds kPatienceWithClients{180};
 // Leaders that return with each order; the last number holds for all further ones. A broker takes
 // over one partition after the other, each with an fsync, and the last client waits for all.
 constexpr std::array<std::size_t, 6> kElectedAtOnce{10, 10, 20, 40, 80, 160};
+constexpr std::size_t kIdleAtOnce = 250;
+constexpr std::chrono::minutes kIdleFor{10};  // After that, the traffic is unknown again.
 constexpr seconds kWarmUp{1};  // in which only the canary writes to a broker that is back
 
 // Places of the partitions that the brokers in hand should lead, and do not.
@@ -39,11 +43,12 @@ std::vector<std::size_t> leaders_away(const Operation& operation, const ClusterV
 }
 
 // The canary's partitions go first and alone: what a broker does for the first time it does on
-// them, and no client waits for it.
+// them, and no client waits for it. Idle partitions follow, so that busy ones find it warm.
 std::vector<std::size_t> next_to_return(const PartitionTable& table,
                                         const std::vector<std::size_t>& away,
-                                        std::size_t elections) {
-    const auto step = std::min(elections, kElectedAtOnce.size() - 1);
+                                        Attention& attention) {
+    const auto step =
+        std::min(attention.elections++ - attention.idle_elections, kElectedAtOnce.size() - 1);
     if (step == 0) {
         std::vector<std::size_t> canaries;
         std::ranges::copy_if(away, std::back_inserter(canaries),
@@ -52,8 +57,31 @@ std::vector<std::size_t> next_to_return(const PartitionTable& table,
             return canaries;
         }
     }
-    const auto most = std::min(away.size(), kElectedAtOnce.at(step));
-    return {away.begin(), away.begin() + static_cast<std::ptrdiff_t>(most)};
+    // Each idle partition has one early attempt, so that it cannot hold up the busy ones.
+    auto& handover = attention.handover;
+    std::vector<std::size_t> next;
+    for (const auto place : away) {
+        if (next.size() < kIdleAtOnce && is_idle(handover, table, place) &&
+            handover.tried.insert(table.name(place)).second) {
+            next.push_back(place);
+        }
+    }
+    if (!next.empty()) {
+        ++attention.idle_elections;
+        return next;
+    }
+    next = away;
+    const auto most = std::min(next.size(), kElectedAtOnce.at(step));
+    if (!handover.idle_topics.empty()) {
+        // Most partitions of the coordinators have no traffic, so they precede the busy topics.
+        std::ranges::nth_element(
+            next, next.begin() + static_cast<std::ptrdiff_t>(most), {}, [&](std::size_t place) {
+                return std::tuple(is_idle(handover, table, place),
+                                  !table.topics()[table.at(place).topic].internal, place);
+            });
+    }
+    next.resize(most);
+    return next;
 }
 
 // The next ones once the metadata tell of the last ones.
@@ -61,19 +89,22 @@ void elect(const std::vector<std::size_t>& away, Attention& attention, const Sit
            Step& step) {
     const auto& kafka = now.view.kafka;
     const auto* const controller = way_to_controller(now.view);
-    const bool is_warm = attention.elections != 1 || now.now - attention.elected >= kWarmUp;
+    if (now.now - attention.handover.began > kIdleFor) {
+        attention.handover.idle_topics.clear();
+    }
+    const bool is_warm = attention.elections != 1 || now.now - attention.elected >= kWarmUp ||
+                         std::ranges::any_of(away, [&](std::size_t place) {
+                             return is_idle(attention.handover, kafka.partitions, place);
+                         });
     if (controller == nullptr || *kafka.taken <= attention.elected || !is_warm) {
         return;
     }
     attention.elected = now.now;
-    step.orders.push_back(
-        {.kind = OrderKind::elect,
-         .node = controller->name,
-         .command_id = {},
-         .incarnation = {},
-         .reason = {},
-         .partitions = by_topic(kafka.partitions,
-                                next_to_return(kafka.partitions, away, attention.elections++))});
+    std::vector<Election> elections;
+    for (const auto place : next_to_return(kafka.partitions, away, attention)) {
+        elections.push_back({.place = place});
+    }
+    order_elections(kafka.partitions, elections, *controller, step);
 }
 
 }  // namespace
@@ -121,6 +152,25 @@ bool leaders_are_back(Operation& operation, Attention& attention, const Situatio
                                              counted(away.size(), "partition")));
     }
     return result != LeadersReturn::under_way;
+}
+
+void order_elections(const PartitionTable& table, const std::vector<Election>& elections,
+                     const NodeView& controller, Step& step) {
+    std::map<std::size_t, std::int32_t> leaders;  // A request names each topic once.
+    for (const auto& [place, leader] : elections) {
+        leaders[place] = table.brokers()[table.replicas(place)[leader]];
+    }
+    std::vector<std::size_t> all;
+    std::map<std::int32_t, std::vector<std::size_t>> by_leader;
+    for (const auto& [place, broker] : leaders) {
+        all.push_back(place);
+        by_leader[broker].push_back(place);
+    }
+    step.orders.push_back(
+        {.kind = OrderKind::elect, .node = controller.name, .partitions = by_topic(table, all)});
+    for (const auto& [broker, places] : by_leader) {
+        step.elected[broker] = by_topic(table, places);
+    }
 }
 
 std::vector<kafka::TopicPartitions> by_topic(const PartitionTable& table,

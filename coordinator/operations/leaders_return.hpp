@@ -20,6 +20,14 @@ LeadersReturn return_leaders(std::vector<std::size_t> away, Attention& attention
 // The same for the brokers in hand. True when none is missing, or when they do not come.
 bool leaders_are_back(Operation& operation, Attention& attention, const Situation& now, Step& step);
 
+struct Election {
+    std::size_t place = 0;
+    std::size_t leader = 0;  // its position among the replicas, before any reorder
+};
+
+void order_elections(const PartitionTable& table, const std::vector<Election>& elections,
+                     const NodeView& controller, Step& step);
+
 // Names these partitions as an election does.
 std::vector<kafka::TopicPartitions> by_topic(const PartitionTable& table,
                                              const std::vector<std::size_t>& places);

@@ -2,9 +2,16 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/asio/use_awaitable.hpp>
 #include <utility>
 
+#include "common/kafka/list_offsets.hpp"
+#include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/replica_moves.hpp"
+#include "coordinator/agents/topic_traffic.hpp"
 #include "coordinator/operations/move_limits.hpp"
 #include "coordinator/operations/replica_failures.hpp"
 
@@ -15,6 +22,12 @@ agent_api::Agent* serving_agent(const BrokerQuestions& brokers, std::int32_t bro
     return serving_broker(brokers.view(), broker) == nullptr
                ? nullptr
                : brokers.agent(fmt::format("kafka-{}", broker));
+}
+
+bool awaits_leader(const kafka::ListedOffset& offset) {
+    constexpr std::int16_t kNotLeaderOrFollower = 6;
+    constexpr std::int16_t kOffsetNotAvailable = 78;
+    return offset.error == kNotLeaderOrFollower || offset.error == kOffsetNotAvailable;
 }
 
 }  // namespace
@@ -32,6 +45,51 @@ boost::asio::awaitable<std::map<std::int32_t, DiskUse>> read_disks(BrokerQuestio
         }
     }
     co_return told;
+}
+
+boost::asio::awaitable<BusyTopics> read_traffic(BrokerQuestions brokers,
+                                                std::vector<std::string> nodes) {
+    const auto until = brokers.view().now + std::chrono::seconds{10};
+    BusyTopics busy;
+    for (const auto& node : nodes) {
+        auto* const agent = brokers.agent(node);
+        if (agent == nullptr || brokers.view().now > until) {
+            continue;
+        }
+        if (auto topics = co_await read_busy_topics(*agent, brokers.limit)) {
+            busy[node] = *std::move(topics);
+        }
+    }
+    co_return busy;
+}
+
+boost::asio::awaitable<void> await_new_leaders(BrokerQuestions brokers, Step::Asked leaders,
+                                               ElectedPartitions elected) {
+    const auto until = std::chrono::steady_clock::now() + std::chrono::seconds{5};
+    const auto has_time = [until] { return std::chrono::steady_clock::now() < until; };
+    const auto is_pending = [&](const kafka::ListedOffset& one) {
+        return awaits_leader(one) && elected.contains({one.topic, one.partition});
+    };
+    const kafka::CallLimit limit{.time = brokers.limit};
+    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
+    for (const auto& [broker, topics] : leaders) {
+        auto* const agent = serving_agent(brokers, broker);
+        if (elected.empty() || agent == nullptr || !has_time()) {
+            continue;
+        }
+        BrokerChannel channel(*agent);
+        kafka::Exchange exchange(channel, "ballast-coordinator");
+        const auto request = kafka::encode_list_offsets(topics, kafka::kLatestOffset);
+        for (const auto reached = co_await exchange.negotiate(limit); reached && has_time();) {
+            const auto offsets = co_await exchange.ask(kafka::ApiKey::list_offsets, request,
+                                                       kafka::decode_list_offsets, limit);
+            if (!offsets || std::ranges::none_of(*offsets, is_pending)) {
+                break;
+            }
+            pause.expires_after(std::chrono::milliseconds{100});
+            co_await pause.async_wait(boost::asio::use_awaitable);
+        }
+    }
 }
 
 boost::asio::awaitable<std::vector<Blocker>> read_replica_failures(BrokerQuestions brokers,

@@ -59,6 +59,7 @@ struct OperationRunner::State {
     OperationBook book;
     Attention attention;
     Step step;
+    ElectedPartitions elected;  // by the last step
     Aftercare aftercare{parts, book,
                         [this](Operation changed) { return keep(std::move(changed)); }};
     std::string inventory_of;       // the operation before which one was kept last
@@ -212,6 +213,7 @@ struct OperationRunner::State {
                 attention = attended;
                 attention.excuse(parts.clock.steady());
                 next.waits = {journal_not_written(kept.error())};
+                next.traffic_wanted.clear();
                 step = std::move(next);
                 co_return;
             }
@@ -277,6 +279,10 @@ struct OperationRunner::State {
         if (order.kind == OrderKind::hand_back) {
             co_return co_await hand_back(parts.agent, order);
         }
+        if (order.kind == OrderKind::elect) {
+            CO_TRY(elected, co_await send_election(agent, order, times.answer));
+            co_return OrderState::done;
+        }
         if (order.kind == OrderKind::restart && parts.replace) {
             // What is made anew runs by it from its first start on.
             // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): awaited below
@@ -340,6 +346,11 @@ struct OperationRunner::State {
         if (!unkept.contains(id)) {
             co_await keep_the_rest();
         }
+        if (const auto asked = std::exchange(step.traffic_wanted, {}); !asked.empty()) {
+            const auto busy = co_await read_traffic(brokers(), asked);
+            note_traffic(attention.handover, parts.view(), asked, busy);
+        }
+        co_await await_new_leaders(brokers(), step.elected, std::exchange(elected, {}));
         co_await measure_moves(id);
         co_await search_logs(id);
     }

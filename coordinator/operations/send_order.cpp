@@ -17,19 +17,6 @@ using agent_api::Verb;
 
 constexpr std::chrono::seconds kCanaryLease{30};
 
-net::awaitable<Result<OrderState>> elect(agent_api::Agent& agent, const Order& order,
-                                         std::chrono::milliseconds limit) {
-    BrokerChannel channel(agent, BrokerChannel::Use::changes);
-    kafka::Exchange exchange(channel, "ballast-coordinator");
-    CO_TRY_VOID(co_await exchange.negotiate({.time = limit}));
-    const kafka::ElectLeaders request{.topics = order.partitions, .timeout = limit};
-    // What became of each partition is in the next snapshot.
-    CO_TRY_VOID(co_await exchange.ask(kafka::ApiKey::elect_leaders,
-                                      kafka::encode_elect_leaders(request),
-                                      kafka::decode_elect_leaders, {.time = limit}));
-    co_return OrderState::done;
-}
-
 kafka::AlterPartitionReassignments to_request(const std::vector<PartitionMove>& moves) {
     kafka::AlterPartitionReassignments request;
     for (const auto& move : moves) {
@@ -66,6 +53,24 @@ Result<OrderState> done(const Result<Value>& answer) {
 
 }  // namespace
 
+net::awaitable<Result<ElectedPartitions>> send_election(agent_api::Agent& agent, const Order& order,
+                                                        std::chrono::milliseconds limit) {
+    BrokerChannel channel(agent, BrokerChannel::Use::changes);
+    kafka::Exchange exchange(channel, "ballast-coordinator");
+    CO_TRY_VOID(co_await exchange.negotiate({.time = limit}));
+    const kafka::ElectLeaders request{.topics = order.partitions, .timeout = limit};
+    CO_TRY(const auto answer,
+           co_await exchange.ask(kafka::ApiKey::elect_leaders, kafka::encode_elect_leaders(request),
+                                 kafka::decode_elect_leaders, {.time = limit}));
+    ElectedPartitions elected;
+    for (const auto& one : answer.partitions) {
+        if (one.error == 0) {
+            elected.emplace(one.topic, one.partition);
+        }
+    }
+    co_return elected;
+}
+
 agent_api::Command to_command(const Order& order, std::uint64_t epoch, WallTime decided) {
     agent_api::Command command{.id = order.command_id, .verb = Verb::claim, .epoch = epoch};
     if (order.kind == OrderKind::claim) {
@@ -91,7 +96,7 @@ net::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, const Ord
                                               std::chrono::milliseconds limit) {
     switch (order.kind) {
         case OrderKind::elect:
-            co_return co_await elect(agent, order, limit);
+            co_return done(co_await send_election(agent, order, limit));
         case OrderKind::canary:
             co_return done(co_await agent_api::run_canary(agent, kCanaryLease, limit));
         case OrderKind::set: {

@@ -22,4 +22,11 @@ boost::asio::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, c
                                                       std::uint64_t epoch, WallTime decided,
                                                       std::chrono::milliseconds limit);
 
+using ElectedPartitions = std::set<std::pair<std::string, std::int32_t>>;
+
+// Sends an order of the kind `elect`, and returns the partitions that got a new leader.
+boost::asio::awaitable<Result<ElectedPartitions>> send_election(agent_api::Agent& agent,
+                                                                const Order& order,
+                                                                std::chrono::milliseconds limit);
+
 }  // namespace ballast::coordinator

@@ -67,7 +67,7 @@ TEST(Acls, LetBrokersAndAgentsDoTheirWork) {
 
     const auto rolled = cluster.ballast("roll", {"--node", "kafka-0", "--wait"});
     EXPECT_EQ(rolled.exit_code, 0) << rolled.out << rolled.err;
-    EXPECT_THAT(rolled.out, HasSubstr("longest client stall"));
+    EXPECT_THAT(rolled.out, HasSubstr("longest canary stall"));
     take_a_mistake_back(cluster);
 }
 

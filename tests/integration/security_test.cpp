@@ -122,7 +122,7 @@ TEST_F(Security, LeavesAllOfBallastsOwnWorkAsItWas) {
     EXPECT_EQ(run("canary", {"run", "--topic", "orders", "--for", "3s"}).exit_code, 0);
     const auto rolled = run("roll", {"--role", "kafka", "--wait"});
     EXPECT_EQ(rolled.exit_code, 0);
-    EXPECT_THAT(rolled.out, HasSubstr("longest client stall"));
+    EXPECT_THAT(rolled.out, HasSubstr("longest canary stall"));
     expect_unnoticed((*clients)->finish());
 }
 

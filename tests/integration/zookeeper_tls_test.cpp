@@ -107,7 +107,7 @@ TEST_F(ZooKeeperTls, LeavesAllWorkAsItWas) {
          {std::tuple{"health", std::vector<std::string>{}, ""},
           std::tuple{"topic", std::vector<std::string>{"list"}, "kept"},
           std::tuple{"kafka", std::vector<std::string>{"topics", "--list"}, "kept"},
-          std::tuple{"roll", std::vector<std::string>{"--wait"}, "longest client stall"}}) {
+          std::tuple{"roll", std::vector<std::string>{"--wait"}, "longest canary stall"}}) {
         const auto done = cluster().ballast(command, arguments);
         EXPECT_EQ(done.exit_code, 0) << command << ": " << done.out << done.err;
         EXPECT_THAT(done.out, HasSubstr(says));

@@ -139,7 +139,7 @@ COORDINATOR = [
         ("Unfinished operations by state", "none", {"{{state}}": f"ballast_operations{{{JOB},state!~\"DONE|CANCELLED\"}}"}),
         ("Nodes by phase", "none", {"{{phase}}": f"ballast_operation_nodes{{{JOB}}}"}),
         ("Wait reasons", "none", {"{{code}}": f"ballast_operation_waits{{{JOB}}}"}),
-        ("Longest client stall", "s", {"{{operation}}": f"ballast_operation_longest_client_wait_seconds{{{JOB}}}"}),
+        ("Longest canary stall", "s", {"{{operation}}": f"ballast_operation_longest_client_wait_seconds{{{JOB}}}"}),
     ]),
     ("Coordinator process", [
         ("API requests", "reqps", {"{{route}} {{status}}": f"sum by (route, status) (rate(ballast_coordinator_requests_total{{{JOB}}}[$__rate_interval]))"}),

@@ -78,7 +78,7 @@ std::string note_of(const Json::Value& node, const Json::Value& operation) {
 std::string felt(const Json::Value& operation) {
     const auto longest = operation["longest_wait_ms"].asInt64();
     return longest < 100 ? std::string()
-                         : fmt::format(", longest client stall {:.1f} s",
+                         : fmt::format(", longest canary stall {:.1f} s",
                                        static_cast<double>(longest) / 1000);
 }
 

@@ -23,7 +23,7 @@ BALLAST, CLUSTER = sys.argv[1], ["--name", sys.argv[2], "--dir", sys.argv[3]]
 LIMIT = 60  # seconds for what should take a few
 # Panels that are empty as long as all is well, and while nothing is restarted.
 EMPTY = {"broker.json: JVM exits", "coordinator.json: Findings", "coordinator.json: Nodes by phase",
-         "coordinator.json: Wait reasons", "coordinator.json: Longest client stall"}
+         "coordinator.json: Wait reasons", "coordinator.json: Longest canary stall"}
 # What Strimzi's dashboards and alerts for Kafka and ZooKeeper ask a node for; older ones have jvm_memory_bytes_used.
 STRIMZI = """
     jvm_gc_collection_seconds_count jvm_gc_collection_seconds_sum jvm_memory_bytes_used jvm_memory_used_bytes

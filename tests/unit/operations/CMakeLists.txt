@@ -4,5 +4,5 @@ ballast_test(operations_test
   DEPS ballast_coordinator_operations ballast_coordinator_store)
 target_compile_definitions(operations_test
   PRIVATE BALLAST_UNFINISHED="${CMAKE_CURRENT_SOURCE_DIR}/unfinished")
-ballast_test(operation_runner_test SOURCES operation_runner_test.cpp orders_test.cpp
+ballast_test(operation_runner_test SOURCES operation_runner_test.cpp orders_test.cpp traffic_questions_test.cpp
   DEPS ballast_agent_decisions ballast_coordinator_operation_runner)

@@ -4,6 +4,7 @@
 #include <json/value.h>
 #include "common/base/json.hpp"
 #include "coordinator/operations/draining.hpp"
+#include "coordinator/operations/handover.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/operations/operation_json.hpp"
 #include "coordinator/operations/replica_orders.hpp"
@@ -23,6 +24,7 @@ struct HandoverCluster {
     Attention attention;
     ReorderWatch aftercare;
     DrainWatch drains;
+    BusyTopics busy;
     bool is_stored = true;
     std::string refusal;                            // of every reorder
     std::function<int()> delay = [] { return 0; };  // of a request in seconds; below 0 it is lost
@@ -97,8 +99,9 @@ struct HandoverCluster {
             const Situation situation{.view = seen, .epoch = 1, .now = now};
             auto orders = tend_drains(book, drains, situation, is_stored).orders;
             if (auto* const worker = book.worker(); worker != nullptr && acts(worker->state)) {
-                std::ranges::move(advance(*worker, attention, situation).orders,
-                                  std::back_inserter(orders));
+                auto step = advance(*worker, attention, situation);
+                std::ranges::move(step.orders, std::back_inserter(orders));
+                note_traffic(attention.handover, seen, step.traffic_wanted, busy);
                 aftercare = {};
             } else if (operation().work.kind != OperationKind::drain) {
                 attention.rest();

@@ -1,5 +1,8 @@
 // Leadership handover in rolls and drains, on a simulated KRaft cluster.
 #include <random>
+#include "common/kafka/canary_topic_name.hpp"
+#include "coordinator/operations/leaders_return.hpp"
+#include "coordinator/plan/settled.hpp"
 #include "tests/unit/base/seed_count.hpp"
 #include "tests/unit/operations/handover_cluster.hpp"
 
@@ -14,6 +17,77 @@ TEST(Handover, ARollStopsBrokersThatLeadNothing) {
     EXPECT_LE(cluster.largest_election, 20U);
     EXPECT_EQ(cluster.topic.partitions, cluster.original.partitions);
     EXPECT_TRUE(cluster.operation().handover.reordered.empty());
+}
+
+TEST(Handover, OnlyPartitionsThatAreKnownToBeIdleAreLeftToTheShutdown) {
+    HandoverCluster cluster(OperationKind::roll);
+    cluster.busy = {{"kafka-0", {}}, {"kafka-1", {"orders"}}};
+    cluster.run(100);
+    EXPECT_EQ(cluster.operation().state, OperationState::done);
+    EXPECT_THAT(cluster.led_at_stop, ::testing::UnorderedElementsAre(30, 0, 0));
+    EXPECT_EQ(cluster.topic.partitions, cluster.original.partitions);
+
+    HandoverCluster drained(OperationKind::drain);
+    drained.busy = {{"kafka-1", {}}};
+    drained.run(100);
+    EXPECT_EQ(drained.led_by(1), 0);
+}
+
+TEST(Handover, IdlePartitionsAreKeptFromADrainedBroker) {
+    HandoverCluster cluster(OperationKind::roll);
+    auto& nodes = cluster.operation().nodes;
+    std::ranges::find(nodes, "kafka-0", &OperationNode::name)->turn = Turn::in_hand;
+    for (const int drained : {1, 2}) {
+        auto view = cluster.view();
+        view.own.drained = {drained};
+        Attention attention{.handover = {.began = view.now, .idle_topics = {"orders"}}};
+        Step step;
+        hand_over_leaders(cluster.operation(), attention, {.view = view, .now = view.now}, step);
+        EXPECT_EQ(step.elected.contains(2), drained == 1);
+        EXPECT_EQ(step.orders.empty(), drained == 2);
+    }
+}
+
+// Broker 0 is the preferred leader of everything, and broker 1 always leads "unmeasured".
+ClusterView view_of_mixed_traffic(int leader) {
+    auto view = quorum_of(3, 3, {});
+    PartitionTableBuilder builder;
+    for (const auto& [name, count] :
+         std::vector<std::pair<std::string, int>>{{"busy", 4},
+                                                  {"unmeasured", 1},
+                                                  {"idle", 300},
+                                                  {"__consumer_offsets", 10},
+                                                  {kafka::kCanaryTopic, 1}}) {
+        builder.begin_topic(name, name == "__consumer_offsets", 2);
+        for (int i = 0; i < count; ++i) {
+            EXPECT_TRUE(builder.add_partition(
+                {i, {0, 1, 2}, {0, 1, 2}, {}, {}, name == "unmeasured" ? 1 : leader}));
+        }
+    }
+    view.kafka.partitions = std::move(builder).build();
+    return view;
+}
+
+TEST(Handover, IdlePartitionsReturnFirstAndCannotHoldUpBusyOnes) {
+    Attention attention;
+    note_traffic(attention.handover, view_of_mixed_traffic(0), {"kafka-0"},
+                 {{"kafka-0", {"busy"}}});
+    EXPECT_THAT(attention.handover.idle_topics, ::testing::ElementsAre("idle"));
+
+    auto view = view_of_mixed_traffic(1);
+    attention.handover.began = view.now;
+    std::vector<std::string> elected;
+    for (int i = 0; i < 5; ++i) {
+        view.kafka.taken = view.now += std::chrono::milliseconds{250};
+        Step step;
+        return_leaders(led_by_others(view.kafka, 0), attention, {.view = view, .now = view.now},
+                       step);
+        ASSERT_EQ(step.elected.at(0), step.orders.at(0).partitions);
+        const auto& first = step.elected.at(0).front();
+        elected.push_back(first.topic + " " + std::to_string(first.partitions.size()));
+    }
+    EXPECT_THAT(elected, ::testing::ElementsAre("__ballast_canary 1", "idle 250", "idle 50",
+                                                "__consumer_offsets 10", "busy 4"));
 }
 
 TEST(Handover, RefusedRequestsDoNotHoldUpARoll) {

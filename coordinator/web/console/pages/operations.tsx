@@ -93,7 +93,7 @@ export function Progress({ operation }: { operation: Operation }): VNode {
           "Time left": operation.eta_seconds !== null && `about ${duration(operation.eta_seconds)}`,
           "Partitions catching up": operation.partitions_catching_up || null,
           "Leaders to return": operation.leaders_to_return || null,
-          "Longest client stall": operation.longest_wait_ms > 0 && duration(operation.longest_wait_ms / 1000),
+          "Longest canary stall": operation.longest_wait_ms > 0 && duration(operation.longest_wait_ms / 1000),
         }}
       />
       <Notes tone="quiet" of={[operation.reason && `Reason: ${operation.reason}`]} />
