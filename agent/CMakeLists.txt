@@ -10,4 +10,4 @@ ballast_executable(ballast-agent IO
     stop/shutdown_without_quorum.cpp watch/exit_inquiry.cpp watch/health_watch.cpp
     watch/jvm_watch.cpp watch/listener_renewal.cpp watch/log_intake.cpp watch/running_watch.cpp
   DEPS ballast_agent_api ballast_agent_archive ballast_agent_canary ballast_agent_container_log ballast_agent_facts ballast_agent_facts_zookeeper
-    ballast_agent_recovery ballast_agent_secret_stores ballast_agent_upgrade ballast_init_client ballast_tls ballast_web_config CLI11::CLI11)
+    ballast_agent_recovery ballast_agent_secret_stores ballast_agent_upgrade ballast_init_client ballast_tls ballast_web_config ballast_commit CLI11::CLI11)

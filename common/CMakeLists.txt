@@ -11,5 +11,16 @@ set_source_files_properties(base/version.cpp PROPERTIES
   COMPILE_DEFINITIONS BALLAST_VERSION="${PROJECT_VERSION}")
 # It has a constant with the same name as one in properties.cpp.
 set_source_files_properties(base/display_width.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+add_custom_target(ballast_find_commit
+  COMMAND ${CMAKE_COMMAND} -D SOURCES=${PROJECT_SOURCE_DIR} -D VERSION=${PROJECT_VERSION}
+    -D OUTPUT=${CMAKE_CURRENT_BINARY_DIR}/build_version.hpp -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/Commit.cmake
+  BYPRODUCTS build_version.hpp COMMENT "Looking up the commit" VERBATIM)
+file(CONFIGURE OUTPUT build_commit.cpp CONTENT [[
+#include "build_version.hpp"
+namespace ballast { const char* build_commit() { return BALLAST_COMMIT; } }
+]])
+add_library(ballast_commit OBJECT ${CMAKE_CURRENT_BINARY_DIR}/build_commit.cpp)
+add_dependencies(ballast_commit ballast_find_commit)
+set_target_properties(ballast_commit PROPERTIES UNITY_BUILD OFF EXPORT_COMPILE_COMMANDS OFF)
 ballast_library(network IO SOURCES net/connect.cpp net/deadline.cpp net/look_up.cpp net/transport_error.cpp DEPS ballast_base)
 ballast_add_folders(yaml document jvm_options tls http web_config kafka kafka_client zookeeper init_protocol judge agent_api)

@@ -4,14 +4,14 @@
 
 #include <CLI/CLI.hpp>
 
-#include "common/base/version.hpp"
+#include "common/base/build_info.hpp"
 
 namespace ballast::coordinator {
 
 std::expected<RunVerb, int> parse_arguments(int argc, char** argv) {
     CLI::App app(
         "Monitors the agents of one cluster, checks which changes are safe, and runs operations.");
-    app.set_version_flag("--version", fmt::format("ballast-coordinator {}", version()));
+    app.set_version_flag("--version", fmt::format("ballast-coordinator {}", version_and_commit()));
     app.require_subcommand(1);
     app.footer("Exit codes: 0 clean shutdown, 1 failure, 2 usage error or invalid input.");
     RunVerb run;

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""pack.py ROOT DOCKERFILE NAME OUTPUT: an image of one layer, as an archive that containerd, Docker
-and podman import: `ctr images import`, `docker load`, `podman load`.
+"""pack.py ROOT DOCKERFILE NAME OUTPUT [ARCH]: an image of one layer, as an archive that containerd,
+Docker and podman import: `ctr images import`, `docker load`, `podman load`.
 
 The layer is the folder ROOT, the settings are those of the Dockerfile's last stage. The same input
 gives the same bytes: names in order, nobody's uid, no time of now."""
@@ -55,6 +55,7 @@ def write_layer(root, file):
 
 def main():
     name = sys.argv[3]
+    architecture = sys.argv[5] if sys.argv[5:] else {"x86_64": "amd64", "aarch64": "arm64"}[os.uname().machine]
     root, dockerfile, output = (pathlib.Path(sys.argv[i]) for i in (1, 2, 4))
     layer_file = output.with_suffix(".layer")
     layer = write_layer(root, layer_file)
@@ -69,7 +70,7 @@ def main():
     settled = settings(dockerfile)
     created = settled["Labels"].get("org.opencontainers.image.created", "1970-01-01T00:00:00Z")
     config = blob("config", {
-        "architecture": "amd64", "os": "linux", "created": created, "config": settled,
+        "architecture": architecture, "os": "linux", "created": created, "config": settled,
         "rootfs": {"type": "layers", "diff_ids": [f"sha256:{layer}"]}})
     manifest = blob("manifest", {
         "schemaVersion": 2, "mediaType": "application/vnd.oci.image.manifest.v1+json", "config": config,

@@ -36,5 +36,5 @@ foreach(list ${unit_folders} ${fuzz_folders} ${sim_folders})
 endforeach()
 # These test the release binaries or the sources, where sanitizers would only cost time.
 if(NOT BALLAST_SANITIZE)
-  ballast_add_folders(lint charts integration bench k8s)
+  ballast_add_folders(lint charts integration bench k8s release)
 endif()

@@ -4,7 +4,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "common/base/version.hpp"
+#include "common/base/build_info.hpp"
 
 namespace ballast::agent {
 
@@ -13,7 +13,7 @@ std::expected<AgentVerb, int> parse_arguments(int argc, char** argv) {
         "Manages one Kafka or ZooKeeper node. ballast-init starts it with `run`; the other "
         "subcommands are used by `ballast`.");
     app.require_subcommand(1);
-    app.set_version_flag("--version", fmt::format("ballast-agent {}", version()));
+    app.set_version_flag("--version", fmt::format("ballast-agent {}", version_and_commit()));
     app.footer(
         "Exit codes: 0 success, 1 failure, 2 usage error or invalid input, 3 unreachable, 4 "
         "refused, 5 timed out.");

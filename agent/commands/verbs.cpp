@@ -25,6 +25,7 @@
 #include "agent/node/log_dir_record.hpp"
 #include "agent/node/preparation.hpp"
 #include "agent/node/state_machine.hpp"
+#include "common/base/build_info.hpp"
 #include "common/base/core_dumps.hpp"
 #include "common/base/text.hpp"
 #include "common/base/version.hpp"
@@ -308,7 +309,7 @@ int run(const StatesVerb& /*verb*/) {
 }
 
 int run(const VersionVerb& /*verb*/) {
-    fmt::print("ballast-agent {}\n", version());
+    fmt::print("ballast-agent {}\n", version_and_commit());
     return 0;
 }
 

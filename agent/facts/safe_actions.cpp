@@ -36,7 +36,8 @@ struct Carrier {
         // The descriptor stays with its process. Whose it is, is asked after it was opened, so that
         // a pid that was given away in between is noticed.
         const Descriptor process(::pidfd_open(pid, 0));
-        if (!process.is_open()) {
+        // Linux has these descriptors since 5.3. Before that, the identity check has to suffice.
+        if (!process.is_open() && errno != ENOSYS) {
             return errno == ESRCH ? Result<std::string>(ended)
                                   : std::unexpected(system_error(
                                         fmt::format("cannot open process {}", pid), errno));
@@ -44,7 +45,9 @@ struct Carrier {
         if (identify_process(pid) != action.process) {
             return ended;
         }
-        if (::pidfd_send_signal(process.get(), SIGTERM, nullptr, 0) != 0) {
+        const int sent = process.is_open() ? ::pidfd_send_signal(process.get(), SIGTERM, nullptr, 0)
+                                           : ::kill(pid, SIGTERM);
+        if (sent != 0) {
             return errno == ESRCH ? Result<std::string>(ended)
                                   : std::unexpected(system_error(
                                         fmt::format("cannot signal process {}", pid), errno));

@@ -1,7 +1,6 @@
 // ballast-init: keeps one node's JVM and its agent. See supervisor.hpp.
 #include <errno.h>
 #include <fcntl.h>
-#include <linux/close_range.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
@@ -13,6 +12,7 @@
 
 #include "agent/init/process.hpp"
 #include "agent/init/supervisor.hpp"
+#include "build_version.hpp"
 
 namespace {
 
@@ -90,7 +90,7 @@ int main(int argc, char** argv) {
         const std::string word = argv[i];
         const std::string value = i + 1 < argc ? argv[i + 1] : "";
         if (word == "--help" || word == "-h" || word == "--version") {
-            fputs(word == "--version" ? "ballast-init " BALLAST_VERSION "\n" : kUsage, stdout);
+            fputs(word == "--version" ? "ballast-init " BALLAST_BUILD "\n" : kUsage, stdout);
             return 0;
         }
         if (texts.contains(word) && i + 1 < argc) {

@@ -11,6 +11,7 @@
 #include "common/net/address.hpp"
 #include "common/net/blocking.hpp"
 #include "common/tls/signing_request.hpp"
+#include "common/tls/system_ca_bundle.hpp"
 
 namespace ballast::agent {
 
@@ -20,8 +21,6 @@ namespace {
 
 constexpr std::chrono::seconds kEach{5};  // request
 constexpr std::size_t kLargestCredential = std::size_t{64} << 10U;
-// Where Debian, and our images, have the authorities that everybody trusts.
-constexpr const char* kMachinesAuthorities = "/etc/ssl/certs/ca-certificates.crt";
 // The chart brings it there.
 constexpr const char* kPodsToken = "/var/run/secrets/vault/token";
 
@@ -77,8 +76,8 @@ VaultStore::Awaitable<std::unique_ptr<http::KeptClient>> VaultStore::connect() {
     }
     tls::Context context;
     if (address->tls) {
-        const auto ca =
-            settings_.ca.empty() ? kMachinesAuthorities : document::path_for(settings_.ca, node_);
+        const auto ca = settings_.ca.empty() ? tls::system_ca_bundle()
+                                             : document::path_for(settings_.ca, node_);
         CO_TRY(context, co_await run_blocking(disk_, [&ca] {
                    return tls::client_context({.ca = ca, .certificate = {}, .key = {}});
                }));

@@ -5,7 +5,7 @@ consumerLag: true      # false stops the periodic reading of all consumer groups
 restartCommand: ""     # restarts the broker {host}, {port} or {id}; its program must be in the image
 serviceAccountName: "" # for a restart command that calls the Kubernetes API
 
-image: ballast/coordinator:0.1.0
+image: ""              # empty uses ballast/coordinator with the chart's appVersion
 imagePullPolicy: ""    # empty uses Never for imported ballast/... images, otherwise IfNotPresent
 imagePullSecrets: []
 storage: {size: 1Gi, className: ""}  # for the journal
@@ -13,6 +13,7 @@ resources:
   requests: {cpu: 50m, memory: 64Mi}
   limits: {memory: 512Mi}
 nodeSelector: {kubernetes.io/arch: amd64}
+architectures: []      # if not empty, the Kubernetes node must also have one of these
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

@@ -117,10 +117,10 @@ coordinator:
 
 # The images are REPOSITORY/node:TAG-kafka-VERSION and REPOSITORY/coordinator:TAG
 image:
-  repository: ballast          # e.g. registry.example.com/ballast; the default is not in any registry
+  repository: ballast          # e.g. registry.example.com/ballast; "ballast" is not in any registry
   tag: ""                      # empty uses the chart's appVersion
   pullPolicy: ""               # empty uses Never for imported ballast/... images, otherwise IfNotPresent
-  architecture: amd64          # pods select Kubernetes nodes with it; empty selects any
+  architecture: amd64          # pods select Kubernetes nodes with it, or with one of a list; empty selects any
   pullSecrets: []              # e.g. [{name: my-registry}]
 
 pdb: {create: true}            # a PodDisruptionBudget for each role, which the coordinator opens and closes

@@ -1,5 +1,7 @@
 #include "common/kafka/api_versions.hpp"
 
+#include "common/base/version.hpp"
+
 namespace ballast::kafka {
 namespace {
 
@@ -31,7 +33,7 @@ std::string encode_api_versions(std::int16_t version) {
     Writer body;
     if (version >= 3) {
         body.compact_string("ballast");
-        body.compact_string("0.1.0");
+        body.compact_string(ballast::version());
         body.no_tags();
     }
     return body.take();

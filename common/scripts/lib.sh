@@ -13,6 +13,16 @@ TEMPORARY=()
 
 say() { printf '%s\n' "$*"; }
 
+ballast_version() {
+  sed -n 's/^project(ballast VERSION \([0-9.]*\) .*/\1/p' "$BALLAST_ROOT/CMakeLists.txt"
+}
+
+# Images and SBOMs carry the time of the commit, so that they are reproducible.
+commit_time() {
+  TZ=UTC git -C "$BALLAST_ROOT" log -1 --date=format-local:%Y-%m-%dT%H:%M:%SZ --format=%cd 2>/dev/null ||
+    say 1970-01-01T00:00:00Z
+}
+
 # die CODE words...
 die() {
   local code=$1

@@ -1,10 +1,10 @@
 # What must be installed to build and to test; source after lib.sh.
 # shellcheck shell=bash disable=SC2034
 
-BUILD_PACKAGES=(clang-19 lld-19 llvm-19 cmake ninja-build ccache pkg-config
-  libboost1.81-dev libboost-filesystem1.81-dev libjsoncpp-dev libyaml-cpp-dev libssl-dev
+LIBRARY_PACKAGES=(libboost1.81-dev libboost-filesystem1.81-dev libjsoncpp-dev libyaml-cpp-dev libssl-dev
   prometheus-cpp-dev librdkafka-dev libsqlite3-dev zlib1g-dev libarchive-dev libfmt-dev libcli11-dev libgtest-dev libgmock-dev
-  librapidcheck-dev libkrb5-dev libsnappy-dev esbuild)
+  librapidcheck-dev libkrb5-dev libsnappy-dev)
+BUILD_PACKAGES=(clang-19 lld-19 llvm-19 cmake ninja-build ccache pkg-config "${LIBRARY_PACKAGES[@]}" esbuild)
 # Every run of the tests needs these. tests/suite/needs.sh has what only some tests need.
 TEST_PACKAGES=(python3 git curl iproute2)
 

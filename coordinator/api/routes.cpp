@@ -64,11 +64,14 @@ net::awaitable<Response> get_health(ApiParts& parts, Request request) {
         co_await parts.catch_up();
     }
     const auto view = parts.view();
-    co_return view
-        ? http::json_response(health_answer(
-              *view, now_of(parts),
-              operation_health(parts.operations.book().active(), parts.operations.last_step())))
-        : no_view();
+    if (!view) {
+        co_return no_view();
+    }
+    auto answer = health_answer(
+        *view, now_of(parts),
+        operation_health(parts.operations.book().active(), parts.operations.last_step()));
+    answer["coordinator_version"] = parts.version;
+    co_return http::json_response(answer);
 }
 
 http::Handler over_view(ApiParts& parts, OfView answer) {

@@ -15,4 +15,4 @@ list(JOIN subjects "," group)
 add_library(ballast_cli INTERFACE)
 target_link_libraries(ballast_cli INTERFACE "$<LINK_GROUP:RESCAN,${group}>")
 
-ballast_executable(ballast IO SOURCES main.cpp DEPS ballast_cli)
+ballast_executable(ballast IO SOURCES main.cpp DEPS ballast_cli ballast_commit)

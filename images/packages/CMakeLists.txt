@@ -16,4 +16,18 @@ set(CPACK_DEBIAN_PACKAGE_DEPENDS "${DEPENDS}")
 if(NOT CPACK_DEBIAN_COMPRESSION_TYPE)
   set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
 endif()
+
+set(CPACK_RPM_FILE_NAME RPM-DEFAULT)
+set(CPACK_RPM_PACKAGE_LICENSE Apache-2.0)
+set(CPACK_RPM_PACKAGE_DESCRIPTION "${SUMMARY}")
+set(CPACK_RPM_PACKAGE_AUTOREQPROV no)
+if(DEPENDS)
+  set(CPACK_RPM_PACKAGE_REQUIRES "${DEPENDS}")
+endif()
+set(CPACK_PACKAGE_RELOCATABLE OFF)
+# rpmbuild must not change the files, or add any.
+set(CPACK_RPM_SPEC_MORE_DEFINE "%define __os_install_post %{nil}\n%define _build_id_links none")
+# These directories belong to other packages.
+set(CPACK_RPM_EXCLUDE_FROM_AUTO_FILELIST_ADDITION /usr/lib/sysctl.d /usr/lib/tmpfiles.d
+  /usr/share/man /usr/share/man/man1)
 include(CPack)

@@ -6,6 +6,7 @@ endfunction()
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 ballast_chart_test(values ${here}/check_values.py $<TARGET_FILE:ballast-agent>)
+ballast_chart_test(version ${here}/check_version.sh ${PROJECT_VERSION} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 ballast_chart_test(golden ${here}/check_golden.py)
 ballast_chart_test(policy ${here}/check_policy.py)
 ballast_chart_test(subchart ${here}/check_subchart.py)

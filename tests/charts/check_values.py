@@ -93,9 +93,6 @@ def check_document(agent, *options):
 
 def check_constants():
     """What the chart repeats of the sources."""
-    version = re.search(r"project\(ballast VERSION (\S+)", (chart.ROOT / "CMakeLists.txt").read_text())[1]
-    if f"appVersion: {version}\n" not in (chart.CHART / "Chart.yaml").read_text():
-        yield f"Chart.yaml: appVersion is not {version}, as in CMakeLists.txt"
     ports = set(re.findall(r"= (\d+);", (chart.ROOT / "common/cluster/ports.hpp").read_text()))
     names = (chart.CHART / "templates/_names.tpl").read_text()
     for port in re.findall(r'" (\d{4,5})\b', names):

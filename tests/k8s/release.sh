@@ -45,7 +45,7 @@ helm_waits() { # VERB [OPTION...], with the test's $values
   in_node helm "$1" demo "$chart" "${values[@]}" --wait --timeout "${HELM_TIMEOUT:-600s}" "${@:2}"
 }
 
-# install_release_of COMMIT KAFKA. Both versions have the same tag, so the released images are imported
+# install_release_of COMMIT KAFKA. Both versions can have the same tag, so the released images are imported
 # under another repository.
 install_release_of() {
   local tree images image
@@ -178,7 +178,7 @@ install() { # [OPTION...] of Helm
   check "a broker's pod has the public CAs" \
     kube exec demo-kafka-0 -- grep -q 'BEGIN CERTIFICATE' /etc/ssl/certs/ca-certificates.crt
   check "OpenSSL finds them and its legacy ciphers in the coordinator's pod" \
-    kube exec deploy/demo-coordinator -- ls -L /usr/lib/ssl/cert.pem /usr/lib/x86_64-linux-gnu/ossl-modules/legacy.so
+    kube exec deploy/demo-coordinator -- ls -L /usr/lib/ssl/cert.pem "/usr/lib/$(uname -m)-linux-gnu/ossl-modules/legacy.so"
 }
 
 # The judge runs beside the pods, as a client that knows their names and the operator's certificate.
@@ -305,7 +305,7 @@ run_steps() {
     [ "$2" = "$first" ] || in_node helm status demo >/dev/null 2>&1 || steps=("$first" "${@:2}")
   fi
   [ "${steps[0]}" != "$first" ] || remove_release
-  "$here/load" ${1:+"$1"}
+  [ "${imports_images:-yes}" = no ] || "$here/load" ${1:+"$1"}
   [ "${steps[0]}" = "$first" ] || { coordinator_answers && says '^yes|no node' ballast may-stop kafka-0; }
   for step in "${steps[@]}"; do
     say "== $step"

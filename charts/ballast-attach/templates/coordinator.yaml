@@ -1,4 +1,5 @@
 {{- $labels := dict "app.kubernetes.io/name" "ballast-attach" "app.kubernetes.io/instance" .Release.Name -}}
+{{- $image := .Values.image | default (print "ballast/coordinator:" .Chart.AppVersion) -}}
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -33,11 +34,18 @@ spec:
       serviceAccountName: {{ .Values.serviceAccountName | default "default" | quote }}
       securityContext: {{ toJson .Values.podSecurityContext }}
       nodeSelector: {{ toJson .Values.nodeSelector }}
+      {{- with .Values.architectures }}
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions: [{key: kubernetes.io/arch, operator: In, values: {{ toJson . }}}]
+      {{- end }}
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
       containers:
         - name: coordinator
-          image: {{ quote .Values.image }}
-          imagePullPolicy: {{ .Values.imagePullPolicy | default (hasPrefix "ballast/" .Values.image | ternary "Never" "IfNotPresent") }}
+          image: {{ quote $image }}
+          imagePullPolicy: {{ .Values.imagePullPolicy | default (hasPrefix "ballast/" $image | ternary "Never" "IfNotPresent") }}
           command: [ballast, attach, {{ quote .Release.Name }}]
           args:
             - --foreground=$(POD_IP)

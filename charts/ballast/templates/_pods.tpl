@@ -18,7 +18,9 @@ priorityClassName: {{ . }}
 {{- end }}
 {{- $selector := deepCopy ($values.nodeSelector | default dict) }}
 {{- with $root.Values.image.architecture }}
+{{- if kindIs "string" . }}
 {{- $selector = merge $selector (dict "kubernetes.io/arch" .) }}
+{{- end }}
 {{- end }}
 {{- with $selector }}
 nodeSelector:
@@ -54,22 +56,41 @@ annotations:
 {{- with . }}{{ toYaml . }}{{ end -}}
 {{- end }}
 
+{{/* Takes the root and an affinity. A list of architectures is added to each of its alternative node terms. */}}
+{{- define "ballast.affinity" -}}
+{{- $affinity := deepCopy (last . | default dict) -}}
+{{- $architectures := (first .).Values.image.architecture -}}
+{{- if and $architectures (kindIs "slice" $architectures) -}}
+{{- $rule := dict "key" "kubernetes.io/arch" "operator" "In" "values" $architectures -}}
+{{- $nodes := $affinity.nodeAffinity | default dict -}}
+{{- $terms := ($nodes.requiredDuringSchedulingIgnoredDuringExecution).nodeSelectorTerms | default (list dict) -}}
+{{- range $terms -}}
+{{- $_ := set . "matchExpressions" (append (.matchExpressions | default list) $rule) -}}
+{{- end -}}
+{{- $_ := set $nodes "requiredDuringSchedulingIgnoredDuringExecution" (dict "nodeSelectorTerms" $terms) -}}
+{{- $_ := set $affinity "nodeAffinity" $nodes -}}
+{{- end -}}
+{{- with $affinity -}}
+affinity:
+  {{- toYaml . | nindent 2 }}
+{{- end -}}
+{{- end }}
+
+{{- define "ballast.default_affinity" -}}
+podAntiAffinity:
+  preferredDuringSchedulingIgnoredDuringExecution:
+    - weight: 100
+      podAffinityTerm:
+        topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels:
+            {{- omit (include "ballast.selector" . | fromYaml) "ballast.dev/pool" "ballast.dev/first-id" | toYaml | nindent 12 }}
+{{- end }}
+
 {{/* Where nothing else is said, on different machines and in different zones if there are any. */}}
 {{- define "ballast.spread" -}}
 {{- $values := index (first .) "Values" (include "ballast.section" (last .)) -}}
-affinity:
-  {{- with $values.affinity }}
-  {{- toYaml . | nindent 2 }}
-  {{- else }}
-  podAntiAffinity:
-    preferredDuringSchedulingIgnoredDuringExecution:
-      - weight: 100
-        podAffinityTerm:
-          topologyKey: kubernetes.io/hostname
-          labelSelector:
-            matchLabels:
-              {{- omit (include "ballast.selector" $ | fromYaml) "ballast.dev/pool" "ballast.dev/first-id" | toYaml | nindent 14 }}
-  {{- end }}
+{{ include "ballast.affinity" (list (first .) ($values.affinity | default (include "ballast.default_affinity" . | fromYaml))) }}
 topologySpreadConstraints:
 {{- range $values.topologySpreadConstraints }}
   - {{ toYaml . | indent 4 | trim }}

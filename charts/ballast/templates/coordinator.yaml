@@ -32,10 +32,7 @@ spec:
       serviceAccountName: {{ $name }}-coordinator
       automountServiceAccountToken: true
       {{- include "ballast.pod" $part | nindent 6 }}
-      {{- with .Values.coordinator.affinity }}
-      affinity:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- include "ballast.affinity" (list $ .Values.coordinator.affinity) | nindent 6 }}
       {{- with $values.initContainers }}
       initContainers:
         {{- toYaml . | nindent 8 }}

@@ -35,6 +35,7 @@ spec:
   serviceAccountName: {{ $name }}-coordinator
   automountServiceAccountToken: true
   {{- include "ballast.pod" $part | nindent 2 }}
+  {{- include "ballast.affinity" (list $ dict) | nindent 2 }}
   containers:
     - name: status
       command: [ballast-coordinator, await-status, --kubernetes, {{ $name }}]

@@ -7,9 +7,9 @@
 #include <deque>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/base/build_info.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
-#include "common/base/version.hpp"
 #include "coordinator/admin/support/rotated_files.hpp"
 #include "coordinator/admin/support/thread_dump.hpp"
 
@@ -103,7 +103,7 @@ void add_versions(const SupportSources& in, Bundle& bundle) {
     utsname kernel{};
     ::uname(&kernel);
     std::string text =
-        fmt::format("ballast {}\n{} {} {}\n\nKafka in {}:\n", version(), kernel.sysname,
+        fmt::format("ballast {}\n{} {} {}\n\nKafka in {}:\n", version_and_commit(), kernel.sysname,
                     kernel.release, kernel.machine, in.node.kafka_home.string());
     for (const char* prefix : {"kafka", "zookeeper"}) {
         for (const auto& file : files_in(in.node.kafka_home / "libs", prefix)) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "common/agent_api/at_once.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
@@ -39,7 +40,8 @@ NodeStatus to_status(const NodeIdentity& node, const agent_api::NodeReport& repo
                    .rss_bytes = report.rss_bytes,
                    .config_revision = report.config_revision,
                    .warnings = report.conditions,
-                   .drained = report.drained.value_or(false)};
+                   .drained = report.drained.value_or(false),
+                   .agent_version = report.versions.agent};
     // A node on its way has words of its own.
     if (row.ready && row.code.empty() && !row.warnings.empty()) {
         row.code = row.warnings.front().finding.code;
@@ -90,6 +92,26 @@ ClusterStatus cluster_status(const std::string& cluster, const std::vector<NodeI
         status.nodes.push_back(node_status(nodes[i], reports[i], init));
     }
     return status;
+}
+
+std::string version_difference(const ClusterStatus& status,
+                               const std::string& coordinator_version) {
+    std::map<std::string, std::vector<std::string>> names_by_version;
+    for (const NodeStatus& node : status.nodes) {
+        if (!node.agent_version.empty() && node.agent_version != coordinator_version) {
+            names_by_version[node.agent_version].push_back(node.name);
+        }
+    }
+    if (names_by_version.empty()) {
+        return {};
+    }
+    auto warning = "Ballast versions differ: the coordinator runs " + coordinator_version;
+    for (const auto& [other, names] : names_by_version) {
+        warning += names.size() == 1
+                       ? fmt::format("; the agent of {} runs {}", names.front(), other)
+                       : fmt::format("; the agents of {} run {}", fmt::join(names, ", "), other);
+    }
+    return warning;
 }
 
 int exit_code(const ClusterStatus& status) {

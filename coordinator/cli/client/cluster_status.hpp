@@ -31,6 +31,7 @@ struct NodeStatus {
     // Not in the JSON contract, where only the first one's code is.
     std::vector<agent_api::ActiveCondition> warnings;
     bool drained = false;
+    std::string agent_version;  // empty when unknown
 
     bool operator==(const NodeStatus&) const = default;
     // By the word of its agent.
@@ -73,6 +74,9 @@ NodeStatus node_status(const NodeIdentity& node, const Result<agent_api::NodeRep
 // Asks all agents at once and blocks.
 ClusterStatus cluster_status(const std::string& cluster, const std::vector<NodeIdentity>& nodes,
                              const agent_api::Agents& agents, const InitProbe& inits);
+
+// A warning that names the agents whose version differs from the coordinator's, or nothing.
+std::string version_difference(const ClusterStatus& status, const std::string& coordinator_version);
 
 // 0 all ready, 1 not all ready, 3 no agent answered (also where there are no nodes).
 int exit_code(const ClusterStatus& status);

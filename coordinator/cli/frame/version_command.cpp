@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "common/base/build_info.hpp"
 #include "common/base/version.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/answer.hpp"
@@ -8,10 +9,12 @@ namespace ballast::cli {
 namespace {
 
 int run_version(const Reader& read, const ClusterChoice& /*choice*/, Terminal& terminal) {
-    const Answer answer = Answer::Members{{"version", std::string(version())}};
-    terminal.write(read.output() == OutputFormat::json   ? answer.json()
-                   : read.output() == OutputFormat::yaml ? answer.yaml()
-                                                         : fmt::format("ballast {}\n", version()));
+    const Answer answer = Answer::Members{{"version", std::string(version())},
+                                          {"commit", std::string(build_commit())}};
+    terminal.write(read.output() == OutputFormat::json ? answer.json()
+                   : read.output() == OutputFormat::yaml
+                       ? answer.yaml()
+                       : fmt::format("ballast {}\n", version_and_commit()));
     return 0;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "common/base/version.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
@@ -24,8 +25,8 @@ namespace ballast::cli {
 namespace {
 
 // Where the coordinator answers and its verdict; empty where the cluster has none.
-std::string coordinator_line(const ClusterFolder& folder, const std::string& cluster,
-                             std::vector<std::string>& notes) {
+std::string coordinator_line(const ClusterFolder& folder, ClusterStatus& status) {
+    const auto& cluster = status.cluster;
     constexpr std::chrono::milliseconds kLimit{1000};
     const auto coordinator = find_coordinator(folder);
     if (!coordinator) {
@@ -47,8 +48,17 @@ std::string coordinator_line(const ClusterFolder& folder, const std::string& clu
     for (const auto& finding : (*health)["findings"]) {
         if ((finding["code"] == kCaRotationOpen && is_on_machines(folder)) ||
             finding["code"] == "WAITING_FOR_HOSTS" || finding["code"] == "BROKER_DRAINED") {
-            notes.push_back(finding["message"].asString());
+            status.notes.push_back(finding["message"].asString());
         }
+    }
+    // Only the first release does not report its version.
+    const auto running = health->get("coordinator_version", "0.1.0").asString();
+    if (running != version()) {
+        status.notes.push_back(
+            fmt::format("this CLI is Ballast {}, but the coordinator runs {}", version(), running));
+    }
+    if (const auto difference = version_difference(status, running); !difference.empty()) {
+        status.notes.push_back(difference);
     }
     return fmt::format(
         "{}: {}{}", at, (*health)["verdict"].asString(),
@@ -75,7 +85,7 @@ Result<ClusterStatus> look(const ClusterFolder& folder, OutputFormat output) {
         if (!status.nodes.empty() && std::ranges::all_of(status.nodes, is_stopped)) {
             status.stopped = stopped_words(record.name, status.nodes.front().since);
         } else {
-            status.coordinator = coordinator_line(folder, record.name, status.notes);
+            status.coordinator = coordinator_line(folder, status);
         }
     }
     return status;

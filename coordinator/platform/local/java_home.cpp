@@ -14,7 +14,8 @@ namespace ballast {
 namespace {
 
 constexpr std::string_view kInstall =
-    "install Java (`apt-get install openjdk-17-jre-headless`), or specify its directory with "
+    "install Java (`apt-get install openjdk-17-jre-headless` or `dnf install "
+    "java-17-openjdk-headless`), or specify its directory with "
     "--java-home or jvm.home";
 
 bool has_java(const std::filesystem::path& home) {
@@ -58,7 +59,10 @@ std::vector<std::filesystem::path> machine_homes(const std::filesystem::path& fo
     std::vector<std::filesystem::path> homes;
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
-        if (entry.path().filename().string().contains("17") && has_java(entry.path())) {
+        // The name of another Java can contain an update number such as 11.0.17.
+        const int version = version_from_release_file(entry.path());
+        if (entry.path().filename().string().contains("17") && has_java(entry.path()) &&
+            (version == 0 || version >= 17)) {
             homes.push_back(entry.path());
         }
     }
@@ -67,6 +71,18 @@ std::vector<std::filesystem::path> machine_homes(const std::filesystem::path& fo
         return std::pair(std::filesystem::is_symlink(home), home.string());
     });
     return homes;
+}
+
+// Red Hat's directories have the full version in their names, so each update removes them. Their
+// jre-N links stay.
+Result<Java> require_lasting_java(const std::filesystem::path& home,
+                                  const std::filesystem::path& machine, const std::string& source) {
+    TRY(auto java, require_java(home, source));
+    const auto link = machine / fmt::format("jre-{}", java.version);
+    if (std::error_code error; std::filesystem::equivalent(link, home, error)) {
+        java.home = link;
+    }
+    return java;
 }
 
 std::filesystem::path home_in_path() {
@@ -115,10 +131,10 @@ Result<Java> find_java(const JavaChoices& choices) {
         return require_java(choices.recorded, "this cluster's cluster.json");
     }
     for (const auto& home : machine_homes(choices.machine)) {
-        return require_java(home, choices.machine.string());
+        return require_lasting_java(home, choices.machine, choices.machine.string());
     }
     if (const auto home = home_in_path(); !home.empty() && has_java(home)) {
-        return require_java(home, "PATH");
+        return require_lasting_java(home, choices.machine, "PATH");
     }
     return fail(ErrorKind::not_found, fmt::format("Java was not found in JAVA_HOME, {} or PATH; {}",
                                                   choices.machine.string(), kInstall));

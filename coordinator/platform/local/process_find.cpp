@@ -38,15 +38,19 @@ std::optional<ProcessIdentity> read_init(const NodeFolder& folder) {
 Result<void> SystemProcesses::terminate(const ProcessIdentity& process) {
     // The descriptor pins the process; only then is its identity worth comparing.
     const auto fd = static_cast<int>(::syscall(SYS_pidfd_open, process.pid, 0));
-    if (fd < 0 || identify_process(process.pid) != process) {
+    // Linux has these descriptors since 5.3. Before that, the identity check has to suffice.
+    if ((fd < 0 && errno != ENOSYS) || identify_process(process.pid) != process) {
         if (fd >= 0) {
             ::close(fd);
         }
         return fail(ErrorKind::not_found, "process " + std::to_string(process.pid) + " has exited");
     }
-    const auto sent = ::syscall(SYS_pidfd_send_signal, fd, SIGTERM, nullptr, 0);
+    const auto sent = fd < 0 ? ::kill(process.pid, SIGTERM)
+                             : ::syscall(SYS_pidfd_send_signal, fd, SIGTERM, nullptr, 0);
     const int error = errno;
-    ::close(fd);
+    if (fd >= 0) {
+        ::close(fd);
+    }
     if (sent != 0) {
         return std::unexpected(
             system_error("cannot signal process " + std::to_string(process.pid), error));

@@ -175,6 +175,18 @@ TEST(StatusOutput, ColoursStatesOnATerminal) {
             .contains("\x1b"));
 }
 
+TEST(StatusOutput, NamesTheAgentsWhoseVersionDiffersFromTheCoordinators) {
+    ClusterStatus status{
+        .nodes = {{.name = "kafka-0", .agent_version = "1.1.0"}, {.name = "kafka-1"}}};
+    EXPECT_EQ(version_difference(status, "1.1.0"), "");
+    status.nodes.push_back({.name = "kafka-2", .agent_version = "1.0.0"});
+    status.nodes.push_back({.name = "kafka-3", .agent_version = "1.2.0"});
+    status.nodes.push_back({.name = "kafka-4", .agent_version = "1.0.0"});
+    EXPECT_THAT(version_difference(status, "1.1.0"),
+                HasSubstr("the coordinator runs 1.1.0; the agents of kafka-2, kafka-4 run 1.0.0; "
+                          "the agent of kafka-3 runs 1.2.0"));
+}
+
 TEST(StatusOutput, JsonIsTheContract) {
     ClusterStatus status = sample_status();
     status.nodes.resize(1);

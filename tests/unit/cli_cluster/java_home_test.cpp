@@ -89,6 +89,18 @@ TEST_F(FindJava, FindsTheOneInThePath) {
     EXPECT_EQ(find({})->home, java);
 }
 
+TEST_F(FindJava, PrefersTheLinksThatSurviveRedHatsUpdates) {
+    make_java(machine_ / "java-11-openjdk-11.0.17.0.8-2.el9.x86_64", "11.0.17");
+    const auto newer = make_java(machine_ / "java-21-openjdk-21.0.5.0.11-2.el9.x86_64", "21.0.5");
+    std::filesystem::create_symlink(newer, machine_ / "jre-21");
+    const ScopedVariable path("PATH", (newer / "bin").c_str());
+    EXPECT_EQ(find({})->home, machine_ / "jre-21");
+    std::filesystem::create_symlink(
+        make_java(machine_ / "java-17-openjdk-17.0.13.0.11-3.el9.x86_64", "17.0.13"),
+        machine_ / "jre-17");
+    EXPECT_EQ(find({})->home, machine_ / "jre-17");
+}
+
 TEST_F(FindJava, AsksAJavaWithoutAReleaseFile) {
     EXPECT_EQ(find({make_java(root_.path() / "old", ""), {}, {}, {}})->version, 19);
 }

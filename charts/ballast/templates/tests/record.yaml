@@ -13,6 +13,7 @@ spec:
   restartPolicy: Never
   automountServiceAccountToken: false
   {{- include "ballast.pod" $part | nindent 2 }}
+  {{- include "ballast.affinity" (list $ dict) | nindent 2 }}
   containers:
     - name: record
       command: [sh, -euc]
