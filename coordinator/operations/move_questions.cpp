@@ -65,8 +65,8 @@ boost::asio::awaitable<BusyTopics> read_traffic(BrokerQuestions brokers,
 
 boost::asio::awaitable<void> await_new_leaders(BrokerQuestions brokers, Step::Asked leaders,
                                                ElectedPartitions elected) {
-    const auto until = std::chrono::steady_clock::now() + std::chrono::seconds{5};
-    const auto has_time = [until] { return std::chrono::steady_clock::now() < until; };
+    const auto until = SystemClock().steady() + std::chrono::seconds{5};
+    const auto has_time = [until] { return SystemClock().steady() < until; };
     const auto is_pending = [&](const kafka::ListedOffset& one) {
         return awaits_leader(one) && elected.contains({one.topic, one.partition});
     };

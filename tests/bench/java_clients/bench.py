@@ -101,7 +101,8 @@ def measure(cluster: Cluster, clients: Clients, method: str, rest_seconds: int) 
     rest = longest([one for one in waits if one.start + one.seconds < began])
     during = longest([one for one in waits if one.start + one.seconds >= began])
     print(f"{method}: {seconds:.1f} s, leaders back after {until_balanced:.1f} s, host {busy:.0f}% busy at rest; "
-          + ", ".join(f"{client} {during[client]:.2f} s ({rest[client]:.2f} s at rest)" for client in CLIENTS), flush=True)
+          + ", ".join(f"{client} {during[client]:.2f} s ({rest[client]:.2f} s at rest)" for client in CLIENTS),
+          flush=True)
     return during | {"time": seconds, "until_balanced": until_balanced, "rest": rest, "busy_percent": busy}
 
 
