@@ -75,7 +75,7 @@ Result<std::string> decode_base64(std::string_view text) {
     std::string bytes(text.size() / 4 * 3, '\0');
     if (text.empty() || text.size() % 4 != 0 || text.size() > kLongest ||
         // OpenSSL skips white space.
-        std::ranges::any_of(text, [](char c) { return c <= ' '; }) ||
+        std::ranges::any_of(text, [](char c) { return static_cast<signed char>(c) <= ' '; }) ||
         EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()),
                         reinterpret_cast<const unsigned char*>(text.data()),
                         static_cast<int>(text.size())) != static_cast<int>(bytes.size())) {

@@ -88,7 +88,7 @@ std::string take_authority(std::string_view& text) {
 
 std::expected<Target, Response> parse_target(std::string_view text) {
     for (const char c : text) {
-        if (c <= ' ' || c == '\x7f' || c == '#' || c == '\\') {
+        if (static_cast<signed char>(c) <= ' ' || c == '\x7f' || c == '#' || c == '\\') {
             return bad_target("has a character that must be encoded");
         }
     }

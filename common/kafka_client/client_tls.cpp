@@ -32,7 +32,7 @@ std::string with_pem_lines(std::string_view text) {
         text.remove_prefix(text.find("-----BEGIN") + kDashes.size());
         out += "-----" + take() + "-----\n";
         auto part = take();
-        std::erase_if(part, [](char c) { return c <= ' '; });
+        std::erase_if(part, [](char c) { return static_cast<signed char>(c) <= ' '; });
         for (std::size_t at = 0; at < part.size(); at += 64) {
             out += part.substr(at, 64) + "\n";
         }
