@@ -3,6 +3,7 @@ import json
 import pathlib
 import subprocess
 import time
+from collections.abc import Callable
 
 import clusters
 import stalls
@@ -73,6 +74,14 @@ def cpu_ticks():
 def busy_percent(since):
     idle, every = (now - then for now, then in zip(cpu_ticks(), since))
     return 100 - 100 * idle / every
+
+
+def wait_for(what: str, seconds: float, condition: Callable[[], bool]) -> None:
+    until = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() > until:
+            raise SystemExit(f"timed out while waiting until {what}")
+        time.sleep(0.5)
 
 
 def wait_until_quiet(limit=40):

@@ -6,14 +6,14 @@ import pathlib
 import statistics
 import subprocess
 import time
-from collections.abc import Callable
 from typing import Any, NamedTuple
 
 import clusters
 import report
-from felt import TOPIC, Cluster, busy_percent, cpu_ticks, wait_until_quiet
+from felt import TOPIC, Cluster, busy_percent, cpu_ticks, wait_for, wait_until_quiet
 
 HERE = pathlib.Path(__file__).parent
+TIMEOUT_SECONDS = 300
 BUSY_PARTITIONS = 12
 PARTITIONS_PER_IDLE_TOPIC = 25
 CLIENTS = {
@@ -35,14 +35,6 @@ class Wait(NamedTuple):
     partition: str
     start: float
     seconds: float
-
-
-def wait_for(what: str, condition: Callable[[], bool]) -> None:
-    until = time.monotonic() + 300
-    while not condition():
-        if time.monotonic() > until:
-            raise SystemExit(f"timed out while waiting until {what}")
-        time.sleep(0.5)
 
 
 class Clients:
@@ -91,7 +83,7 @@ class Clients:
                 == 2 * BUSY_PARTITIONS + 1
             )
 
-        wait_for("every client makes progress", read)
+        wait_for("every client makes progress", TIMEOUT_SECONDS, read)
         return [one for one in waits if start <= one.start <= now]
 
 
@@ -113,6 +105,7 @@ def measure(cluster: Cluster, clients: Clients, method: str, rest_seconds: int) 
     leaders = count_leaders(cluster)
     wait_for(
         "the canary of the last roll has stopped",
+        TIMEOUT_SECONDS,
         lambda: not any(cluster.ask("node", "show", f"kafka-{i}").get("canary") for i in range(3)),
     )
     wait_until_quiet(limit=10)
@@ -121,11 +114,12 @@ def measure(cluster: Cluster, clients: Clients, method: str, rest_seconds: int) 
     began, busy = time.time(), busy_percent(ticks)
     for words in METHODS[method]:
         cluster.ballast(*words)
-    wait_for("the health is OK", lambda: is_healthy(cluster))
+    wait_for("the health is OK", TIMEOUT_SECONDS, lambda: is_healthy(cluster))
     seconds = time.time() - began
     # The first roll adds one canary partition to each broker.
     wait_for(
         "the preferred leaders are back",
+        TIMEOUT_SECONDS,
         lambda: len({now - before for now, before in zip(count_leaders(cluster), leaders, strict=True)}) == 1,
     )
     until_balanced = time.time() - began
@@ -198,7 +192,7 @@ def main() -> None:
         clients = Clients(cluster, options.rate)
         with clients.process:
             clients.waits_since(0)
-            wait_for("the health is OK", lambda: is_healthy(cluster))
+            wait_for("the health is OK", TIMEOUT_SECONDS, lambda: is_healthy(cluster))
             for _ in range(options.runs):
                 for method in ("ballast", "baseline"):  # The baseline never has the cold clients.
                     runs[method].append(measure(cluster, clients, method, options.before))

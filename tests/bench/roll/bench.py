@@ -5,11 +5,10 @@ import json
 import os
 import pathlib
 import signal
-import time
 
 import report
 import stalls
-from felt import Cluster, TOPIC, measure, show
+from felt import Cluster, TOPIC, measure, show, wait_for
 
 # Kafka's own values for those of Ballast's defaults that affect restarts. A principal builder of the user's
 # turns the client gate off.
@@ -43,14 +42,6 @@ def slowest_restart(events):
     return max(seconds)
 
 
-def wait_for(what, condition):
-    until = time.monotonic() + 90
-    while not condition():
-        if time.monotonic() > until:
-            raise SystemExit(f"timed out while waiting until {what}")
-        time.sleep(0.5)
-
-
 def crash(cluster, is_baseline, of_controller):
     """The baseline's agent is frozen until Kafka has noticed the crash by itself."""
     controller = cluster.ask("plan", "roll")["last"]["node"]
@@ -61,10 +52,10 @@ def crash(cluster, is_baseline, of_controller):
         os.kill(node["agent_pid"], signal.SIGSTOP)
     try:
         os.kill(node["pid"], signal.SIGKILL)
-        wait_for(f"{name} has left the ISR", lambda: any(len(one["isr"]) < 3 for one in cluster.partitions(TOPIC)))
+        wait_for(f"{name} has left the ISR", 90, lambda: any(len(one["isr"]) < 3 for one in cluster.partitions(TOPIC)))
     finally:
         os.kill(node["agent_pid"], signal.SIGCONT)
-    wait_for(f"{name} is in sync", lambda: {len(one["isr"]) for one in cluster.partitions(TOPIC)} == {3})
+    wait_for(f"{name} is in sync", 90, lambda: {len(one["isr"]) for one in cluster.partitions(TOPIC)} == {3})
 
 
 def run_variant(name, options):
