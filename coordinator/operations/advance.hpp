@@ -169,13 +169,12 @@ struct Attention {
         std::string problem;   // with that order; or empty
         bool is_handed_back = false;
     } quorum;
-    std::size_t leaders_away = 0;    // at the last look
-    SteadyTime leaders_moved{};      // when that was less than before
-    SteadyTime leaders_excused{};    // when clients waited, so that none was asked to move
-    SteadyTime elected{};            // the last order
-    std::size_t elections = 0;       // orders since the batch in hand was begun
-    std::size_t idle_elections = 0;  // those of them that were for idle partitions
-    SteadyTime clients_waited{};     // when that was seen last between two batches
+    std::size_t leaders_away = 0;  // at the last look
+    SteadyTime leaders_moved{};    // when that was less than before
+    SteadyTime leaders_excused{};  // when clients waited, so that none was asked to move
+    SteadyTime elected{};          // the last order
+    std::size_t elections = 0;     // the step that the return of the batch's leaders has reached
+    SteadyTime clients_waited{};   // when that was seen last between two batches
     // What clients wait while nothing is restarted does not hold a roll for ever: learnt between
     // two batches, from the longest wait since the first that was too long.
     std::chrono::milliseconds clients_may_wait{500};

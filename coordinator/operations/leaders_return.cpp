@@ -26,6 +26,7 @@ constexpr seconds kPatienceWithClients{180};
 // Leaders that return with each order; the last number holds for all further ones. A broker takes
 // over one partition after the other, each with an fsync, and the last client waits for all.
 constexpr std::array<std::size_t, 6> kElectedAtOnce{10, 10, 20, 40, 80, 160};
+constexpr std::size_t kWarmStep = 2;
 constexpr std::size_t kIdleAtOnce = 250;
 constexpr std::chrono::minutes kIdleFor{10};  // After that, the traffic is unknown again.
 constexpr seconds kWarmUp{1};  // in which only the canary writes to a broker that is back
@@ -42,34 +43,31 @@ std::vector<std::size_t> leaders_away(const Operation& operation, const ClusterV
     return away;
 }
 
-// The canary's partitions go first and alone: what a broker does for the first time it does on
-// them, and no client waits for it. Idle partitions follow, so that busy ones find it warm.
+// The canary's and the idle partitions go first: what a broker does for the first time it does on
+// them, and no client waits for it.
 std::vector<std::size_t> next_to_return(const PartitionTable& table,
                                         const std::vector<std::size_t>& away,
                                         Attention& attention) {
-    const auto step =
-        std::min(attention.elections++ - attention.idle_elections, kElectedAtOnce.size() - 1);
-    if (step == 0) {
-        std::vector<std::size_t> canaries;
-        std::ranges::copy_if(away, std::back_inserter(canaries),
-                             [&](std::size_t place) { return is_canary(table, place); });
-        if (!canaries.empty()) {
-            return canaries;
-        }
-    }
-    // Each idle partition has one early attempt, so that it cannot hold up the busy ones.
     auto& handover = attention.handover;
     std::vector<std::size_t> next;
+    std::size_t idle = 0;
     for (const auto place : away) {
-        if (next.size() < kIdleAtOnce && is_idle(handover, table, place) &&
-            handover.tried.insert(table.name(place)).second) {
+        if (attention.elections == 0 && is_canary(table, place)) {
             next.push_back(place);
+        } else if (idle < kIdleAtOnce && is_idle(handover, table, place) &&
+                   handover.tried.insert(table.name(place)).second) {
+            // Each idle partition has one early attempt, so that it cannot hold up the busy ones.
+            next.push_back(place);
+            ++idle;
         }
     }
     if (!next.empty()) {
-        ++attention.idle_elections;
+        // A broker that has taken that many at once needs neither a warm-up nor smaller steps.
+        const std::size_t reached = idle >= kElectedAtOnce[kWarmStep] ? kWarmStep : 1;
+        attention.elections = std::max(attention.elections, reached);
         return next;
     }
+    const auto step = std::min(attention.elections++, kElectedAtOnce.size() - 1);
     next = away;
     const auto most = std::min(next.size(), kElectedAtOnce.at(step));
     if (!handover.idle_topics.empty()) {
@@ -92,10 +90,7 @@ void elect(const std::vector<std::size_t>& away, Attention& attention, const Sit
     if (now.now - attention.handover.began > kIdleFor) {
         attention.handover.idle_topics.clear();
     }
-    const bool is_warm = attention.elections != 1 || now.now - attention.elected >= kWarmUp ||
-                         std::ranges::any_of(away, [&](std::size_t place) {
-                             return is_idle(attention.handover, kafka.partitions, place);
-                         });
+    const bool is_warm = attention.elections != 1 || now.now - attention.elected >= kWarmUp;
     if (controller == nullptr || *kafka.taken <= attention.elected || !is_warm) {
         return;
     }

@@ -396,7 +396,6 @@ class Follower {
 
     void finish(OperationNode& node) {
         attention_.elections = 0;
-        attention_.idle_elections = 0;
         attention_.handover.idle_topics.clear();
         attention_.leaders_away = 0;
         node.turn = Turn::done;

@@ -60,6 +60,7 @@ struct OperationRunner::State {
     Attention attention;
     Step step;
     ElectedPartitions elected;  // by the last step
+    bool has_waited = false;    // whether this turn has already waited for the brokers' answers
     Aftercare aftercare{parts, book,
                         [this](Operation changed) { return keep(std::move(changed)); }};
     std::string inventory_of;       // the operation before which one was kept last
@@ -349,7 +350,9 @@ struct OperationRunner::State {
         if (const auto asked = std::exchange(step.traffic_wanted, {}); !asked.empty()) {
             const auto busy = co_await read_traffic(brokers(), asked);
             note_traffic(attention.handover, parts.view(), asked, busy);
+            has_waited = true;
         }
+        has_waited = has_waited || !elected.empty();
         co_await await_new_leaders(brokers(), step.elected, std::exchange(elected, {}));
         co_await measure_moves(id);
         co_await search_logs(id);
@@ -364,6 +367,7 @@ struct OperationRunner::State {
 
     net::awaitable<void> run() {
         while (!stopped) {
+            const auto began = parts.clock.steady();
             co_await drains.step(epoch);
             const auto* const worker = std::as_const(book).worker();
             const auto kind = worker == nullptr ? OperationKind::roll : worker->work.kind;
@@ -373,7 +377,11 @@ struct OperationRunner::State {
             } else if (!changing) {
                 co_await take_turn();
             }
-            co_await pause(times.step);
+            // While leaders move, the time of a turn counts towards the pause after it.
+            const auto spent = std::chrono::floor<std::chrono::milliseconds>(
+                std::exchange(has_waited, false) ? parts.clock.steady() - began
+                                                 : SteadyTime::duration{});
+            co_await pause(times.step - std::min(spent, times.step));
         }
     }
 };

@@ -76,18 +76,40 @@ TEST(Handover, IdlePartitionsReturnFirstAndCannotHoldUpBusyOnes) {
 
     auto view = view_of_mixed_traffic(1);
     attention.handover.began = view.now;
-    std::vector<std::string> elected;
-    for (int i = 0; i < 5; ++i) {
+    using Counts = std::map<std::string, std::size_t>;
+    std::vector<Counts> elected;
+    for (int i = 0; i < 3; ++i) {
         view.kafka.taken = view.now += std::chrono::milliseconds{250};
         Step step;
         return_leaders(led_by_others(view.kafka, 0), attention, {.view = view, .now = view.now},
                        step);
         ASSERT_EQ(step.elected.at(0), step.orders.at(0).partitions);
-        const auto& first = step.elected.at(0).front();
-        elected.push_back(first.topic + " " + std::to_string(first.partitions.size()));
+        auto& election = elected.emplace_back();
+        for (const auto& one : step.elected.at(0)) {
+            election[one.topic] = one.partitions.size();
+        }
     }
-    EXPECT_THAT(elected, ::testing::ElementsAre("__ballast_canary 1", "idle 250", "idle 50",
-                                                "__consumer_offsets 10", "busy 4"));
+    EXPECT_THAT(elected,
+                ::testing::ElementsAre(
+                    Counts{{kafka::kCanaryTopic, 1}, {"idle", 250}}, Counts{{"idle", 50}},
+                    ::testing::IsSupersetOf(Counts{{"__consumer_offsets", 10}, {"busy", 4}})));
+}
+
+TEST(Handover, AFewIdlePartitionsDoNotShortenTheWarmUp) {
+    auto view = view_of_mixed_traffic(1);
+    Attention attention{.handover = {.began = view.now, .idle_topics = {"unmeasured"}}};
+    std::vector<std::size_t> counts;
+    for (int i = 0; i < 5; ++i) {
+        view.kafka.taken = view.now += std::chrono::milliseconds{250};
+        Step step;
+        return_leaders(led_by_others(view.kafka, 0), attention, {.view = view, .now = view.now},
+                       step);
+        auto& count = counts.emplace_back();
+        for (const auto& one : step.elected[0]) {
+            count += one.partitions.size();
+        }
+    }
+    EXPECT_THAT(counts, ::testing::ElementsAre(2, 0, 0, 0, 10));
 }
 
 TEST(Handover, RefusedRequestsDoNotHoldUpARoll) {
