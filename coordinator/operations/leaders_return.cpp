@@ -62,9 +62,7 @@ std::vector<std::size_t> next_to_return(const PartitionTable& table,
         }
     }
     if (!next.empty()) {
-        // A broker that has taken that many at once needs neither a warm-up nor smaller steps.
-        const std::size_t reached = idle >= kElectedAtOnce[kWarmStep] ? kWarmStep : 1;
-        attention.elections = std::max(attention.elections, reached);
+        attention.elections = std::max<std::size_t>(attention.elections, 1);
         return next;
     }
     const auto step = std::min(attention.elections++, kElectedAtOnce.size() - 1);
@@ -115,6 +113,10 @@ LeadersReturn return_leaders(std::vector<std::size_t> away, Attention& attention
     step.leaders_away = away.size();
     if (away.empty()) {
         return LeadersReturn::done;
+    }
+    // A broker that has taken this many at once needs neither a warm-up nor smaller steps.
+    if (before >= away.size() + kElectedAtOnce[kWarmStep]) {
+        attention.elections = std::max(attention.elections, kWarmStep);
     }
     // Each move costs clients a moment: not while they still wait because of the last one.
     auto blocker = clients_waiting(now.view, attention.clients_may_wait);

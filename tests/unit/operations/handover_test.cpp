@@ -68,48 +68,49 @@ ClusterView view_of_mixed_traffic(int leader) {
     return view;
 }
 
-TEST(Handover, IdlePartitionsReturnFirstAndCannotHoldUpBusyOnes) {
+using CountsByTopic = std::map<std::string, std::size_t>;
+
+// Returns what each step of 250 ms elects on broker 0. Kafka carries out the first `succeeding`.
+std::vector<CountsByTopic> elections_of_return(int steps, int succeeding) {
     Attention attention;
     note_traffic(attention.handover, view_of_mixed_traffic(0), {"kafka-0"},
                  {{"kafka-0", {"busy"}}});
     EXPECT_THAT(attention.handover.idle_topics, ::testing::ElementsAre("idle"));
-
     auto view = view_of_mixed_traffic(1);
+    const auto& table = view.kafka.partitions;
     attention.handover.began = view.now;
-    using Counts = std::map<std::string, std::size_t>;
-    std::vector<Counts> elected;
-    for (int i = 0; i < 3; ++i) {
+    auto away = led_by_others(view.kafka, 0);
+    std::vector<CountsByTopic> elections;
+    for (int i = 0; i < steps; ++i) {
         view.kafka.taken = view.now += std::chrono::milliseconds{250};
         Step step;
-        return_leaders(led_by_others(view.kafka, 0), attention, {.view = view, .now = view.now},
-                       step);
-        ASSERT_EQ(step.elected.at(0), step.orders.at(0).partitions);
-        auto& election = elected.emplace_back();
-        for (const auto& one : step.elected.at(0)) {
-            election[one.topic] = one.partitions.size();
+        return_leaders(away, attention, {.view = view, .now = view.now}, step);
+        auto& counts = elections.emplace_back();
+        for (const auto& [topic, partitions] : step.elected[0]) {
+            counts[topic] += partitions.size();
         }
+        std::erase_if(away, [&](std::size_t place) {
+            return i < succeeding && attention.handover.tried.contains(table.name(place));
+        });
     }
-    EXPECT_THAT(elected,
-                ::testing::ElementsAre(
-                    Counts{{kafka::kCanaryTopic, 1}, {"idle", 250}}, Counts{{"idle", 50}},
-                    ::testing::IsSupersetOf(Counts{{"__consumer_offsets", 10}, {"busy", 4}})));
+    return elections;
 }
 
-TEST(Handover, AFewIdlePartitionsDoNotShortenTheWarmUp) {
-    auto view = view_of_mixed_traffic(1);
-    Attention attention{.handover = {.began = view.now, .idle_topics = {"unmeasured"}}};
-    std::vector<std::size_t> counts;
-    for (int i = 0; i < 5; ++i) {
-        view.kafka.taken = view.now += std::chrono::milliseconds{250};
-        Step step;
-        return_leaders(led_by_others(view.kafka, 0), attention, {.view = view, .now = view.now},
-                       step);
-        auto& count = counts.emplace_back();
-        for (const auto& one : step.elected[0]) {
-            count += one.partitions.size();
-        }
+TEST(Handover, IdlePartitionsReturnFirstAndWarmTheBrokerUp) {
+    EXPECT_THAT(
+        elections_of_return(3, 2),
+        ::testing::ElementsAre(
+            CountsByTopic{{kafka::kCanaryTopic, 1}, {"idle", 250}}, CountsByTopic{{"idle", 50}},
+            ::testing::IsSupersetOf(CountsByTopic{{"__consumer_offsets", 10}, {"busy", 4}})));
+}
+
+TEST(Handover, IdlePartitionsThatDoNotReturnNeitherSkipTheWarmUpNorHoldUpBusyOnes) {
+    const auto elections = elections_of_return(10, 0);
+    for (const std::size_t waiting : {1U, 2U, 3U, 5U, 6U, 7U}) {
+        EXPECT_THAT(elections.at(waiting), ::testing::IsEmpty());
     }
-    EXPECT_THAT(counts, ::testing::ElementsAre(2, 0, 0, 0, 10));
+    EXPECT_EQ(elections.at(8), (CountsByTopic{{"__consumer_offsets", 10}}));
+    EXPECT_EQ(elections.at(9).at("busy"), 4U);
 }
 
 TEST(Handover, RefusedRequestsDoNotHoldUpARoll) {
