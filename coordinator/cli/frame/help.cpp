@@ -143,7 +143,9 @@ std::string command_help(const CommandSpec& command) {
     }
     out += "\nExit codes:\n";
     std::vector<ExitCodeSpec> codes = command.exit_codes;
-    codes.push_back({2, "the command line is wrong"});
+    if (std::ranges::find(codes, 2, &ExitCodeSpec::code) == codes.end()) {
+        codes.push_back({2, "the command line is wrong"});
+    }
     std::ranges::sort(codes, {}, &ExitCodeSpec::code);
     for (const ExitCodeSpec& code : codes) {
         out +=

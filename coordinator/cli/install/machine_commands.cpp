@@ -219,7 +219,7 @@ CommandSpec nodes_prepare_spec() {
         .exit_codes = {
             {0, "the bundles were written"},
             {1, "the cluster configuration is invalid, or a file could not be read or written"},
-            {2, "HOSTS is invalid or does not match the cluster configuration"},
+            {2, "the command line is wrong, or HOSTS is invalid or does not fit the cluster"},
             {4,
              "refused: the change is not allowed for a cluster that already has data, or was not "
              "confirmed"}}};
@@ -294,7 +294,7 @@ CommandSpec coordinator_move_spec() {
                           "Create bundles that move the coordinator to host b"}},
             .exit_codes = {{0, "the bundles were written"},
                            {1, "the bundles could not be written, or the cluster does not exist"},
-                           {2, "HOSTS is invalid or does not define that host"},
+                           {2, "the command line is wrong, or HOSTS is invalid or lacks that host"},
                            {4,
                             "refused: an operation is in progress, the coordinator is not "
                             "responding, or this is a single-host cluster"}}};

@@ -51,6 +51,7 @@ TEST_P(CommandHelp, SaysAll) {
     EXPECT_TRUE(help.contains("\nExamples:\n"));
     EXPECT_TRUE(help.contains("\nExit codes:\n"));
     EXPECT_TRUE(help.contains("  2  the command line is wrong"));
+    EXPECT_EQ(help.find("\n  2  "), help.rfind("\n  2  "));
     EXPECT_TRUE(help.contains("--name NAME"));
     for (const OptionSpec& option : command.options) {
         EXPECT_TRUE(help.contains("--" + std::string(option.name)));

@@ -35,7 +35,7 @@ call "$url/v1/operations/roll-1/events"          # follow it, for at most 15 min
 call "$url/v1/operations/roll-1/pause" -X POST   # or resume, cancel
 ```
 
-[Use the HTTP API](../api.md) shows common requests and named tokens. Stopping and starting single nodes, and installing a cluster, need the CLI; see [Scripting](../scripting.md).
+[Use the HTTP API](../api.md) shows common requests and named tokens. Installing a cluster needs the CLI; see [Scripting](../scripting.md).
 
 ## Authentication
 

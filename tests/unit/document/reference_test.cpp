@@ -57,16 +57,17 @@ kafka:
 |---|---|---|
 | `name` | Required | 1 to 11 characters from `a-z` and `0-9`. `replication`, `agent` and, in KRaft mode, `controller` are reserved. Kafka's settings for the listener start with `listener.name.NAME.` |
 | `port` | Required | The port that the broker listens on: 1 to 65000, and none that Ballast uses itself. Brokers that share a host add their ID to it (9094, 9095, 9096), except on an `internal` listener. |
-| `type` | Required | `internal` listens on the node's own address and advertises it. With `nodeport` and `loadbalancer`, each broker gets a Kubernetes Service of that type. With `name`, you route clients to the brokers yourself. The last three listen on all addresses. |
+| `type` | Required | `internal` listens on the node's own address and advertises it. With `nodeport` and `loadbalancer`, each broker gets a Kubernetes Service of that type. With `tlsroute`, which requires `tls: true`, each gets a TLSRoute on a Gateway. With `name`, you route clients to the brokers yourself. All but `internal` listen on all addresses. |
 | `advertised` | Required, but not allowed for `internal` | The `host:port` at which clients reach each broker. `{id}` is the broker ID, `{port}` is the value of `port`, and the port can be a sum like `32090+{id}`. No two brokers can advertise the same address. |
+| `bootstrap` | None | A `host:port` that leads to any broker, such as a load balancer. The brokers' certificates name its host. |
 | `tls` | `false` | Whether the listener is encrypted. Clients must trust the cluster's CA, unless `tls.certificates` is set. |
-| `authentication` | `none` | How clients authenticate. See the next table. |
+| `authentication` | `none` | How clients authenticate: a value from the next table, or a list of SASL mechanisms. |
 
 | `authentication` | Also accepted | Clients present |
 |---|---|---|
 | `none` | | Nothing. Every client can connect. |
 | `mtls` | `tls` | A client certificate. This requires `tls: true`. |
-| `scram-sha-256`, `scram-sha-512` | | A user name and password. |
+| `scram-sha-256`, `scram-sha-512`, `plain` | | A user name and password. |
 | `kerberos` | `GSSAPI` | A Kerberos ticket. |
 | `oauthbearer` | `oauth` | An OAuth token. |
 
