@@ -106,8 +106,6 @@ def checksum(file: pathlib.Path) -> str:
 
 def finish(directory: pathlib.Path) -> None:
     images = [read_image(file) for file in directory.glob("*.tar")]
-    if len({image.commit for image in images}) != 1:
-        sys.exit("error: the checkout changed during the build; run the command again")
     for image in images:
         with tarfile.open(image.file) as archive, tarfile.open(fileobj=member(archive, image.layer)) as layer:
             sbom = member(layer, "usr/share/doc/ballast/sbom.spdx.json").read()
