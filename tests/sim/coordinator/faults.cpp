@@ -26,6 +26,15 @@ namespace {
 using enum coordinator::OperationKind;
 constexpr std::array kWork{roll, roll, roll, settings, apply, agent_upgrade, rebalance};
 
+// One fault begins before the operation reaches its node, and ends just after another one strikes.
+// Whatever it held up then happens in a cluster that has changed.
+void stretch_to_another(std::vector<Fault>& faults, Random& random) {
+    auto& stretched = faults.at(random.below(faults.size()));
+    const auto end = faults.at(random.below(faults.size())).at + random.between(0, 2'000);
+    stretched.at = random.between(0, std::min<Milliseconds>(end, 10'000));
+    stretched.span = end - stretched.at;
+}
+
 }  // namespace
 
 // Few kinds of faults in each history, and most of them around one moment, so that rare ones meet.
@@ -50,6 +59,9 @@ History make_history(std::uint64_t seed, std::vector<FaultKind> kinds) {
                                   .node = static_cast<std::uint32_t>(random.below(9)),
                                   .span = random.chance(15) ? random.between(60'000, 300'000)
                                                             : random.between(200, 40'000)});
+    }
+    if (count > 1 && random.chance(40)) {
+        stretch_to_another(history.faults, random);
     }
     std::ranges::sort(history.faults, {}, &Fault::at);
     return history;

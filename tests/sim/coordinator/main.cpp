@@ -49,18 +49,6 @@ History planted_history(std::uint64_t seed, const PlantRow& row) {
     if (row.plant != Plant::none) {
         history.kind = row.kind;
     }
-    // This bug needs a disk that hangs from its node's turn until just after another JVM has died.
-    if (row.plant == Plant::held_up_obeyed && !history.faults.empty()) {
-        auto death = history.faults.back();
-        death.kind = FaultKind::jvm_killed;
-        death.at += 30'000;
-        constexpr Milliseconds kHangsAt = 3000;
-        history.faults = {{.at = kHangsAt,
-                           .kind = FaultKind::agent_disk_hangs,
-                           .node = death.node + 1,
-                           .span = death.at - kHangsAt + 1000},
-                          death};
-    }
     if (row.invariant == "cancel_ends") {
         history.faults.clear();
     }
