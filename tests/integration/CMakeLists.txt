@@ -108,6 +108,8 @@ ballast_integration_test(apply_test SOURCES apply_test.cpp changes_test.cpp TIME
 ballast_smoke_test(apply_test *.SaysBefore*:*.RestartsNobody*)
 ballast_integration_run(apply_test.EachChange apply_test TIMEOUT 2400
   ENVIRONMENT GTEST_FILTER=*DoesEachChange*)
+ballast_integration_run(apply_test.EachChange.separately apply_test TIMEOUT 2400
+  ENVIRONMENT GTEST_FILTER=*DoesEachChange* BALLAST_SEPARATELY=1)
 ballast_integration_test(kafka_upgrade_test SOURCES kafka_upgrade_test.cpp TIMEOUT 1200)
 ballast_integration_test(controllers_test SOURCES controllers_test.cpp TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=-*OwnNodes*:*LosesNoRecord)
@@ -125,6 +127,10 @@ ballast_integration_run(migration_test.back migration_test TIMEOUT 1800
   ENVIRONMENT GTEST_FILTER=*GoesBack* BALLAST_SMALL=1)
 ballast_integration_run(migration_test.kills migration_test TIMEOUT 2400
   ENVIRONMENT GTEST_FILTER=*OutlivesKills* BALLAST_SMALL=1)
+ballast_integration_run(migration_test.back.large migration_test TIMEOUT 1800
+  ENVIRONMENT GTEST_FILTER=*GoesBack*)
+ballast_integration_run(migration_test.kills.large migration_test TIMEOUT 2400
+  ENVIRONMENT GTEST_FILTER=*OutlivesKills*)
 ballast_integration_run(migration_test.tls migration_test TIMEOUT 1200
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice* BALLAST_TLS=1)
 ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900)

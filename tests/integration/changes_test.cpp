@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <string>
 
 #include "common/base/json.hpp"
@@ -100,15 +101,20 @@ TEST_F(Apply, DoesEachChangeWithNoOtherRestart) {
                 << assignment << ": " << node;
         }
     };
-    std::vector<Change> static_settings;  // They share one rolling restart.
+    // A shared rolling restart saves time, but hides a setting that causes none.
+    const bool share_a_restart = std::getenv("BALLAST_SEPARATELY") == nullptr;
+    std::vector<Change> static_settings;
     for (const auto& change : kChanges) {
-        if (change.restarts == "kafka" && change.assignment.starts_with("kafka.config.")) {
+        if (share_a_restart && change.restarts == "kafka" &&
+            change.assignment.starts_with("kafka.config.")) {
             static_settings.push_back(change);
         } else if (change.restarts != "refused" && change.restarts != "wrong") {
             apply({change});
         }
     }
-    apply(static_settings);
+    if (share_a_restart) {
+        apply(static_settings);
+    }
 }
 
 }  // namespace
