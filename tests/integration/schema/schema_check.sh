@@ -37,24 +37,16 @@ write_config() {
 include-path = ["/v1/diff", "/v1/operations", "/v1/plan/rebalance"]
 checks.positive_data_acceptance.expected-statuses = ["2xx", "401", "403", "404", "409", "422", "429"]
 
-# These routes parse text, such as durations, cursors and PEM, or have rules that span several
-# members. They may reject what the schema allows; all other checks apply.
-[[operations]]
-include-path = [
-  "/v1/acls", "/v1/acls/remove", "/v1/backup-schedule", "/v1/certificates/operator", "/v1/client-config",
-  "/v1/cluster/events", "/v1/coordinator/events", "/v1/declarations", "/v1/group", "/v1/group/reset",
-  "/v1/groups", "/v1/import", "/v1/join-tokens", "/v1/nodes/{name}/events", "/v1/nodes/{name}/logs",
-  "/v1/plan/group/reset", "/v1/plan/import", "/v1/plan/operation", "/v1/plan/topics/{topic}/alter",
-  "/v1/quotas", "/v1/secrets/import", "/v1/tokens", "/v1/tokens/{name}", "/v1/topics",
-  "/v1/topics/{topic}/alter", "/v1/usage/groups", "/v1/usage/topics",
-  "/v1/plan/acls", "/v1/plan/acls/remove", "/v1/plan/declarations", "/v1/plan/topics",
-]
-checks.positive_data_acceptance.expected-statuses = ["2xx", "400", "404", "409", "422"]
-
 # One broker is stopped, and 502 is the documented response for it.
 [[operations]]
 include-path-regex = "^/v1/nodes/[^/]+/(log-levels|settings)"
 checks.not_a_server_error.expected-statuses = ["2xx", "4xx", "502"]
+TOML
+  cat >>"$1" <<TOML
+
+[[operations]]
+include-path = $("$tools/bin/python" "$here/exempt_routes.py" --paths)
+checks.positive_data_acceptance.expected-statuses = ["2xx", "400", "404", "409", "422"]
 TOML
 }
 
@@ -70,6 +62,7 @@ make_temporary scratch
 write_config "$scratch/schemathesis.toml"
 cd "$scratch"
 export SCHEMATHESIS_HOOKS=hooks PYTHONPATH=$here PYTHONDONTWRITEBYTECODE=1
+"$tools/bin/python" "$here/exempt_routes.py" "$origin" "$token_file"
 # The event streams are left out, because they stay open. Most requests wait for fresh cluster state,
 # so several run at once.
 "$tools/bin/schemathesis" --config-file "$scratch/schemathesis.toml" run "$origin/openapi.json" \

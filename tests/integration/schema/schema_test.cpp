@@ -10,9 +10,19 @@
 namespace ballast::test {
 namespace {
 
+constexpr const char* kWithAuthorizer = R"(apiVersion: ballast/v1
+name: schema
+kafka:
+  config: {offsets.topic.replication.factor: 2}
+  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512}]
+authorization: {allowEveryoneIfNoAclFound: true}
+)";
+
 TEST(Schema, IsWhatTheCoordinatorAnswers) {
     const TestCluster cluster("schema");
-    ASSERT_EQ(cluster.up({"--zookeepers", "1"}).exit_code, 0);
+    const auto document = cluster.folder().parent_path() / "cluster.yaml";
+    ASSERT_TRUE(write_file_durably(document, kWithAuthorizer));
+    ASSERT_EQ(cluster.up({"--file", document, "--zookeepers", "1"}).exit_code, 0);
     // Something to tell: topics, and one of their replicas out of sync.
     ASSERT_EQ(cluster.ballast("topic", {"create", "kept", "--partitions", "6"}).exit_code, 0);
     ASSERT_EQ(cluster.ballast("node", {"stop", "kafka-1"}).exit_code, 0);
