@@ -85,6 +85,9 @@ std::vector<CountsByTopic> elections_of_return(int steps, int succeeding) {
         view.kafka.taken = view.now += std::chrono::milliseconds{250};
         Step step;
         return_leaders(away, attention, {.view = view, .now = view.now}, step);
+        if (!step.elected.empty()) {
+            EXPECT_EQ(step.elected.at(0), step.orders.at(0).partitions);
+        }
         auto& counts = elections.emplace_back();
         for (const auto& [topic, partitions] : step.elected[0]) {
             counts[topic] += partitions.size();
