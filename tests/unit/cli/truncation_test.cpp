@@ -124,6 +124,14 @@ TEST_F(TruncationTest, RefusesBeforeItDeletesAnything) {
     EXPECT_EQ(plan(R"({"partition": 0})").value().body["records"], 90);
 }
 
+TEST_F(TruncationTest, DoesNotTakeANullLimitForAllRecords) {
+    for (const std::string limit : {"partition", "before_offset", "before_timestamp"}) {
+        const auto error = error_of(plan("{\"" + limit + "\": null}"));
+        EXPECT_EQ(error.kind, ErrorKind::invalid);
+        EXPECT_THAT(error.message, testing::HasSubstr(limit));
+    }
+}
+
 TEST_F(TruncationTest, SaysWhatTieredAndCompactedTopicsLose) {
     const auto configure = [&](const char* key, const char* value) {
         kafka::Writer out;
