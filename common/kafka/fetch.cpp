@@ -135,7 +135,7 @@ std::string encode_fetch(std::string_view topic, std::int32_t partition, std::in
     return body.take();
 }
 
-Result<Fetched> decode_fetch(std::string_view body) {
+Result<FetchResponse> decode_fetch(std::string_view body) {
     Reader in(body);
     in.int32();  // throttle time
     TRY_VOID(check_error(in.int16(), {}));
@@ -147,7 +147,7 @@ Result<Fetched> decode_fetch(std::string_view body) {
     in.compact_array(1);
     in.int32();  // partition
     TRY_VOID(check_error(in.int16(), {}));
-    Fetched fetched;
+    FetchResponse fetched;
     in.int64();  // high watermark
     fetched.last_stable_offset = in.int64();
     in.int64();  // log start offset

@@ -35,7 +35,7 @@ struct FetchOptions {
 // Each entry is a producer ID and the first offset of its transaction.
 using AbortedTransactions = std::set<std::pair<std::int64_t, std::int64_t>>;
 
-struct Fetched {
+struct FetchResponse {
     std::string batches;
     std::int64_t last_stable_offset = 0;
     AbortedTransactions aborted;
@@ -45,7 +45,7 @@ struct Fetched {
 std::string encode_fetch(std::string_view topic, std::int32_t partition, std::int64_t offset,
                          FetchOptions options = {});
 // Errors: invalid, refused (with Kafka's code).
-Result<Fetched> decode_fetch(std::string_view body);
+Result<FetchResponse> decode_fetch(std::string_view body);
 
 // Visits the records from the offset `from` on, until `visit` returns false. Returns the offset at
 // which to continue. Errors: invalid.

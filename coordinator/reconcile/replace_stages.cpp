@@ -38,7 +38,7 @@ Decision give_up_lost_partitions(const StageInput& input) {
 // The command is sent once, because each one resets the node's restart limit.
 Decision start_replaced_broker(const StageInput& input) {
     const auto name = join(input.goal.nodes, ", ");
-    auto decision = perform_replacement(input, kStartBroker, "starting " + name);
+    auto decision = perform_replacement(input, kStartNewBroker, "starting " + name);
     if (decision.is_done()) {
         decision = perform_replacement(input, kAwaitBroker, "starting " + name);
     }

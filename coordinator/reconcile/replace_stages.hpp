@@ -9,7 +9,7 @@ namespace ballast::coordinator {
 inline constexpr std::string_view kGiveUpPartitions = "give-up-partitions";
 
 inline constexpr std::string_view kElectAbandoned = "elect-abandoned";
-inline constexpr std::string_view kStartBroker = "start-broker";
+inline constexpr std::string_view kStartNewBroker = "start-broker";
 inline constexpr std::string_view kAwaitBroker = "await-broker";
 
 // The values of Goal::step: what the node needs.

@@ -21,7 +21,7 @@ Result<std::string> fetch_tail(AskedBrokers& brokers, const GroupPartition& part
             kafka::ApiKey::fetch, kafka::encode_fetch(partition.topic, partition.partition, offset),
             kafka::decode_fetch, limit);
     };
-    TRY(auto fetched, std::move(brokers.ask_each<kafka::Fetched>({leader}, fetch).front()));
+    TRY(auto fetched, std::move(brokers.ask_each<kafka::FetchResponse>({leader}, fetch).front()));
     return std::move(fetched.batches);
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Lints of the sources that no compiler makes: include directions, banned calls, sizes.
+"""Lints of the sources that no compiler makes: include directions, banned calls, sizes, reused names.
 
 check_sources.py ROOT            checks the tree, prints each finding, exits 1 if there is one
 check_sources.py ROOT --planted  plants one violation of each kind and fails if one is not found
@@ -63,6 +63,8 @@ CALLS = [
       ]),
 ]
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
+NAMESPACE = re.compile(r"namespace ?([\w:]*) \{$")
+DEFINITION = re.compile(r"(?:struct|class|enum class) (\w+)(?: final)?(?: :.*)? \{|inline [^=(]* (k[A-Z]\w*) ?[={]")
 
 MOST_LINES = 500
 SOURCES = ("agent", "common", "coordinator", "tests")
@@ -100,6 +102,29 @@ def check(name, text):
                 yield f"{name}:{number}: {line.strip()}: {rule[3]}"
 
 
+def shared_definitions(text):
+    """Yields the line and the full name of each type and inline constant with external linkage."""
+    namespaces = []
+    for number, line in enumerate(text.splitlines(), 1):
+        if opened := NAMESPACE.match(line):
+            namespaces.append(opened[1])
+        elif line.startswith("}  // namespace"):
+            namespaces = namespaces[:-1]
+        elif all(namespaces) and (defined := DEFINITION.match(line)):
+            yield number, "::".join([*namespaces, defined[1] or defined[2]])
+
+
+def reused_names(files):
+    """The linker silently keeps one destructor or value for two definitions with the same name."""
+    first = {}
+    for name, text in files:
+        if name.endswith("pp") and not name.startswith("tests/"):
+            for number, symbol in shared_definitions(text):
+                if first.setdefault(symbol, name) != name:
+                    yield f"{name}:{number}: {first[symbol]} also defines {symbol}; rename one of them"
+
+
+PLANTED_TWICE = ["struct Twin {", "class Twin final : public Base {", "inline constexpr int kTwin = 1;"]
 PLANTED = [
     ("coordinator/admin/a.cpp", '#include "coordinator/api/a.hpp"'),
     ("coordinator/platform/a.cpp", '#include "coordinator/admin/a.hpp"'),
@@ -141,10 +166,13 @@ def main():
     root = pathlib.Path(sys.argv[1])
     if "--planted" in sys.argv:
         missed = [(name, text.strip()[:60]) for name, text in PLANTED if not list(check(name, text))]
+        missed += [("agent/b.hpp", text) for text in PLANTED_TWICE
+                   if not list(reused_names([("common/a.hpp", text), ("agent/b.hpp", text)]))]
         for name, text in missed:
             print(f"not found: {text!r} in {name}")
         return 1 if missed else 0
     findings = [finding for name, text in sources(root) for finding in check(name, text)]
+    findings += reused_names(sources(root))
     print("\n".join(findings))
     return 1 if findings else 0
 

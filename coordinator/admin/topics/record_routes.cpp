@@ -90,7 +90,8 @@ class RecordReader {
                     kafka::decode_fetch, limit);
             };
             return std::move(
-                brokers_.ask_each<kafka::Fetched>({brokers_.find(logs.at(partition).leader)}, ask)
+                brokers_
+                    .ask_each<kafka::FetchResponse>({brokers_.find(logs.at(partition).leader)}, ask)
                     .front());
         };
         auto result = scan_records(ranges_of(query), query.options, fetch, SystemClock());

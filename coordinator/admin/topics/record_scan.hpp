@@ -32,7 +32,7 @@ struct ScanResult {
     bool is_at_limit = false;  // It ran out of bytes or time.
 };
 
-using RecordFetcher = std::function<Result<kafka::Fetched>(
+using RecordFetcher = std::function<Result<kafka::FetchResponse>(
     std::int32_t partition, std::int64_t offset, kafka::FetchOptions)>;
 
 // Partitions are merged by timestamp, and each keeps the order of its offsets.

@@ -356,7 +356,7 @@ Result<void> settle_loss(const ActionContext& context, const LostReplicas& lost,
 
 std::vector<ActionRow> replace_actions() {
     return {{kGiveUpPartitions, give_up_partitions},
-            {kStartBroker, start_broker},
+            {kStartNewBroker, start_broker},
             {kAwaitBroker, await_broker},
             {kElectAbandoned, elect_abandoned}};
 }

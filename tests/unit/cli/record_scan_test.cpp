@@ -50,13 +50,13 @@ std::string single_record_batch(std::int64_t offset, const StoredRecord& stored)
 
 class RecordScanTest : public testing::Test {
   protected:
-    Result<kafka::Fetched> fetch(std::int32_t partition, std::int64_t from,
-                                 kafka::FetchOptions options) {
+    Result<kafka::FetchResponse> fetch(std::int32_t partition, std::int64_t from,
+                                       kafka::FetchOptions options) {
         clock_.now += fetch_time_;
         if (partition == broken_) {
             return fail(ErrorKind::unreachable, "the leader is gone");
         }
-        kafka::Fetched fetched{.last_stable_offset = stable_};
+        kafka::FetchResponse fetched{.last_stable_offset = stable_};
         const auto& log = logs_[partition];
         const auto end =
             options.read_committed ? log.lower_bound(std::max(from, stable_)) : log.end();
