@@ -1,9 +1,11 @@
-ballast_test(stored_test SOURCES drained_test.cpp migrating_test.cpp owned_test.cpp records_test.cpp stored_test.cpp
+ballast_test(stored_test SOURCES drained_test.cpp healing_test.cpp migrating_test.cpp owned_test.cpp
+    records_test.cpp stored_test.cpp
   DEPS ballast_agent_preparation ballast_cli ballast_coordinator_identity
     ballast_coordinator_store ballast_coordinator_upkeep_rules)
 target_compile_definitions(stored_test
   PRIVATE BALLAST_RELEASED="${CMAKE_CURRENT_SOURCE_DIR}/released"
     BALLAST_MIGRATING="${CMAKE_CURRENT_SOURCE_DIR}/migrating"
     BALLAST_DRAINED="${CMAKE_CURRENT_SOURCE_DIR}/drained"
+    BALLAST_HEALING="${CMAKE_CURRENT_SOURCE_DIR}/healing"
     BALLAST_OWNED="${CMAKE_CURRENT_SOURCE_DIR}/owned"
     BALLAST_RECORDS="${CMAKE_CURRENT_SOURCE_DIR}/records")

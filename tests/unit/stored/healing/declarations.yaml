@@ -1,0 +1,27 @@
+topics:
+  - {name: orders-1, partitions: 2, replicas: 3}
+  - {name: orders-2, partitions: 2, replicas: 3}
+  - {name: orders-3, partitions: 2, replicas: 3}
+  - {name: orders-4, partitions: 2, replicas: 3}
+  - {name: orders-5, partitions: 2, replicas: 3}
+  - {name: orders-6, partitions: 2, replicas: 3}
+  - {name: orders-7, partitions: 2, replicas: 3}
+  - {name: orders-8, partitions: 2, replicas: 3}
+  - {name: orders-9, partitions: 2, replicas: 3}
+  - {name: orders-10, partitions: 2, replicas: 3}
+  - {name: orders-11, partitions: 2, replicas: 3}
+  - {name: orders-12, partitions: 2, replicas: 3}
+  - {name: orders-13, partitions: 2, replicas: 3}
+  - {name: orders-14, partitions: 2, replicas: 3}
+  - {name: orders-15, partitions: 2, replicas: 3}
+  - {name: orders-16, partitions: 2, replicas: 3}
+  - {name: orders-17, partitions: 2, replicas: 3}
+  - {name: orders-18, partitions: 2, replicas: 3}
+  - {name: orders-19, partitions: 2, replicas: 3}
+  - {name: orders-20, partitions: 2, replicas: 3}
+  - {name: orders-21, partitions: 2, replicas: 3}
+  - {name: orders-22, partitions: 2, replicas: 3}
+  - {name: orders-23, partitions: 2, replicas: 3}
+  - {name: orders-24, partitions: 2, replicas: 3}
+users:
+  - {name: billing, acls: [{operations: [consume], topics: [orders-1], groups: [billing]}], quotas: {producer_byte_rate: 10M}}
