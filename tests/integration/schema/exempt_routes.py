@@ -31,6 +31,7 @@ ALTER = {"path_parameters": {"topic": "example"}, "body": {"config": {"retention
 IMPORT = {"inventory": {"topics": {"imported": {"partitions": 1, "replicas": 2, "config": {}}}}}
 DECLARATIONS = {"text": "topics:\n  - {name: declared, partitions: 1, replicas: 2}\n"}
 NODE = {"path_parameters": {"name": "kafka-0"}}
+KEPT = {"path_parameters": {"topic": "kept"}}
 NEW_GROUP = {"group": "readers", "create": True}
 
 # Only a cluster on hosts accepts these. join_test sends them.
@@ -62,6 +63,7 @@ def examples():
         "GET /v1/topics": {},
         "POST /v1/plan/topics/{topic}/alter": ALTER,
         "POST /v1/topics/{topic}/alter": ALTER,
+        "POST /v1/plan/topics/{topic}/truncate": KEPT | {"body": {"before_timestamp": 0}},
         "POST /v1/plan/group/reset": {"body": NEW_GROUP | {"to": "earliest", "topics": ["kept"]}},
         "POST /v1/group/reset": {
             "body": NEW_GROUP | {"partitions": [{"topic": "kept", "partition": 0, "to": 0}]}
@@ -80,7 +82,8 @@ def examples():
         "GET /v1/quotas": {},
         "POST /v1/plan/operation": {"body": {"kind": "rotate-certificates"}},
         "POST /v1/secrets/import": {"body": {"dry_run": True, "users": []}},
-        "POST /v1/tokens": {"body": {"name": "example", "role": "viewer"}},
+        "POST /v1/tokens": {"body": {"name": "example", "role": "viewer", "read_records": True}},
+        "POST /v1/topics/{topic}/scan": KEPT | {"body": {"follow": ""}},
         "GET /v1/tokens": {},
         "DELETE /v1/tokens/{name}": {"path_parameters": {"name": "example"}},
     }
@@ -103,14 +106,18 @@ def send_examples(origin, token_file):
         for method in schema[path]
         if f"{method.upper()} {path}" not in covered
     ]
+    reader = {}
     for route, request in requests.items():
         method, path = route.split()
         operation = schema[path][method]
-        response = operation.Case(**request).call(headers=headers, timeout=60)
+        caller = reader if path.endswith("/scan") else headers
+        response = operation.Case(**request).call(headers=caller, timeout=60)
         if response.status_code >= 300:
             problems.append(f"{route} rejected its example with {response.status_code}: {response.text}")
-        else:
-            operation.validate_response(response)
+            continue
+        operation.validate_response(response)
+        if route == "POST /v1/tokens":
+            reader = {"Authorization": f"Bearer {response.json()['token']}"}
     if problems:
         sys.exit("\n".join(problems))
     print(f"All {len(requests)} examples were accepted.")

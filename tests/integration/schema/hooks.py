@@ -1,6 +1,8 @@
 """Adjusts the requests that schemathesis generates."""
 
+import ast
 import os
+import threading
 
 import schemathesis
 
@@ -11,10 +13,27 @@ TOLERATES_NULL = (
     "/import",
     "/operation",
     "/operations",
+    "/scan",
+    "/start",
+    "/stop",
     "/support-bundles",
     "/tokens",
     "/topics",
 )
+
+
+def serialized(function):
+    lock = threading.RLock()
+
+    def call(*args, **kwargs):
+        with lock:
+            return function(*args, **kwargs)
+
+    return call
+
+
+# The workers call ast.parse(), which is not thread-safe in Debian 12's Python (CPython issue 106905).
+ast.parse = serialized(ast.parse)
 
 
 def has_null(value):
@@ -33,6 +52,8 @@ def before_call(_context, case, _kwargs):
     """Replaces valid values that a test cannot afford with other valid values."""
     if str((case.query or {}).get("follow")).lower() == "true":
         case.query["follow"] = "false"  # The response would take 15 minutes.
+    if case.path.endswith("/start") and (case.path_parameters or {}).get("name") == "kafka-1":
+        case.path_parameters["name"] = "kafka-0"  # The other requests need a stopped broker.
     body = case.body if isinstance(case.body, dict) else {}
     if case.path == "/v1/operations" and body.get("replicas") in range(4, 1001):
         body["replicas"] = 3
