@@ -8,7 +8,7 @@ files that changed in the day of commits before HEAD, or after HEAD.
 
 Most of the time goes into the headers, so sources with the same flags are looked at together, as one
 that includes them all. Where that does not compile (equal names), or may drop a Result, the group is
-halved, down to each source by itself: what counts is always that one.
+split, down to each source by itself: what counts is always that one.
 
 A source without a finding is remembered by its content, that of the headers which the build saw
 it include, its command line and the tool's settings, so that only what changed is looked at again.
@@ -28,7 +28,7 @@ import time
 HERE = pathlib.Path(__file__).resolve().parent
 MEMORY = pathlib.Path(os.environ.get("XDG_CACHE_HOME", pathlib.Path.home() / ".cache")) / "ballast/lint"
 FORGET_AFTER_DAYS = 30
-TOGETHER = 24  # sources; more of them need more memory, and are halved more often
+TOGETHER = 80  # sources; more of them need more memory, and are split more often
 
 
 def run(*words):
@@ -54,7 +54,7 @@ class Tidy:
 
     def is_certain(self, finding):
         """Only a compile error can come from the grouping."""
-        return "clang-diagnostic-" not in finding
+        return "warnings-as-errors" in finding
 
     def select(self, entries):
         """A header is compiled like the source that is nearest to it."""
@@ -64,9 +64,14 @@ class Tidy:
                 yield entries[nearest] | {"file": file}
 
     def finding(self, build, source):
-        result = run("clang-tidy-19", "-p", build, "--quiet", f"--config-file={self.config}",
-                     f"--header-filter=({'|'.join(map(re.escape, self.names))})$", source)
-        return result.stdout + result.stderr if result.returncode != 0 else ""
+        # clang-tidy takes up to ten times as long to report that a group does not compile.
+        result = run("clang-check-19", "-p", build, source)
+        if result.returncode == 0:
+            result = run("clang-tidy-19", "-p", build, "--quiet", f"--config-file={self.config}",
+                         f"--header-filter=({'|'.join(map(re.escape, self.names))})$", source)
+        if result.returncode == 0:
+            return ""
+        return f"{result.stdout}{result.stderr}{result.args[0]} ended with status {result.returncode}.\n"
 
 
 class DroppedResults:
@@ -181,13 +186,31 @@ def finding_of(tool, group):
         return tool.finding(folder, source)
 
 
+@functools.cache
+def files_read_for(file):
+    """Returns the file and the project's headers that it includes, also indirectly."""
+    path = pathlib.Path(file)
+    names = re.findall(r'^#include "(.+)"', path.read_text(), re.MULTILINE)
+    headers = [folder / name for name in names for folder in path.parents if (folder / name).exists()]
+    return {file}.union(*(files_read_for(str(header)) for header in headers))
+
+
+def split(group, finding):
+    """Separates the sources that read a file with a compile error, or else halves the group."""
+    broken = set(re.findall(r"^(.+?):\d+:\d+: error: ", finding, re.MULTILINE))
+    clashing = [entry for entry in group if broken & files_read_for(entry["file"])]
+    if len(clashing) in (0, len(group)):
+        clashing = group[len(group) // 2:]
+    return [entry for entry in group if entry not in clashing], clashing
+
+
 def findings(tool, group):
     """{source: its finding}, empty where there is none."""
     finding = finding_of(tool, group)
     if not finding or len(group) == 1 or tool.is_certain(finding):
         return {entry["file"]: finding for entry in group}
-    half = len(group) // 2
-    return findings(tool, group[:half]) | findings(tool, group[half:])
+    first, second = split(group, finding)
+    return findings(tool, first) | findings(tool, second)
 
 
 def main():

@@ -60,8 +60,19 @@ passes "$here/check_python.sh" "$root"
 plant agent/a.hpp <<<'struct bad_header_name {};'
 plant agent/a.cpp <<<'#include "old.hpp"'
 finds bad_header_name "$here/each_source.py" tidy "$root" "$root/build" agent
-git -C "$root" rm -qf agent/a.hpp
+# Two headers with the same name in them are both checked, and their clash is no finding.
+plant agent/a.hpp <<<'struct Twin {};'
+plant agent/b.hpp <<<$'struct Twin {};\nstruct bad_twin {};'
+plant agent/a.cpp <<<'#include "old.hpp"'
+finds bad_twin "$here/each_source.py" tidy "$root" "$root/build" agent
+cp "$root"/agent/{a,b}.hpp
 passes "$here/each_source.py" tidy "$root" "$root/build" agent
+git -C "$root" rm -qf agent/{a,b}.hpp
+passes "$here/each_source.py" tidy "$root" "$root/build" agent
+mkdir "$root/killed"
+printf '#!/bin/sh\nkill -KILL $$\n' >"$root/killed/clang-tidy-19"
+chmod +x "$root/killed/clang-tidy-19"
+PATH=$root/killed:$PATH finds 'status -9' "$here/each_source.py" tidy "$root" "$root/build" agent
 plant agent/a.cpp <<<'int   main() { return 0; }'
 finds a.cpp "$here/check_format.sh" "$root"
 plant agent/a.sh <<<$'#!/usr/bin/env bash\necho $1'
