@@ -171,8 +171,9 @@ def main():
         for name, text in missed:
             print(f"not found: {text!r} in {name}")
         return 1 if missed else 0
-    findings = [finding for name, text in sources(root) for finding in check(name, text)]
-    findings += reused_names(sources(root))
+    files = list(sources(root))
+    findings = [finding for name, text in files for finding in check(name, text)]
+    findings += reused_names(files)
     print("\n".join(findings))
     return 1 if findings else 0
 
