@@ -32,6 +32,7 @@ write_config() {
   [ -n "$token" ] || die 1 "$token_file has no operator's token"
   (umask 077 && printf 'headers = { Authorization = "Bearer %s" }\n' "$token" >"$1")
   # A schema cannot say which YAML is a valid configuration, or which rebalance options go together.
+  # apply_test and reassignments_test send accepted requests to these three routes.
   cat >>"$1" <<'TOML'
 [[operations]]
 include-path = ["/v1/diff", "/v1/operations", "/v1/plan/rebalance"]
