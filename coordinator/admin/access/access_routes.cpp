@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/json.hpp"
+#include "common/base/json_null.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/admin/cluster_kafka.hpp"
@@ -37,6 +38,9 @@ Result<std::vector<Acl>> requested_acls(const AdminRequest& request) {
     TRY(auto acls, acls_from_json(request.body["acls"]));
     if (acls.empty()) {
         return fail(ErrorKind::invalid, "/acls: expected at least one ACL");
+    }
+    for (Json::ArrayIndex i = 0; i < request.body["acls"].size(); ++i) {
+        TRY_VOID(refuse_null(request.body["acls"][i], "host", fmt::format("/acls/{}", i)));
     }
     return acls;
 }
@@ -153,6 +157,7 @@ Result<AdminAnswer> get_quotas(const AdminCluster& cluster, const AdminRequest& 
 Result<kafka::AlterClientQuotas> requested_quotas(const Json::Value& body) {
     const JsonView view(body);
     TRY_VOID(view.only({"user", "client", "ip", "quotas", "dry_run"}));
+    TRY_VOID(refuse_null(body, "dry_run"));
     QuotaSetOptions options;
     TRY(options.dry_run, view.boolean_or("dry_run", false));
     for (const auto* type : {"user", "client", "ip"}) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "common/base/json_null.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/admin/admin_route.hpp"
@@ -142,6 +143,7 @@ Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminReq
     TRY_VOID(body.only({"group", "topics", "to", "value", "create"}));
     TRY(const auto name, body.string("group"));
     TRY(const auto target, requested_target(body));
+    TRY_VOID(refuse_null(request.body, "topics"));
     TRY(const auto texts, body.strings("topics"));
     std::vector<ResetTopic> topics;
     for (const auto& text : texts) {

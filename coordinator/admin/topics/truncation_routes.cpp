@@ -1,5 +1,6 @@
 #include "coordinator/admin/topics/truncation_routes.hpp"
 
+#include "common/base/json_null.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
@@ -192,12 +193,8 @@ void add_affected_groups(const AdminCluster& cluster, const guard::Truncation& c
 Result<AdminAnswer> plan_truncation(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
     TRY_VOID(body.only({"partition", "before_offset", "before_timestamp"}));
-    // A script sends null when it fails to compute a limit, and no limit selects every record.
     for (const auto& limit : request.body.getMemberNames()) {
-        if (request.body[limit].isNull()) {
-            return fail(ErrorKind::invalid,
-                        fmt::format("/{}: must be an integer, not null", limit));
-        }
+        TRY_VOID(refuse_null(request.body, limit));
     }
     TRY(const auto only, non_negative_or(body, "partition", -1));
     TRY(const auto offset, non_negative_or(body, "before_offset", -1));

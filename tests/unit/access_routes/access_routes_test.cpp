@@ -194,6 +194,17 @@ TEST_F(AccessRoutes, RemovesAllAclsOrNone) {
     EXPECT_EQ(sent[kDeleteAclsKey], 1);
 }
 
+TEST_F(AccessRoutes, DoesNotTakeANullHostForEveryHost) {
+    auto body = *parse_json(acl_request(read_acl("alice", "pay")));
+    body["acls"][0]["host"] = Json::nullValue;
+    for (const auto* route : {"createAcls", "removeAcls"}) {
+        EXPECT_THAT(error_of(route, to_json(body)).message, HasSubstr("/acls/0/host"));
+    }
+    EXPECT_EQ(sent[kCreateAclsKey] + sent[kDeleteAclsKey], 0);
+    body["acls"][0].removeMember("host");
+    EXPECT_TRUE(call("removeAcls", to_json(body)));
+}
+
 TEST_F(AccessRoutes, ListsQuotas) {
     const auto listed = call("listQuotas");
     ASSERT_TRUE(listed) << listed.error().message;
@@ -235,6 +246,7 @@ TEST_F(AccessRoutes, SendsNoInvalidQuota) {
     for (const auto* body :
          {R"({"quotas":{"a":1}})", R"({"user":"u"})", R"({"user":"u","quotas":{}})",
           R"({"user":"u","quotas":{"a":-1}})", R"({"user":"u","quotas":{"a":""}})",
+          R"({"user":"u","quotas":{"producer_byte_rate":1},"dry_run":null})",
           R"({"user":"u","quotas":{"a":1},"dryrun":true})"}) {
         EXPECT_EQ(error_of("setQuotas", body).kind, ErrorKind::invalid) << body;
     }

@@ -342,6 +342,7 @@ TEST_F(GroupRoutesTest, RefusesInvalidOrUnconfirmedRequests) {
     for (const auto* body :
          {R"({"group":"g"})", R"({"group":"g","to":"end"})", R"({"group":"g","to":"offset"})",
           R"({"group":"g","to":"latest","value":1})",
+          R"({"group":"g","to":"latest","topics":null})",
           R"({"group":"g","to":"timestamp","value":-2})"}) {
         EXPECT_EQ(call("planGroupReset", body).error().kind, ErrorKind::invalid) << body;
     }

@@ -1,0 +1,26 @@
+#pragma once
+
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include <string>
+#include <string_view>
+
+#include "common/base/result.hpp"
+
+namespace ballast {
+
+// JsonView reads null as omitted, but a script also sends null when it fails to compute a value.
+// Use this for a member whose omission widens a change. `pointer` is the place of `object`.
+inline Result<void> refuse_null(const Json::Value& object, const std::string& key,
+                                std::string_view pointer = {}) {
+    if (object.isObject() && object.isMember(key) && object[key].isNull()) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("{}/{}: must not be null; give a value, or omit the member to "
+                                "get its default",
+                                pointer, key));
+    }
+    return {};
+}
+
+}  // namespace ballast
