@@ -23,4 +23,11 @@ inline Result<void> refuse_null(const Json::Value& object, const std::string& ke
     return {};
 }
 
+inline Result<void> refuse_nulls(const Json::Value& object) {
+    for (const auto& key : object.getMemberNames()) {
+        TRY_VOID(refuse_null(object, key));
+    }
+    return {};
+}
+
 }  // namespace ballast

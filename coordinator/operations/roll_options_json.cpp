@@ -7,6 +7,7 @@
 #include <array>
 
 #include "common/base/json.hpp"
+#include "common/base/json_null.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -15,16 +16,6 @@ constexpr std::array<std::string_view, 4> kRoles{"kafka", "zookeeper", "all", "c
 
 std::unexpected<Error> wrong(std::string message) {
     return fail(ErrorKind::invalid, std::move(message));
-}
-
-// JsonView takes a null for a member that is not there; here it is a mistake.
-Result<void> refuse_nulls(const Json::Value& root) {
-    for (const auto& name : root.getMemberNames()) {
-        if (root[name].isNull()) {
-            return wrong(fmt::format("/{}: must not be null; omit the member instead", name));
-        }
-    }
-    return {};
 }
 
 Result<RollRole> read_role(const JsonView& plan) {

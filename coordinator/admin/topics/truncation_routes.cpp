@@ -193,9 +193,7 @@ void add_affected_groups(const AdminCluster& cluster, const guard::Truncation& c
 Result<AdminAnswer> plan_truncation(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
     TRY_VOID(body.only({"partition", "before_offset", "before_timestamp"}));
-    for (const auto& limit : request.body.getMemberNames()) {
-        TRY_VOID(refuse_null(request.body, limit));
-    }
+    TRY_VOID(refuse_nulls(request.body));
     TRY(const auto only, non_negative_or(body, "partition", -1));
     TRY(const auto offset, non_negative_or(body, "before_offset", -1));
     TRY(const auto time, non_negative_or(body, "before_timestamp", -1));
