@@ -85,8 +85,9 @@ migrate() { # WORD...
   ballast migrate "$@" | tee /dev/stderr | grep 'have all the metadata that ZooKeeper had.* 1 quotas, [1-9] ACLs, 1 SCRAM'
 }
 
+# Nine JVMs saturate two cores, so the clients of a migration write to one partition per broker.
 migrated() {
-  start_clients
+  start_clients --rate 60
   helm_demo upgrade "${logins[@]}" --set controllers.replicas=3
   check "controllers start beside ZooKeeper" well_with 9
   check "brokers leave ZooKeeper" migrate kraft
@@ -113,7 +114,7 @@ attached() {
 }
 
 reverted() {
-  start_clients
+  start_clients --rate 60
   helm_demo upgrade "${logins[@]}" --set controllers.replicas=3
   check "controllers start beside ZooKeeper" well_with 9
   check "brokers leave ZooKeeper" migrate kraft
