@@ -16,9 +16,7 @@ inline Result<void> refuse_null(const Json::Value& object, const std::string& ke
                                 std::string_view pointer = {}) {
     if (object.isObject() && object.isMember(key) && object[key].isNull()) {
         return fail(ErrorKind::invalid,
-                    fmt::format("{}/{}: must not be null; give a value, or omit the member to "
-                                "get its default",
-                                pointer, key));
+                    fmt::format("{}/{}: must not be null; give a value", pointer, key));
     }
     return {};
 }
