@@ -129,17 +129,6 @@ runs_in_pods() {
     -o 'jsonpath={.items[*].status.conditions[?(@.type=="Ready")].status}' | grep -o True | wc -l)" = "$1" ]
 }
 
-# Only the strict producer may fail, because its timeout is shorter than a ZooKeeper session.
-clients_only_waited() {
-  clients_noticed_nothing || true
-  python3 -c 'import json, sys
-report = json.load(sys.stdin)
-faults = [report[key] for key in ("failed", "lost", "duplicated", "reordered", "unread", "not_judged")]
-faults += [consumer["missed"] for consumer in report["consumers"]]
-print("records that the strict producer gave up:", report["strict_failed"])
-sys.exit(any(faults) or not report["acknowledged"])' <"$work/report" >&3
-}
-
 # A pod is force-deleted while its kubelet is silent. The kubelet then kills it after two seconds.
 # Unless the broker has moved its leaders by then, clients wait until its session expires.
 node_gone() {
@@ -152,7 +141,8 @@ node_gone() {
   kill -CONT "$kubelet"
   check "a broker whose machine was gone is back" ready
   check "and in sync" settled
-  check "clients that wait for a new leader lose nothing" clients_only_waited
+  # Only the strict producer may fail, because its timeout is shorter than a ZooKeeper session.
+  check "clients that wait for a new leader lose nothing" clients_lost_nothing failed reordered not_judged missed
 }
 
 # A volume of 2 GiB, filled to the last byte by something else than Kafka.

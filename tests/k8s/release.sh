@@ -212,6 +212,17 @@ print(report)
 sys.exit(report["acknowledged"] == 0)' <"$work/report" && return "$code"
 }
 
+# A machine that fails without warning may delay a record past its timeout.
+clients_lost_nothing() { # [KEY...] of the report that must also be zero or empty
+  clients_noticed_nothing || true
+  python3 -c 'import json, sys
+report = json.load(sys.stdin)
+report["missed"] = sum(consumer["missed"] for consumer in report["consumers"])
+faults = ("lost", "duplicated", "unread", *sys.argv[1:])
+print({key: report[key] for key in ("acknowledged", "failed", "strict_failed", *faults)})
+sys.exit(not report["acknowledged"] or any(report[key] for key in faults))' "$@" <"$work/report" >&3
+}
+
 delete_each() {
   local pod
   for pod in "$@"; do

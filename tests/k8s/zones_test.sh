@@ -97,15 +97,6 @@ coordinator_log() { # WORKER, which need not be reachable
   in_mounts sh -c 'cat "/proc/$0/root"/var/log/pods/*_demo-coordinator-*/coordinator/*.log' "$(cat "$RIG_RUN/$1/pid")"
 }
 
-# A machine that fails without warning may delay a record past its timeout.
-clients_lost_nothing() {
-  clients_noticed_nothing >/dev/null || true
-  python3 -c 'import json, sys
-report = json.load(sys.stdin)
-print({key: report[key] for key in ("acknowledged", "failed", "strict_failed", "lost", "duplicated", "unread")})
-sys.exit(bool(not report["acknowledged"] or report["lost"] or report["duplicated"] or report["unread"]))' <"$work/report" >&3
-}
-
 cut_off() {
   local worker begin
   worker=$(workers_of coordinator)
