@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
@@ -12,6 +13,7 @@
 #include "common/kafka/offset_commit.hpp"
 #include "common/kafka/share_group_offsets.hpp"
 #include "coordinator/admin/groups/end_offsets.hpp"
+#include "coordinator/admin/topics/partition_logs.hpp"
 #include "coordinator/guard/requests.hpp"
 
 namespace ballast {
@@ -143,6 +145,41 @@ Result<std::vector<LogRange>> read_log_ranges(AskedBrokers& brokers,
     return ranges;
 }
 
+// Moves `at_time` back if the records just before it have no timestamp. Those that lie further back
+// were written before a record that is known to be older, so a replay does not need them.
+Result<void> include_records_of_unknown_age(AskedBrokers& brokers,
+                                            const std::vector<GroupPartition>& partitions,
+                                            std::vector<LogRange>& ranges) {
+    std::set<std::string> names;
+    for (const auto& partition : partitions) {
+        names.insert(partition.topic);
+    }
+    TRY(const auto metadata, read_topics(brokers, {names.begin(), names.end()}));
+    std::map<std::pair<std::string_view, std::int32_t>, std::int32_t> leaders;
+    for (const auto& topic : metadata.topics) {
+        for (const auto& partition : topic.partitions) {
+            leaders[{topic.name, partition.index}] = partition.leader;
+        }
+    }
+    std::vector<OldRecords> old;
+    for (std::size_t i = 0; i < ranges.size(); ++i) {
+        const auto leader = leaders.find({partitions[i].topic, partitions[i].partition});
+        old.push_back({partitions[i].topic, partitions[i].partition,
+                       leader == leaders.end() ? -1 : leader->second, ranges[i].begin,
+                       std::max(ranges[i].begin, ranges[i].at_time.value_or(ranges[i].end))});
+    }
+    const auto verdicts = check_record_ages(brokers, old, {.only_newest = true});
+    for (std::size_t i = 0; i < ranges.size(); ++i) {
+        if (verdicts[i].lacks_timestamp) {
+            ranges[i].at_time = verdicts[i].end;
+            ranges[i].earlier = EarlierRecords::without_timestamp;
+        } else if (verdicts[i].unchecked > 0 && verdicts[i].unchecked == old[i].to - old[i].from) {
+            ranges[i].earlier = EarlierRecords::not_checked;
+        }
+    }
+    return {};
+}
+
 // The result for each partition.
 Result<std::vector<kafka::OffsetCommitted>> write_offsets(
     AskedBrokers& brokers, const Group& group, const std::string& what,
@@ -198,10 +235,12 @@ Result<std::vector<OffsetMove>> plan_reset(AskedBrokers& brokers, const Group& g
             fmt::format("the group '{}' has no committed offsets; specify the topics with --topic",
                         group.name));
     }
-    TRY(const auto ranges,
-        read_log_ranges(
-            brokers, partitions,
-            target.to == ResetTarget::To::time ? std::optional(target.number) : std::nullopt));
+    const bool is_by_time = target.to == ResetTarget::To::time;
+    TRY(auto ranges, read_log_ranges(brokers, partitions,
+                                     is_by_time ? std::optional(target.number) : std::nullopt));
+    if (is_by_time) {
+        TRY_VOID(include_records_of_unknown_age(brokers, partitions, ranges));
+    }
     std::vector<OffsetMove> moves;
     for (std::size_t i = 0; i < partitions.size(); ++i) {
         TRY(auto move, plan_move(partitions[i], target, ranges[i]));

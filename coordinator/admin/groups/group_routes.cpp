@@ -155,6 +155,9 @@ Result<AdminAnswer> plan_group_reset(const AdminCluster& cluster, const AdminReq
     TRY(const auto moves, plan_reset(reader.brokers(), group, topics, target));
     AdminAnswer answer{.body = reset_json(name, moves, false)};
     add_effects(answer.body, effects_of(offset_change(group, moves)));
+    for (const auto& warning : timestamp_warnings(moves)) {
+        answer.body["warnings"].append(warning);
+    }
     return answer;
 }
 

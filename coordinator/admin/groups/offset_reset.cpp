@@ -7,6 +7,7 @@
 
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
+#include "coordinator/plan/finding.hpp"
 
 namespace ballast {
 
@@ -47,6 +48,7 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
             break;
         case ResetTarget::To::time:
             move.to = range.at_time.value_or(range.end);
+            move.earlier = range.earlier;
             break;
         case ResetTarget::To::shift:
             if (!move.from) {
@@ -79,6 +81,29 @@ guard::OffsetChange offset_change(const Group& group, const std::vector<OffsetMo
         change.skipped_records += std::max<std::int64_t>(0, move.distance());
     }
     return change;
+}
+
+std::vector<std::string> timestamp_warnings(const std::vector<OffsetMove>& moves) {
+    std::map<EarlierRecords, coordinator::NamedPartitions> partitions;
+    for (const auto& move : moves) {
+        partitions[move.earlier].add(fmt::format("{}-{}", move.topic, move.partition));
+    }
+    std::vector<std::string> warnings;
+    if (const auto& found = partitions[EarlierRecords::without_timestamp]; found.count > 0) {
+        warnings.push_back(
+            fmt::format("records without a timestamp were found in {}; their age is unknown, so "
+                        "the reset skips none of them. "
+                        "To choose another position, use --to-offset",
+                        words(found)));
+    }
+    if (const auto& unread = partitions[EarlierRecords::not_checked]; unread.count > 0) {
+        warnings.push_back(
+            fmt::format("the records before the new offset could not be read in {}; the reset "
+                        "skips those without a "
+                        "timestamp, even if they are new",
+                        words(unread)));
+    }
+    return warnings;
 }
 
 std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run) {

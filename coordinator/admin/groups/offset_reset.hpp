@@ -30,11 +30,15 @@ struct ResetTarget {
     std::int64_t number = 0;  // an offset, milliseconds since 1970, or by how many
 };
 
+// Kafka's lookup by time passes over records without a timestamp.
+enum class EarlierRecords : std::uint8_t { older, without_timestamp, not_checked };
+
 // Of one partition, as its leader tells.
 struct LogRange {
     std::int64_t begin = 0;
     std::int64_t end = 0;
     std::optional<std::int64_t> at_time;  // of the first record from then on; none: nothing is
+    EarlierRecords earlier = EarlierRecords::older;
 };
 
 struct OffsetMove {
@@ -44,6 +48,7 @@ struct OffsetMove {
     std::int64_t to = 0;
     // If `from` is outside the log, this is the nearest offset within it.
     std::optional<std::int64_t> from_in_log = {};
+    EarlierRecords earlier = EarlierRecords::older;
 
     std::int64_t distance() const { return to - from_in_log.value_or(from.value_or(to)); }
     bool operator==(const OffsetMove&) const = default;
@@ -54,6 +59,9 @@ Result<OffsetMove> plan_move(const GroupPartition& partition, const ResetTarget&
                              const LogRange& range);
 
 guard::OffsetChange offset_change(const Group& group, const std::vector<OffsetMove>& moves);
+
+// Returns a warning for each reason why a reset by time may not be exact.
+std::vector<std::string> timestamp_warnings(const std::vector<OffsetMove>& moves);
 
 // "120 records will be read again, 3 records will be skipped"; empty where none is.
 std::string consequences(const std::vector<OffsetMove>& moves, bool dry_run);

@@ -117,4 +117,29 @@ void add_log_sizes(AskedBrokers& brokers, const std::string& topic, PartitionLog
     }
 }
 
+Result<kafka::FetchResponse> fetch_from(AskedBrokers& brokers, std::int32_t leader,
+                                        const std::string& topic, std::int32_t partition,
+                                        std::int64_t offset, kafka::FetchOptions options) {
+    auto* const asked = brokers.find(leader);
+    if (asked == nullptr) {
+        return fail(ErrorKind::unreachable, "the partition has no leader");
+    }
+    const auto ask = [&](AskedBroker& broker, kafka::CallLimit limit) {
+        return broker.exchange.ask(kafka::ApiKey::fetch,
+                                   kafka::encode_fetch(topic, partition, offset, options),
+                                   kafka::decode_fetch, limit);
+    };
+    return std::move(brokers.ask_each<kafka::FetchResponse>({asked}, ask).front());
+}
+
+std::vector<AgeVerdict> check_record_ages(AskedBrokers& brokers,
+                                          const std::vector<OldRecords>& ranges,
+                                          const AgeLimits& limits) {
+    const auto fetch = [&](const OldRecords& range, std::int64_t offset,
+                           kafka::FetchOptions options) {
+        return fetch_from(brokers, range.leader, range.topic, range.partition, offset, options);
+    };
+    return check_record_ages(ranges, limits, fetch, SystemClock());
+}
+
 }  // namespace ballast

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "coordinator/admin/asked_brokers.hpp"
+#include "coordinator/admin/topics/record_ages.hpp"
 
 namespace ballast {
 
@@ -13,7 +14,7 @@ struct PartitionLog {
     std::string problem = {};  // If this is set, the offsets are unknown.
     std::int64_t start = 0;
     std::int64_t end = 0;
-    std::int64_t at_time = 0;  // All records before this offset are older than the given time.
+    std::int64_t at_time = 0;  // No earlier record has a timestamp from the given time on.
     std::optional<std::int64_t> bytes = {};  // This is the size on the leader's disk.
 };
 using PartitionLogs = std::map<std::int32_t, PartitionLog>;
@@ -25,5 +26,13 @@ Result<void> select_partition(kafka::Topic& topic, std::int64_t partition);
 PartitionLogs read_partition_logs(AskedBrokers& brokers, const kafka::Topic& topic,
                                   std::int64_t timestamp = -1);
 void add_log_sizes(AskedBrokers& brokers, const std::string& topic, PartitionLogs& logs);
+
+Result<kafka::FetchResponse> fetch_from(AskedBrokers& brokers, std::int32_t leader,
+                                        const std::string& topic, std::int32_t partition,
+                                        std::int64_t offset, kafka::FetchOptions options);
+// Checks the ranges on their leaders.
+std::vector<AgeVerdict> check_record_ages(AskedBrokers& brokers,
+                                          const std::vector<OldRecords>& ranges,
+                                          const AgeLimits& limits);
 
 }  // namespace ballast

@@ -83,16 +83,8 @@ class RecordReader {
     Result<ScanResult> scan(const RecordQuery& query) {
         const auto fetch = [&](std::int32_t partition, std::int64_t offset,
                                kafka::FetchOptions options) {
-            const auto ask = [&](AskedBroker& broker, kafka::CallLimit limit) {
-                return broker.exchange.ask(
-                    kafka::ApiKey::fetch,
-                    kafka::encode_fetch(topic.name, partition, offset, options),
-                    kafka::decode_fetch, limit);
-            };
-            return std::move(
-                brokers_
-                    .ask_each<kafka::FetchResponse>({brokers_.find(logs.at(partition).leader)}, ask)
-                    .front());
+            return fetch_from(brokers_, logs.at(partition).leader, topic.name, partition, offset,
+                              options);
         };
         auto result = scan_records(ranges_of(query), query.options, fetch, SystemClock());
         const bool has_searched = !query.options.text.empty() && result.bytes > 0;

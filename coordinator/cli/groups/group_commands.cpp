@@ -116,6 +116,7 @@ int run_group_reset(const Reader& read, const ClusterChoice& choice, Terminal& t
     if (for_people) {
         terminal.write(render_moves(*reset, read.output(), terminal));
     }
+    print_each_warning(terminal, (*reset)["warnings"]);
     if (!is_dry_run) {
         const auto question = fmt::format("This resets the offsets of the group {}{}.",
                                           printable(name), reset_costs(*reset, false));

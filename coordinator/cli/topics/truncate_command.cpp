@@ -49,7 +49,13 @@ Result<void> apply_truncation(const Reader& read, const ClusterChoice& choice,
                               const Json::Value& plan, Terminal& terminal) {
     const auto& name = read.argument();
     const auto preview = read.output() == OutputFormat::text ? "" : truncation_preview(plan);
-    if (!read.flag("yes") && !terminal.confirm(preview + "This cannot be undone.", name)) {
+    const auto unchecked = plan["unchecked_records"].asInt64();
+    const auto question = fmt::format(
+        "{}{}This cannot be undone.", preview,
+        unchecked > 0
+            ? fmt::format("The age of up to {} was not checked. ", counted(unchecked, "record"))
+            : "");
+    if (!read.flag("yes") && !terminal.confirm(question, name)) {
         return fail(ErrorKind::refused,
                     "not confirmed: nothing was deleted; type the topic's name at the prompt, or "
                     "pass --yes");
@@ -75,6 +81,13 @@ int run_topic_truncate(const Reader& read, const ClusterChoice& choice, Terminal
         terminal.write(is_empty ? fmt::format("topic {} has no records to delete\n", name)
                                 : truncation_preview(*plan));
     }
+    if (read.text("before") && !plan->isMember("unchecked_records")) {
+        (*plan)["unchecked_records"] = (*plan)["records"];
+        (*plan)["warnings"].append(
+            "this older coordinator takes records without a timestamp for old ones, and deletes "
+            "them too; "
+            "upgrade it first if a producer writes such records");
+    }
     print_each_warning(terminal, (*plan)["warnings"]);
     if (!is_empty && !read.flag("dry-run")) {
         if (const auto done = apply_truncation(read, choice, *plan, terminal); !done) {
@@ -83,9 +96,10 @@ int run_topic_truncate(const Reader& read, const ClusterChoice& choice, Terminal
         (*plan)["truncated"] = true;
     }
     if (!is_text) {
-        terminal.write(structured_text(pick_members(*plan, {"topic", "truncated", "records",
-                                                            "bytes", "offsets", "groups", "space"}),
-                                       read.output()));
+        terminal.write(structured_text(
+            pick_members(*plan, {"topic", "truncated", "records", "bytes", "offsets", "groups",
+                                 "space", "unchecked_records", "emptied_partitions"}),
+            read.output()));
     } else if (!is_empty) {
         terminal.write(fmt::format("topic {} {}truncated\n{}\n", name,
                                    read.flag("dry-run") ? "would be " : "",
@@ -110,7 +124,8 @@ CommandSpec topic_truncate_spec() {
         .options =
             {{.name = "before",
               .value = value(ValueKind::moment, "TIME"),
-              .help = "Keep everything from the first record at or after this time: "
+              .help = "Keep everything from the first record that has no timestamp or is from this "
+                      "time on: "
                       "2026-01-31T09:00:00Z, or 2h for two hours ago"},
              {.name = "before-offset",
               .value = integer("N", 0, std::numeric_limits<std::int64_t>::max()),

@@ -26,6 +26,7 @@ ballast_test(cli_groups_test
   DEPS ballast_cli)
 ballast_test(cli_topics_test
   SOURCES ../coordinator_agents/fake_cluster.cpp topics_test.cpp record_scan_test.cpp truncation_test.cpp
+          record_ages_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_jvm_test
   SOURCES jvm_pages_test.cpp

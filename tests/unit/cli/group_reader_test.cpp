@@ -5,6 +5,7 @@
 
 #include "common/kafka/list_offsets.hpp"
 #include "coordinator/admin/groups/group_changes.hpp"
+#include "tests/unit/cli/record_batches.hpp"
 #include "tests/unit/cli/topic_group_calls.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
@@ -325,6 +326,30 @@ TEST_F(GroupRoutesTest, CommitsAPlanOnlyWhileItIsCurrent) {
     agents_[1]->bodies[std::to_underlying(ApiKey::offset_commit)] = committed.take();
     EXPECT_EQ(reset(R"("partition":0,"from":5,"to":99)").value().event,
               "reset the offsets of group billing in 1 partition: 7 records will be skipped");
+}
+
+TEST_F(GroupRoutesTest, SkipsNoRecordsWithoutATimestampJustBeforeTheTime) {
+    tell(*agents_[2], {{.name = "billing", .error = kNotCoordinator}});
+    std::map<std::int64_t, std::int64_t> timestamps;
+    for (auto* const agent : agents_) {
+        agent->responders[std::to_underlying(ApiKey::fetch)] = [&](std::string_view request) {
+            return test::fetch_response("orders", request, timestamps);
+        };
+    }
+    const auto plan = [&] {
+        return call("planGroupReset", R"({"group":"billing","to":"timestamp","value":9})")
+            .value()
+            .body;
+    };
+    EXPECT_EQ(plan()["partitions"][0]["to"], 12);
+    EXPECT_THAT(plan()["warnings"][0].asString(),
+                HasSubstr("could not be read in 1 partition (orders-0)"));
+    timestamps = {{0, 1}, {7, 1}, {11, 1}};
+    EXPECT_EQ(plan()["partitions"][0]["to"], 12);
+    EXPECT_TRUE(plan()["warnings"].empty());
+    timestamps[7] = timestamps[11] = -1;
+    EXPECT_EQ(plan()["partitions"][0]["to"], 7);
+    EXPECT_THAT(plan()["warnings"][0].asString(), HasSubstr("skips none of them"));
 }
 
 TEST_F(GroupRoutesTest, ResetsANewGroupOnlyOnRequest) {

@@ -3,50 +3,14 @@
 
 #include <gmock/gmock.h>
 
-#include "common/kafka/wire.hpp"
+#include "tests/unit/cli/record_batches.hpp"
 #include "tests/unit/coordinator_agents/fake_cluster.hpp"
 
 namespace ballast {
 namespace {
 
-struct StoredRecord {
-    std::int64_t timestamp = 0;
-    std::string value = "v";
-    std::string key = {};
-    std::string header = {};
-    std::int64_t producer = -1;  // With a producer, the record is transactional.
-    bool is_marker = false;
-};
-
-std::string single_record_batch(std::int64_t offset, const StoredRecord& stored) {
-    const auto sized = [](kafka::Writer& out, std::string_view text) {
-        out.unsigned_varint(static_cast<std::uint32_t>(2 * text.size()));
-        out.raw(text);
-    };
-    kafka::Writer record;
-    record.raw(std::string(3, 0));  // attributes and both deltas
-    sized(record, stored.key);
-    sized(record, stored.value);
-    record.unsigned_varint(2);
-    sized(record, "trace");
-    sized(record, stored.header);
-    kafka::Writer body;
-    body.int32(0);
-    body.int8(2);
-    body.int32(0);
-    body.int16(static_cast<std::int16_t>(stored.is_marker ? 0x30 : stored.producer < 0 ? 0 : 0x10));
-    body.int32(0);
-    body.int64(stored.timestamp);
-    body.int64(stored.timestamp);
-    body.int64(stored.producer);
-    body.raw(std::string(6, 0));
-    body.int32(1);
-    sized(body, record.bytes());
-    kafka::Writer head;
-    head.int64(offset);
-    head.int32(static_cast<std::int32_t>(body.bytes().size()));
-    return head.take() + body.take();
-}
+using test::single_record_batch;
+using test::StoredRecord;
 
 class RecordScanTest : public testing::Test {
   protected:

@@ -4,6 +4,7 @@
 #include "common/base/json.hpp"
 #include "common/kafka/list_offsets.hpp"
 #include "coordinator/admin/topics/topic_change.hpp"
+#include "tests/unit/cli/record_batches.hpp"
 #include "tests/unit/cli/topic_group_calls.hpp"
 
 namespace ballast {
@@ -45,6 +46,13 @@ class TruncationTest : public testing::Test {
                 out.int32(0);
                 return response(id, out);
             };
+        for (std::int64_t offset = 10; offset < end_; ++offset) {
+            timestamps_[id][offset] = 1;
+        }
+        agent.responders[std::to_underlying(kafka::ApiKey::fetch)] =
+            [this, id](std::string_view request) {
+                return test::fetch_response("orders", request, timestamps_[id]);
+            };
         agent.responders[kDelete] = [this, id](std::string_view request) {
             kafka::Reader in(request);
             kafka::read_partitions_by_topic(in, 13, [&](const std::string& /*topic*/) {
@@ -81,6 +89,7 @@ class TruncationTest : public testing::Test {
     std::int64_t end_ = 100;
     std::int16_t second_error_ = 0;
     std::map<int, std::int64_t> deleted_;
+    std::map<int, std::map<std::int64_t, std::int64_t>> timestamps_;
 };
 
 TEST_F(TruncationTest, KeepsWhatArrivesAfterThePreview) {
@@ -91,6 +100,32 @@ TEST_F(TruncationTest, KeepsWhatArrivesAfterThePreview) {
     EXPECT_EQ(apply(planned).value().event,
               "truncated topic orders: deleted at most 110 records in 2 partitions");
     EXPECT_THAT(deleted_, testing::ElementsAre(testing::Pair(0, 30), testing::Pair(1, 100)));
+}
+
+TEST_F(TruncationTest, KeepsEverythingFromTheFirstRecordWithoutATimestamp) {
+    timestamps_[0][10] = timestamps_[1][40] = timestamps_[1][99] = -1;
+    const auto planned = plan(R"({"before_timestamp": 5})").value().body;
+    EXPECT_THAT(to_json(planned["warnings"]),
+                testing::AllOf(testing::HasSubstr("2 partitions (orders-0, orders-1)"),
+                               testing::HasSubstr("--before-offset")));
+    EXPECT_EQ(planned["unchecked_records"], 0);
+    EXPECT_EQ(planned["emptied_partitions"], 0);
+    EXPECT_TRUE(apply(planned));
+    EXPECT_THAT(deleted_, testing::ElementsAre(testing::Pair(1, 40)));
+}
+
+TEST_F(TruncationTest, SaysWhichPartitionsBecomeEmpty) {
+    const auto planned = plan(R"({"before_timestamp": 5})").value().body;
+    EXPECT_EQ(planned["emptied_partitions"], 1);
+    EXPECT_THAT(to_json(planned["warnings"]), testing::HasSubstr("empties 1 partition (orders-1)"));
+}
+
+TEST_F(TruncationTest, NeedsAnOffsetIfItCannotReadTheNewestRecords) {
+    timestamps_[1].clear();
+    EXPECT_THAT(
+        error_of(plan(R"({"before_timestamp": 5})")).message,
+        testing::AllOf(testing::HasSubstr("orders-1"), testing::HasSubstr("--before-offset")));
+    EXPECT_EQ(plan(R"({"partition": 1, "before_offset": 50})").value().body["records"], 40);
 }
 
 TEST_F(TruncationTest, BindsTheConsentToTheOffsetsAndTheTopicId) {

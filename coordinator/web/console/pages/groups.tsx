@@ -26,7 +26,7 @@ const resetOffsets = (group: string): Change => ({
     if ((to === "timestamp") !== Boolean(time))
       throw new Error('Enter a time if, and only if, you reset to "timestamp".');
     const value = time ? Date.parse(time) : numberOf(number);
-    const { partitions } = await post<GroupReset>("/v1/plan/group/reset", {
+    const { partitions, warnings } = await post<GroupReset>("/v1/plan/group/reset", {
       group,
       to,
       value,
@@ -45,6 +45,7 @@ const resetOffsets = (group: string): Change => ({
           ]}
         />
       ),
+      warnings,
       mustType: confirmationOf(group),
       run: () => post("/v1/group/reset", { group, partitions }),
     };
