@@ -39,6 +39,12 @@ struct SettingChange {
     std::optional<std::string> to;  // Without a value, the default applies again.
 };
 
+// A partition that has a leader, and replicas that are not in sync.
+struct LaggingPartition {
+    std::int32_t index = 0;
+    std::int64_t in_sync = 0;
+};
+
 struct TopicChange {
     std::string topic;
     kafka::Uuid id = {};
@@ -47,6 +53,7 @@ struct TopicChange {
     std::vector<SettingChange> settings = {};
     // A partition is offline, and the cluster tracks eligible leader replicas.
     bool needs_eligible_leaders = false;
+    std::vector<LaggingPartition> lagging = {};
 
     bool adds_partitions() const { return partitions_to != partitions_from; }
     bool is_empty() const { return !adds_partitions() && settings.empty(); }

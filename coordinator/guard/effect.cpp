@@ -18,7 +18,7 @@ bool is_covered(const Effect& effect, const Consent& consent) {
         case EffectKind::loses_records:
             return consent.loss || is_named();
         case EffectKind::locks_clients_out:
-            return consent.lockout || is_named();
+            return (effect.blocks_writes() ? consent.loss : consent.lockout) || is_named();
         case EffectKind::weakens_security:
             return !consent.is_session && (consent.less_security || is_named());
         case EffectKind::warning:
@@ -71,7 +71,7 @@ Result<void> check_consent(const Effects& effects, const Consent& consent) {
         fmt::format("not confirmed: {} was not changed, because {}; {}", first.object,
                     loses ? fmt::format("this may lose records ({}: {})", first.key, first.message)
                           : first.message,
-                    loses && consent.effects.empty()
+                    (loses || first.blocks_writes()) && consent.effects.empty()
                         ? "set accept_loss to true to change it anyway"
                         : "it has changed since the preview, so review the change again"),
         "NOT_CONFIRMED");

@@ -23,6 +23,7 @@ std::string_view to_string(EffectKind kind);
 inline constexpr const char* kDeletion = "delete";
 inline constexpr const char* kPartitions = "partitions";
 inline constexpr const char* kReplicas = "replicas";
+inline constexpr const char* kMinIsrKey = "min.insync.replicas";
 
 struct Effect {
     EffectKind kind = EffectKind::warning;
@@ -35,6 +36,11 @@ struct Effect {
 
     // Identifies the object, the key and both values.
     std::string id() const;
+    // Unlike the lockout by an ACL, this one is not what its request asks for, so it needs the same
+    // consent as a loss.
+    bool blocks_writes() const {
+        return kind == EffectKind::locks_clients_out && key == kMinIsrKey;
+    }
 };
 using Effects = std::vector<Effect>;
 

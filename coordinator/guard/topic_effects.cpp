@@ -1,6 +1,10 @@
 // The effects of changes to topics, and to the broker settings that topics inherit.
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "common/base/plural.hpp"
+#include "common/base/text.hpp"
 #include "coordinator/guard/changes.hpp"
 #include "coordinator/guard/risky_settings.hpp"
 #include "coordinator/inventory/inventory_changes.hpp"
@@ -14,17 +18,40 @@ Effect with_outcome(Effect effect, EffectKind kind, std::string message) {
     return effect;
 }
 
-// `about` names the object.
+// Kafka caps the minimum at the number of replicas, so only a lagging partition can fall below it.
+// Returns an empty text if none does. An unknown value counts as the worst one.
+std::string why_writes_fail(const Effect& about, const std::vector<LaggingPartition>& lagging) {
+    const auto from = parse_integer(about.from).value_or(1);
+    const auto to = parse_integer(about.to);
+    const auto is_blocked = [&](const LaggingPartition& partition) {
+        return partition.in_sync >= from && (!to || partition.in_sync < *to);
+    };
+    const auto first = std::ranges::find_if(lagging, is_blocked);
+    if (first == lagging.end()) {
+        return "";
+    }
+    return fmt::format(
+        "writes with acks=all {} fail in {} of {} until more replicas are in sync (partition {} "
+        "has {})",
+        to ? "would" : "could", counted(std::ranges::count_if(lagging, is_blocked), "partition"),
+        about.object, first->index, first->in_sync);
+}
+
+// `about` names the object. `topic` is the change that has the setting, if the topic exists.
 void add_setting_effects(Effects& effects, Effect about, const SettingChange& setting,
-                         bool needs_eligible_leaders) {
+                         const TopicChange& topic = {}) {
     about.key = setting.name;
     about.from = canonical_setting(setting.from);
     about.to = canonical_setting(setting.to.value_or(document::kConfirmsDefault));
-    if (setting.name == "min.insync.replicas" && needs_eligible_leaders) {
+    if (setting.name == kMinIsrKey && topic.needs_eligible_leaders) {
         effects.push_back(
             with_outcome(about, EffectKind::loses_records,
                          "Kafka clears the eligible leader replicas of the offline partitions, "
                          "which may then need an unclean leader election"));
+    }
+    if (auto why = why_writes_fail(about, topic.lagging);
+        setting.name == kMinIsrKey && !why.empty()) {
+        effects.push_back(with_outcome(about, EffectKind::locks_clients_out, std::move(why)));
     }
     if (coordinator::is_throttle(setting.name)) {
         effects.push_back(with_outcome(
@@ -46,7 +73,7 @@ void add_setting_effects(Effects& effects, Effect about, const SettingChange& se
 Effects effects_of(const TopicCreation& change) {
     Effects effects;
     for (const auto& [name, value] : change.configs) {
-        add_setting_effects(effects, {.object = "topic " + change.name}, {name, "", value}, false);
+        add_setting_effects(effects, {.object = "topic " + change.name}, {name, "", value});
     }
     std::erase_if(effects, [](const Effect& effect) { return effect.kind != EffectKind::warning; });
     return effects;
@@ -92,7 +119,7 @@ Effects effects_of(const TopicChange& change) {
             "latest record in both partitions";
     }
     for (const auto& setting : change.settings) {
-        add_setting_effects(effects, about, setting, change.needs_eligible_leaders);
+        add_setting_effects(effects, about, setting, change);
     }
     return effects;
 }
@@ -113,7 +140,7 @@ Effects effects_of(const ReplicationChange& change) {
 Effects effects_of(const BrokerChange& change) {
     Effects effects;
     for (const auto& setting : change.settings) {
-        add_setting_effects(effects, {.object = "the brokers' configuration"}, setting, false);
+        add_setting_effects(effects, {.object = "the brokers' configuration"}, setting);
     }
     return effects;
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/guard/risky_settings.hpp"
@@ -128,17 +129,31 @@ class TopicPlanner {
         }
     }
 
+    // No mark can accept failing writes, and none is needed: the replicas catch up by themselves.
+    bool waits_for_replicas(const guard::Effects& effects) {
+        const auto effect = std::ranges::find_if(effects, &guard::Effect::blocks_writes);
+        if (effect != effects.end()) {
+            report_.waiting.push_back(
+                fmt::format("{}: {} is not yet changed from {} to {}, because {}", effect->object,
+                            effect->key, effect->from, effect->to, effect->message));
+        }
+        return effect != effects.end();
+    }
+
     void plan_setting(const guard::SettingChange& setting) {
         const auto& key = setting.name;
         auto alone = change_for({});
         alone.settings = {setting};
-        const auto harms = guard::unconfirmed(effects_of(alone), {});
+        const auto effects = effects_of(alone);
+        auto harms = guard::unconfirmed(effects, {});
+        std::erase_if(harms, std::mem_fn(&guard::Effect::blocks_writes));
         if (!harms.empty() && record_.overrides.contains(path_ + key)) {
             report_.drift.push_back(fmt::format(
                 "topic {}: {} is {} but its override is {}; it is not set back, because {}",
                 declared_.name, key, setting.from, harms.front().to, harms.front().message));
         } else if (is_confirmed(harms,
-                                setting.to && has_setting(applied_.config, key, *setting.to))) {
+                                setting.to && has_setting(applied_.config, key, *setting.to)) &&
+                   !waits_for_replicas(effects)) {
             plan_.change.settings.push_back(setting);
         } else if (applied_.config.contains(key)) {
             plan_.applied.config[key] = applied_.config.at(key);

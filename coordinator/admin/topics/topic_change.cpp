@@ -45,6 +45,11 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
     change.needs_eligible_leaders =
         topic.has_eligible_leaders &&
         std::ranges::any_of(topic.topic.partitions, [](const auto& one) { return one.leader < 0; });
+    for (const auto& partition : topic.topic.partitions) {
+        if (partition.leader >= 0 && partition.isr.size() < partition.replicas.size()) {
+            change.lagging.push_back({partition.index, std::ssize(partition.isr)});
+        }
+    }
     for (const auto& [name, value] : options.config) {
         const auto own = topic.config.find(name);
         if (own == topic.config.end() ||

@@ -224,8 +224,10 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
     AdminAnswer answer{.body = topic_change_json(name, change, does),
                        .event = does ? alteration_event(name, change) : ""};
     answer.body["losses"] = Json::arrayValue;
-    for (const auto& loss : guard::unconfirmed(effects, {})) {
-        answer.body["losses"].append(loss.key + ": " + loss.message);
+    for (const auto& effect : effects) {
+        if (effect.kind == guard::EffectKind::loses_records) {
+            answer.body["losses"].append(effect.key + ": " + effect.message);
+        }
     }
     add_effects(answer.body, effects);
     if (!harm.empty()) {

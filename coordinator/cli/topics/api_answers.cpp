@@ -6,6 +6,7 @@
 
 #include "common/base/display_width.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/guard/effect.hpp"
 
 namespace ballast::cli {
 
@@ -69,11 +70,28 @@ void print_each_warning(Terminal& terminal, const Json::Value& warnings) {
     }
 }
 
+namespace {
+
+bool effect_blocks_writes(const Json::Value& effect) {
+    return effect["kind"] == "locks_clients_out" && effect["key"] == guard::kMinIsrKey;
+}
+
+}  // namespace
+
+std::string harm_to_confirm(const Json::Value& plan) {
+    const auto& effects = plan["effects"];
+    const bool blocks = std::any_of(effects.begin(), effects.end(), effect_blocks_writes);
+    if (plan["losses"].empty()) {
+        return blocks ? "Writes may fail." : "";
+    }
+    return blocks ? "Records may be lost, and writes may fail." : "Records may be lost.";
+}
+
 void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes) {
     // A coordinator of an earlier release lists no effects.
     request["accept_loss"] = has_yes || (!plan["losses"].empty() && plan["effects"].empty());
     for (const auto& effect : plan["effects"]) {
-        if (effect["kind"] == "loses_records") {
+        if (effect["kind"] == "loses_records" || effect_blocks_writes(effect)) {
             request["accept_effects"].append(effect["id"]);
         }
     }

@@ -32,7 +32,10 @@ std::string number_cell(const Json::Value& number);
 
 void print_each_warning(Terminal& terminal, const Json::Value& warnings);
 
-// Adds the consent to a request. Without --yes, it covers only the losses that `plan` has shown.
+// Returns what the user must confirm before the plan is applied, or an empty text.
+std::string harm_to_confirm(const Json::Value& plan);
+
+// Adds the consent to a request. Without --yes, it covers only the harm that `plan` has shown.
 void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes);
 
 // Prints the warnings of `answer` that `plan` did not have.

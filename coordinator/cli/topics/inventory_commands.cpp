@@ -79,8 +79,8 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
     if (is_dry_run || !(*plan)["has_changes"].asBool()) {
         return kExitDone;
     }
-    const bool loses = !(*plan)["losses"].empty();
-    if (loses && !read.flag("yes") && !terminal.confirm("Records may be lost.", "yes")) {
+    const auto harm = harm_to_confirm(*plan);
+    if (!harm.empty() && !read.flag("yes") && !terminal.confirm(harm, "yes")) {
         return report_error(terminal,
                             {ErrorKind::refused, "not confirmed: nothing was changed", {}},
                             "type yes at the prompt, or pass --yes");

@@ -168,8 +168,8 @@ int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& t
         print_warning(terminal, "this may lose records: " + loss.asString());
     }
     if (!read.flag("dry-run") && !(*change)["summary"].empty()) {
-        const bool loses = !(*change)["losses"].empty();
-        if (loses && !read.flag("yes") && !terminal.confirm("Records may be lost.", name)) {
+        const auto harm = harm_to_confirm(*change);
+        if (!harm.empty() && !read.flag("yes") && !terminal.confirm(harm, name)) {
             return report_error(terminal,
                                 {ErrorKind::refused, "not confirmed: nothing was altered", {}},
                                 "type the topic's name at the prompt, or pass --yes");

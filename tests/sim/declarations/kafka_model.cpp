@@ -11,6 +11,7 @@ const TextMap kDefaults{{"retention.ms", "5000"},
                         {"retention.bytes", "-1"},
                         {"delete.retention.ms", "5000"},
                         {"cleanup.policy", "delete"},
+                        {"min.insync.replicas", "1"},
                         {"max.message.bytes", "5000"}};
 
 kafka::Uuid uuid_of(const ModelTopic& topic) {
@@ -191,7 +192,10 @@ Result<TopicDescription> KafkaModel::describe(const std::string& topic) {
     description.in_force.insert(kDefaults.begin(), kDefaults.end());
     description.topic.partitions.assign(
         static_cast<std::size_t>(found.partitions),
-        {.leader = 0, .replicas = std::vector<int>(static_cast<std::size_t>(found.replicas))});
+        {.leader = 0,
+         .replicas = std::vector<int>(static_cast<std::size_t>(found.replicas)),
+         .isr = std::vector<int>(
+             static_cast<std::size_t>(std::max(1, found.replicas - lagging_replicas)))});
     return description;
 }
 

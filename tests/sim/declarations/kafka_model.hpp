@@ -41,6 +41,7 @@ class KafkaModel final : public KafkaAdmin {
     coordinator::Quotas quotas;
     TextMap password_files;  // by user
     CoordinatorFiles files;
+    int lagging_replicas = 0;  // So many replicas of each partition are not in sync.
     bool is_reachable = true;
     bool allows_deletion = true;
     bool needs_another_mechanism = false;

@@ -1,4 +1,5 @@
 // Topics as `ballast topic` shows and changes them.
+#include "coordinator/cli/topics/api_answers.hpp"
 #include "coordinator/cli/topics/topic_output.hpp"
 
 #include <fmt/format.h>
@@ -413,6 +414,15 @@ TEST_F(TopicRoutesTest, AltersWithPossibleLossOnlyIfAccepted) {
     EXPECT_EQ(call("alterTopic", change + R"(,"accept_loss":true})").value().event,
               "altered topic orders: set min.insync.replicas");
     EXPECT_EQ(asked(kKey), 3);
+
+    kafka_.topics["orders"].partitions = {{{0, 1, 2}, {0, 1}, {}, {}}};
+    const std::string higher = R"({"config":{"min.insync.replicas":"3"})";
+    EXPECT_EQ(call("alterTopic", higher + "}").error().code, "NOT_CONFIRMED");
+    const auto blocking = call("planTopicAlteration", higher + "}").value().body;
+    EXPECT_EQ(harm_to_confirm(blocking), "Writes may fail.");
+    auto request = parse_json(higher + "}").value();
+    accept_losses(request, blocking, false);
+    EXPECT_TRUE(call("alterTopic", to_json(request)));
 }
 
 TEST_F(TopicRoutesTest, ShowsTheTargetReplicationFactorDuringAReassignment) {

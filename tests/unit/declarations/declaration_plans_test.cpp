@@ -74,6 +74,19 @@ TEST_F(DeclaredObjects, AnOldMarkDoesNotUndoRetentionThatWasRaisedByHand) {
     }
 }
 
+TEST_F(DeclaredObjects, AHigherMinimumWaitsUntilTheReplicasAreInSync) {
+    kafka_.topics["a"].replicas = 3;
+    setting("min.insync.replicas") = "2";
+    ASSERT_THAT(declare_topic("config: {min.insync.replicas: 3}"), SizeIs(1));
+    kafka_.lagging_replicas = 1;
+    setting("min.insync.replicas") = "2";
+    EXPECT_THAT(pass(), IsEmpty());
+    EXPECT_THAT(report_.waiting, ElementsAre(HasSubstr("writes with acks=all would fail")));
+    EXPECT_THAT(declare_topic("config: {min.insync.replicas: 3}"), IsEmpty());
+    kafka_.lagging_replicas = 0;
+    EXPECT_THAT(pass(), ElementsAre(HasSubstr("min.insync.replicas: 2 -> 3")));
+}
+
 TEST_F(DeclaredObjects, ASecondDeletionNeedsACodeThatCountsOnce) {
     ASSERT_THAT(declare_topic("delete: true"), ElementsAre("deleted topic a"));
     declare_topic("partitions: 1");

@@ -51,6 +51,30 @@ TEST(Guard, BindsAConsentToTheTopicAndTheReplacedValue) {
     EXPECT_FALSE(approve(BrokerChange{{{"log.retention.ms", "", "1"}}}, consent));
 }
 
+TEST(Guard, AsksBeforeAHigherMinimumBlocksWrites) {
+    struct Case {
+        const char* from;
+        SettingValue to;
+        int in_sync;
+        bool blocks;
+    };
+    for (const auto& [from, to, in_sync, blocks] : {Case{"2", "3", 2, true},
+                                                    {"1", " +3 ", 2, true},
+                                                    {"", "2", 1, true},
+                                                    {"1", std::nullopt, 1, true},
+                                                    {"1", "2", 2, false},
+                                                    {"2", "3", 1, false},
+                                                    {"3", "2", 1, false}}) {
+        const TopicChange change{
+            .topic = "a", .settings = {{kMinIsrKey, from, to}}, .lagging = {{0, in_sync}}};
+        const auto open = unconfirmed(effects_of(change), {.lockout = true, .less_security = true});
+        ASSERT_EQ(std::ranges::any_of(open, &Effect::blocks_writes), blocks)
+            << from << " " << to.value_or("");
+        EXPECT_TRUE(approve(change, {.loss = true}));
+        EXPECT_TRUE(!blocks || approve(change, {.effects = {open.front().id()}}));
+    }
+}
+
 TEST(Guard, LetsNoSessionOpenAResourceToEveryone) {
     AclChange change{.removed = {sim::read_acl("u", "a")},
                      .context = {.document = document::Document{}}};

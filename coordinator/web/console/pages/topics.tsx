@@ -93,7 +93,7 @@ const alterTopic = ({ name, config, partition_count, settings = [] }: TopicDescr
     return {
       summary: <Notes of={summary} />,
       warnings: [...losses, ...warnings],
-      mustType: losses.length ? name : undefined,
+      mustType: effects.some(({ kind }) => kind !== "warning") ? name : undefined,
       run: () => post(`${member("topics", name)}/alter`, { ...request, accept_effects: effects.map(({ id }) => id) }),
     };
   },
