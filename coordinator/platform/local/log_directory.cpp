@@ -18,7 +18,8 @@ namespace fs = std::filesystem;
 constexpr std::string_view kMeta = "meta.properties";
 // Kafka: LogManager, LogDirFailureChannel, CheckpointFile and BrokerMetadataCheckpoint; each may
 // have left its ".tmp".
-constexpr std::array<std::string_view, 7> kFiles = {".lock",
+constexpr std::array<std::string_view, 8> kFiles = {".lock",
+                                                    "bootstrap.checkpoint",
                                                     ".kafka_cleanshutdown",
                                                     kMeta,
                                                     "cleaner-offset-checkpoint",
@@ -37,6 +38,9 @@ constexpr std::array<std::string_view, 11> kPartitionFiles = {".log",
                                                               ".tmp",
                                                               "partition.metadata",
                                                               "leader-epoch-checkpoint"};
+// The metadata log also has snapshots, and its node's vote.
+constexpr std::array<std::string_view, 3> kMetadataLogFiles = {".checkpoint", ".checkpoint.part",
+                                                               "quorum-state"};
 
 bool is_kafkas_file(std::string_view name) {
     constexpr std::string_view kTemporary = ".tmp";
@@ -57,11 +61,14 @@ bool has_partition_marks(const fs::path& folder) {
 bool holds_only_kafkas_files(const fs::path& folder) {
     std::error_code error;
     const fs::directory_iterator entries(folder, error);
-    return !error && std::ranges::all_of(entries, [](const fs::directory_entry& entry) {
+    return !error && std::ranges::all_of(entries, [&](const fs::directory_entry& entry) {
         std::error_code ignored;
         const auto name = entry.path().filename().string();
+        const auto ends_name = [&](std::string_view end) { return name.ends_with(end); };
         return entry.symlink_status(ignored).type() == fs::file_type::regular &&
-               std::ranges::any_of(kPartitionFiles, [&](auto end) { return name.ends_with(end); });
+               (std::ranges::any_of(kPartitionFiles, ends_name) ||
+                (folder.filename() == kMetadataLog &&
+                 std::ranges::any_of(kMetadataLogFiles, ends_name)));
     });
 }
 

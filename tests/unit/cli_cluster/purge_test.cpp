@@ -142,6 +142,19 @@ TEST_F(PurgeOutside, LeavesTheEmptyFolderWhichMayBeAMountPoint) {
     EXPECT_TRUE(std::filesystem::is_empty(disk_));
 }
 
+TEST_F(PurgeOutside, TakesTheMetadataLog) {
+    fill_disk("own");
+    name_disk("own");
+    put(disk_ / "bootstrap.checkpoint");
+    for (const auto* file :
+         {"quorum-state", "00000000000000000000.log", "00000000000000000000-0000000000.checkpoint",
+          "00000000000000007200-00000000011234.checkpoint.part"}) {
+        put(disk_ / "__cluster_metadata-0" / file);
+    }
+    run();
+    EXPECT_TRUE(std::filesystem::is_empty(disk_));
+}
+
 TEST_F(PurgeOutside, LeavesTheRecordsOfAnotherKafka) {
     fill_disk("another");
     name_disk("own");
