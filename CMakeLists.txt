@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(ballast VERSION 0.2.0 LANGUAGES CXX)
+project(ballast VERSION 0.3.0 LANGUAGES CXX)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
   message(FATAL_ERROR "g++ ${CMAKE_CXX_COMPILER_VERSION} miscompiles coroutines; use: cmake --preset dev")
@@ -14,8 +14,9 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 option(BALLAST_TESTS "build the tests too" ON)
 option(BALLAST_FUZZ "build libFuzzer binaries instead of corpus replays" OFF)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 16 CACHE STRING "how many sources are compiled together")
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 32)
 option(CMAKE_UNITY_BUILD "compile the sources of a target together: from nothing in a third of the time" ON)
+set(BALLAST_FAST_FLAGS "" CACHE STRING "further compiler options for the sources that are marked FAST")
 set(BALLAST_SANITIZE "" CACHE STRING "value of -fsanitize= for everything, e.g. address,undefined")
 
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/common/cmake)

@@ -6,9 +6,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-coordinator.team-a
 rules:
 - apiGroups:
@@ -26,9 +26,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-coordinator.team-a
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -181,9 +181,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders
   namespace: team-a
 ---
@@ -202,10 +202,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
     grafana_dashboard: '1'
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-dashboards
   namespace: team-a
 ---
@@ -217,9 +217,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -259,7 +259,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 72d7ff17f978234f745477305fc227d3bb8387cc63b37ce811f89051b0e7437a
+          value: 8b122c6247b4eea1c807c307a567caea641beeb782b7af2e3a0be9c49bfea2ce
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -270,7 +270,7 @@ spec:
           value: /data
         - name: XDG_CACHE_HOME
           value: /tmp
-        image: registry.example.com/ballast/coordinator:0.2.0
+        image: registry.example.com/ballast/coordinator:0.3.0
         imagePullPolicy: Always
         livenessProbe:
           failureThreshold: 6
@@ -374,9 +374,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -400,9 +400,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -446,9 +446,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -485,9 +485,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-test
   namespace: team-a
 spec:
@@ -555,9 +555,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -575,9 +575,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -595,9 +595,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
     release: prometheus
   name: orders
   namespace: team-a
@@ -616,9 +616,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-coordinator
   namespace: team-a
 rules:
@@ -761,9 +761,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-coordinator
   namespace: team-a
 roleRef:
@@ -783,9 +783,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -810,9 +810,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -844,9 +844,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-bootstrap
   namespace: team-a
 spec:
@@ -867,10 +867,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: name
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-external
   namespace: team-a
 spec:
@@ -891,10 +891,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-external-0
   namespace: team-a
 spec:
@@ -915,10 +915,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-external-1
   namespace: team-a
 spec:
@@ -939,10 +939,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-external-20
   namespace: team-a
 spec:
@@ -963,10 +963,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: name
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-proxied
   namespace: team-a
 spec:
@@ -989,10 +989,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-public
   namespace: team-a
 spec:
@@ -1020,10 +1020,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-public-0
   namespace: team-a
 spec:
@@ -1050,10 +1050,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-public-1
   namespace: team-a
 spec:
@@ -1080,10 +1080,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-public-20
   namespace: team-a
 spec:
@@ -1108,10 +1108,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-routed
   namespace: team-a
 spec:
@@ -1132,10 +1132,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-routed-0
   namespace: team-a
 spec:
@@ -1155,10 +1155,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-routed-1
   namespace: team-a
 spec:
@@ -1178,10 +1178,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-routed-20
   namespace: team-a
 spec:
@@ -1201,9 +1201,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -1239,9 +1239,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-coordinator
   namespace: team-a
 ---
@@ -1253,9 +1253,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
     release: prometheus
   name: orders
   namespace: team-a
@@ -1285,9 +1285,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -1596,11 +1596,11 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     ballast.dev/first-id: '20'
     ballast.dev/pool: large
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-large
   namespace: team-a
 spec:
@@ -1909,9 +1909,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -1952,7 +1952,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: registry.example.com/ballast/node:0.2.0-kafka-3.8.1
+        image: registry.example.com/ballast/node:0.3.0-kafka-3.8.1
         imagePullPolicy: Always
         livenessProbe:
           failureThreshold: 6
@@ -2039,7 +2039,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: registry.example.com/ballast/node:0.2.0-kafka-3.8.1
+        image: registry.example.com/ballast/node:0.3.0-kafka-3.8.1
         imagePullPolicy: Always
         name: join
         resources:
@@ -2142,9 +2142,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-routed
   namespace: team-a
 spec:
@@ -2165,9 +2165,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-routed-0
   namespace: team-a
 spec:
@@ -2188,9 +2188,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-routed-1
   namespace: team-a
 spec:
@@ -2211,9 +2211,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-routed-20
   namespace: team-a
 spec:
@@ -2234,9 +2234,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-version.team-a
 spec:
   matchConstraints:
@@ -2278,9 +2278,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     cost-center: orders
-    helm.sh/chart: ballast-0.2.0
+    helm.sh/chart: ballast-0.3.0
   name: orders-kafka-version.team-a
 spec:
   paramRef:

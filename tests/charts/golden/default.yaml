@@ -34,8 +34,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo
   namespace: default
 ---
@@ -47,8 +47,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -82,7 +82,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: c510541bbce8469432f76c74d4c1a1feb3ba980418077e2f31d1276c9ff18e06
+          value: f9bbdfa421303d55924af1ed05118f70eaf19692697d85abe2f8bfc06bc75045
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -93,7 +93,7 @@ spec:
           value: /data
         - name: XDG_CACHE_HOME
           value: /tmp
-        image: ballast/coordinator:0.2.0
+        image: ballast/coordinator:0.3.0
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -185,8 +185,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -210,8 +210,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-kafka
   namespace: default
 spec:
@@ -247,8 +247,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -285,8 +285,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-test
   namespace: default
 spec:
@@ -305,7 +305,7 @@ spec:
     command:
     - sh
     - -euc
-    image: ballast/node:0.2.0-kafka-3.9.2
+    image: ballast/node:0.3.0-kafka-3.9.2
     imagePullPolicy: Never
     name: record
     resources:
@@ -347,8 +347,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-kafka
   namespace: default
 spec:
@@ -366,8 +366,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -385,8 +385,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-coordinator
   namespace: default
 rules:
@@ -510,8 +510,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-coordinator
   namespace: default
 roleRef:
@@ -531,8 +531,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -557,8 +557,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-kafka
   namespace: default
 spec:
@@ -590,8 +590,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-kafka-bootstrap
   namespace: default
 spec:
@@ -612,8 +612,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -649,8 +649,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-coordinator
   namespace: default
 ---
@@ -665,8 +665,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-kafka
   namespace: default
 spec:
@@ -704,7 +704,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: ballast/node:0.2.0-kafka-3.9.2
+        image: ballast/node:0.3.0-kafka-3.9.2
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -787,7 +787,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: ballast/node:0.2.0-kafka-3.9.2
+        image: ballast/node:0.3.0-kafka-3.9.2
         imagePullPolicy: Never
         name: join
         resources:
@@ -887,8 +887,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.2.0
-    helm.sh/chart: ballast-0.2.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: ballast-0.3.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -928,7 +928,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: ballast/node:0.2.0-kafka-3.9.2
+        image: ballast/node:0.3.0-kafka-3.9.2
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -1013,7 +1013,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: ballast/node:0.2.0-kafka-3.9.2
+        image: ballast/node:0.3.0-kafka-3.9.2
         imagePullPolicy: Never
         name: join
         resources:
