@@ -87,6 +87,7 @@ def check(name, text):
     lines = text.splitlines()
     if len(lines) > MOST_LINES:
         yield f"{name}: {len(lines)} lines, at most {MOST_LINES}"
+    calls = [(re.compile(rule[1]), rule[3]) for rule in CALLS if applies(rule, name)]
     for number, line in enumerate(lines, 1):
         include = INCLUDE.match(line)
         if include:
@@ -97,9 +98,9 @@ def check(name, text):
         if UNFINISHED.search(line) and not name.startswith("tests/lint/"):
             yield f"{name}:{number}: {line.strip()}: do it or leave it out"
         code = line.split("//")[0]
-        for rule in CALLS:
-            if applies(rule, name) and re.search(rule[1], code):
-                yield f"{name}:{number}: {line.strip()}: {rule[3]}"
+        for call, reason in calls:
+            if call.search(code):
+                yield f"{name}:{number}: {line.strip()}: {reason}"
 
 
 def shared_definitions(text):

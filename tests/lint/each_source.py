@@ -4,7 +4,7 @@
 each_source.py tidy|dropped_results ROOT BUILD FOLDER... [--recent]
 prints the findings in these folders of ROOT, exits 1 if there is one; tidy looks only at the
 sources and headers that new_files.sh lists. With --recent, both tools look only at those of these
-files that changed in the day of commits before HEAD, or after HEAD.
+files that changed_files.sh lists.
 
 Most of the time goes into the headers, so sources with the same flags are looked at together, as one
 that includes them all. Where that does not compile (equal names), or may drop a Result, the group is

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # new_files.sh [--recent] ROOT PATHSPEC...: the tracked files that were added after the release 65c573c,
 # one a line. A file that was only moved is not new. Exit code 77, "skipped", without that commit.
-# --recent lists only those that changed since the last commit that is a day older than HEAD.
+# --recent lists only those that changed_files.sh lists too.
 set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 base=${BALLAST_LINT_BASE:-65c573c}
 recent=no
 if [ "$1" = --recent ]; then
@@ -16,7 +17,7 @@ if ! git cat-file -e "$base^{commit}" 2>/dev/null; then
 fi
 added=$(git diff --find-renames -l0 --diff-filter=A --name-only "$base" -- "${@:2}")
 if [ "$recent" = yes ]; then
-  since=$(git rev-list -1 --before="@$(($(git log -1 --format=%ct) - 24 * 3600))" HEAD)
-  added=$(comm -12 <(sort <<<"$added") <(git diff --name-only "${since:-$base}" | sort))
+  changed=$("$here/changed_files.sh" .)
+  added=$(comm -12 <(sort <<<"$added") <(sort <<<"$changed"))
 fi
 [ -z "$added" ] || echo "$added"

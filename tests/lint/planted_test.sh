@@ -7,6 +7,7 @@ root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 export BALLAST_LINTERS=${XDG_CACHE_HOME:-$HOME/.cache}/ballast/python-linters/bin
 export XDG_CACHE_HOME=$root/cache BALLAST_LINT_BASE=HEAD
+unset BALLAST_LINT_SINCE
 failed=0
 
 # plant FILE: its text from standard input, and how it is compiled.
@@ -110,12 +111,27 @@ passes "$here/check_sources.py" "$root"
 passes "$here/each_source.py" tidy "$root" "$root/build" agent
 passes "$here/each_source.py" dropped_results "$root" "$root/build" agent
 
-# A finding that is more than a day older than HEAD is left to the run over all files.
+# --recent reads what differs from the upstream branch, and leaves the rest to the run over all files.
 BALLAST_LINT_BASE=$(git -C "$root" rev-parse HEAD)
-plant agent/a.cpp <<<'struct bad_name {};'
-commit 'Add a finding'
-finds bad_name "$here/each_source.py" tidy "$root" "$root/build" agent --recent
+git -C "$root" branch -q published
+git -C "$root" branch -q --set-upstream-to published
+plant agent/a.cpp <<<'struct   bad_name {};'
+plant 'agent/a script.sh' <<<$'#!/usr/bin/env bash\necho $1'
+commit 'Add findings'
 GIT_COMMITTER_DATE=$(date -d '2 days' -R) commit 'Two days later'
+recent_lints_find_all() {
+  finds bad_name "$here/each_source.py" tidy "$root" "$root/build" agent --recent
+  finds a.cpp "$here/check_format.sh" "$root" --recent
+  finds SC2086 "$here/check_shell.sh" "$root" --recent
+}
+recent_lints_find_all
+git -C "$root" branch -qf published
 passes "$here/each_source.py" tidy "$root" "$root/build" agent --recent
+passes "$here/check_format.sh" "$root" --recent
+passes "$here/check_shell.sh" "$root" --recent
 finds bad_name "$here/each_source.py" tidy "$root" "$root/build" agent
+BALLAST_LINT_SINCE=$BALLAST_LINT_BASE recent_lints_find_all
+BALLAST_LINT_SINCE=missing finds 'not a commit' "$here/each_source.py" tidy "$root" "$root/build" agent --recent
+BALLAST_LINT_SINCE=missing finds 'not a commit' "$here/check_format.sh" "$root" --recent
+BALLAST_LINT_SINCE=missing finds 'not a commit' "$here/check_shell.sh" "$root" --recent
 exit "$failed"

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """check_pages.py ROOT [--planted]: checks the manual's links, commands and search terms."""
 
+import functools
 import re
 import subprocess
 import sys
@@ -44,6 +45,7 @@ FENCED = re.compile(r"^ *```(\w*)\n(.*?)^ *```$", re.M | re.S)
 CLI_REFERENCE = "docs/reference/cli.md"
 
 
+@functools.cache
 def anchors(page):
     """The anchors that GitHub gives the headings of a page."""
     found = set()
