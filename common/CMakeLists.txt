@@ -1,11 +1,10 @@
 ballast_library(base
-  SOURCES base/base64.cpp base/bytes.cpp base/clock.cpp base/core_dumps.cpp base/files.cpp
-    base/json.cpp base/json_write.cpp base/marked_text.cpp base/memory_maps.cpp
-    base/process_identity.cpp base/properties.cpp base/text.cpp base/units.cpp base/utf8.cpp
-    base/display_width.cpp base/sealed_text.cpp
+  SOURCES base/clock.cpp base/core_dumps.cpp base/files.cpp base/marked_text.cpp base/memory_maps.cpp
+    base/process_identity.cpp base/properties.cpp base/units.cpp base/display_width.cpp base/sealed_text.cpp
     base/version.cpp cluster/cluster_nodes.cpp cluster/metadata_from.cpp cluster/node_identity.cpp
-    cluster/partition_name.cpp cluster/plugins.cpp net/address.cpp net/listener.cpp
-    cluster/deployment.cpp cluster/desired_state.cpp cluster/replication_password.cpp
+    cluster/partition_name.cpp cluster/plugins.cpp net/address.cpp net/listener.cpp cluster/deployment.cpp
+    cluster/desired_state.cpp cluster/replication_password.cpp
+  FAST base/base64.cpp base/bytes.cpp base/json.cpp base/json_write.cpp base/text.cpp base/utf8.cpp
   DEPS jsoncpp_lib OpenSSL::Crypto)
 set_source_files_properties(base/version.cpp PROPERTIES
   COMPILE_DEFINITIONS BALLAST_VERSION="${PROJECT_VERSION}")

@@ -7,19 +7,27 @@ target_compile_options(ballast_test_base PUBLIC -O0 -g0 -U_FORTIFY_SOURCE -Xclan
 target_precompile_headers(ballast_test_base PRIVATE precompiled.hpp)
 ballast_share_precompiled_code(ballast_test_base main.cpp)
 
-set(BALLAST_BIN ${PROJECT_SOURCE_DIR}/build/release/bin CACHE PATH "the release build's binaries")
+# Some tests of a module reuse names, so their groups are smaller.
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 16)
+
+set(BALLAST_BIN ${PROJECT_SOURCE_DIR}/build/release/bin CACHE PATH "the programs that the tests on real clusters run")
 
 # ballast_simulation(NAME HISTORIES [OPTION ...]): so many histories, the planted bugs, and a run with
-# each option (each_crash: --each-crash). All want speed, so a build with sanitizers runs only a few
-# other histories.
+# each option (each_crash: --each-crash). The default tier runs a quarter of the histories, and
+# `tests/run --ci` and --full run the rest. A build with sanitizers runs only a few other histories.
 function(ballast_simulation name histories)
   if(BALLAST_SANITIZE)
     add_test(NAME ${name}.sanitized COMMAND ${name} --histories 30 --from 1000000)
     set_tests_properties(${name}.sanitized PROPERTIES LABELS sim TIMEOUT 600)
     return()
   endif()
-  add_test(NAME ${name} COMMAND ${name} --histories ${histories})
+  math(EXPR first "${histories} / 4")
+  math(EXPR next "${first} + 1")
+  math(EXPR rest "${histories} - ${first}")
+  add_test(NAME ${name} COMMAND ${name} --histories ${first})
   set_tests_properties(${name} PROPERTIES LABELS sim TIMEOUT 3000)
+  add_test(NAME ${name}.rest COMMAND ${name} --histories ${rest} --from ${next})
+  set_tests_properties(${name}.rest PROPERTIES LABELS "sim;ci" TIMEOUT 3000)
   foreach(run planted ${ARGN})
     string(REPLACE "_" "-" option ${run})
     add_test(NAME ${name}.${run} COMMAND ${name} --${option})

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <json/json.h>
 
-#include "common/net/io_pch.hpp"
+#include "coordinator/coordinator_pch.hpp"
 
 // Never called: it instantiates the assertions and matchers that most tests use.
 inline void ballast_precompile_assertions(const std::string& text,

@@ -21,7 +21,16 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <variant>
 #include <vector>
 
+#include "common/base/clock.hpp"
+#include "common/base/files.hpp"
+#include "common/base/json.hpp"
 #include "common/base/precompiled_templates.hpp"
+#include "common/base/text.hpp"
+#include "common/base/units.hpp"
+#include "common/cluster/node_folder.hpp"
+#include "common/cluster/node_identity.hpp"
+#include "common/document/document.hpp"

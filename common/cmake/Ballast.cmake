@@ -24,22 +24,6 @@ if(BALLAST_SANITIZE)
     BOOST_ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)
 endif()
 
-# Most of what a compiler does with a file is to read the same headers again: they are precompiled,
-# once for pure targets and once for those that use Asio.
-file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/nothing.cpp CONTENT "")
-add_library(ballast_headers STATIC ${CMAKE_BINARY_DIR}/nothing.cpp)
-target_link_libraries(ballast_headers PUBLIC ballast_options fmt::fmt)
-target_precompile_headers(ballast_headers PRIVATE ${PROJECT_SOURCE_DIR}/common/base/pure_pch.hpp)
-target_compile_options(ballast_headers PRIVATE -Xclang -fno-pch-timestamp)
-
-# The one translation unit with Asio's and Beast's non-header parts, and the precompiled header
-# that all targets marked IO reuse.
-add_library(ballast_boost_impl STATIC ${PROJECT_SOURCE_DIR}/common/net/boost_impl.cpp)
-target_link_libraries(ballast_boost_impl
-  PUBLIC ballast_options fmt::fmt Boost::headers OpenSSL::SSL OpenSSL::Crypto Threads::Threads)
-target_precompile_headers(ballast_boost_impl PRIVATE ${PROJECT_SOURCE_DIR}/common/net/io_pch.hpp)
-target_compile_options(ballast_boost_impl PRIVATE -Xclang -fno-pch-timestamp)
-
 # The inline functions and templates in the precompiled header of `target` are compiled once, with
 # `source`, and not with every source that uses them. This only pays without optimisation.
 function(ballast_share_precompiled_code target source)
@@ -50,28 +34,101 @@ function(ballast_share_precompiled_code target source)
   # Some inline functions that nothing calls refer to symbols that their library does not export.
   target_link_options(${target} PUBLIC -Wl,--gc-sections)
 endfunction()
-if(CMAKE_CXX_FLAGS MATCHES -O0)
-  ballast_share_precompiled_code(ballast_headers ${CMAKE_BINARY_DIR}/nothing.cpp)
-  ballast_share_precompiled_code(ballast_boost_impl ${PROJECT_SOURCE_DIR}/common/net/boost_impl.cpp)
-endif()
 
-function(ballast_target_setup target io)
-  target_link_libraries(${target} PUBLIC ballast_options fmt::fmt ${ARGN})
+# Most of what a compiler does with a file is to read the same headers again, so they are precompiled.
+# ballast_precompiled_header(TARGET HEADER [SOURCE file] [DEPS ...] [FAST]): other targets reuse the
+# precompiled header of this library.
+function(ballast_precompiled_header target header)
+  cmake_parse_arguments(arg "FAST" "SOURCE" "DEPS" ${ARGN})
+  if(NOT arg_SOURCE)
+    set(arg_SOURCE ${CMAKE_CURRENT_BINARY_DIR}/${target}.cpp)
+    file(CONFIGURE OUTPUT ${arg_SOURCE} CONTENT "")
+  endif()
+  add_library(${target} STATIC ${arg_SOURCE})
+  target_link_libraries(${target} PUBLIC ballast_options fmt::fmt ${arg_DEPS})
+  target_precompile_headers(${target} PRIVATE ${PROJECT_SOURCE_DIR}/${header})
   target_compile_options(${target} PRIVATE -Xclang -fno-pch-timestamp)
-  if(io)
-    target_link_libraries(${target} PUBLIC ballast_boost_impl)
-    target_precompile_headers(${target} REUSE_FROM ballast_boost_impl)
-  else()
-    target_link_libraries(${target} PUBLIC ballast_headers)
-    target_precompile_headers(${target} REUSE_FROM ballast_headers)
+  if(arg_FAST)
+    target_compile_options(${target} PRIVATE ${BALLAST_FAST_FLAGS})
+  elseif(CMAKE_CXX_FLAGS MATCHES -O0)
+    ballast_share_precompiled_code(${target} ${arg_SOURCE})
   endif()
 endfunction()
 
-# ballast_library(NAME SOURCES ... [DEPS ...] [IO]): static library ballast_NAME.
+ballast_precompiled_header(ballast_headers common/base/pure_pch.hpp)
+# This library is also the one translation unit with Asio's and Beast's non-header parts.
+ballast_precompiled_header(ballast_boost_impl common/net/io_pch.hpp
+  SOURCE ${PROJECT_SOURCE_DIR}/common/net/boost_impl.cpp
+  DEPS Boost::headers OpenSSL::SSL OpenSSL::Crypto Threads::Threads)
+# A directory can set another header for its targets that are marked IO.
+set(BALLAST_IO_HEADERS ballast_boost_impl)
+if(BALLAST_FAST_FLAGS)
+  ballast_precompiled_header(ballast_fast_headers common/net/io_pch.hpp FAST DEPS ballast_boost_impl)
+endif()
+
+function(ballast_use_headers target headers)
+  target_link_libraries(${target} PUBLIC ballast_options fmt::fmt ${ARGN} ${headers})
+  target_compile_options(${target} PRIVATE -Xclang -fno-pch-timestamp)
+  target_precompile_headers(${target} REUSE_FROM ${headers})
+endfunction()
+
+function(ballast_target_setup target io)
+  if(io)
+    ballast_use_headers(${target} ${BALLAST_IO_HEADERS} ${ARGN})
+  else()
+    ballast_use_headers(${target} ballast_headers ${ARGN})
+  endif()
+endfunction()
+
+function(ballast_fast_setup target io)
+  if(NOT BALLAST_FAST_FLAGS)
+    ballast_target_setup(${target} "${io}" ${ARGN})
+    return()
+  endif()
+  ballast_use_headers(${target} ballast_fast_headers ${ARGN})
+  target_compile_options(${target} PRIVATE ${BALLAST_FAST_FLAGS})
+  # The linker keeps the first copy that it sees of an inline function or a template. These objects
+  # come before all others, so that they never call a copy that was not optimized.
+  target_link_options(${target} INTERFACE
+    LINKER:--whole-archive,$<TARGET_FILE:${target}>,--no-whole-archive)
+endfunction()
+
+# ballast_library(NAME [SOURCES ...] [FAST ...] [DEPS ...] [IO]): static library ballast_NAME.
+# FAST lists the sources whose speed users feel, which also get BALLAST_FAST_FLAGS. They cost three
+# times as much to compile, so the list has only loops over MBeans, partitions, records or log lines.
 function(ballast_library name)
-  cmake_parse_arguments(arg "IO" "" "SOURCES;DEPS" ${ARGN})
-  add_library(ballast_${name} STATIC ${arg_SOURCES})
+  cmake_parse_arguments(arg "IO" "" "SOURCES;FAST;DEPS" ${ARGN})
+  set(fast ballast_${name})
+  if(arg_SOURCES)
+    add_library(ballast_${name} STATIC ${arg_SOURCES})
+    ballast_target_setup(ballast_${name} "${arg_IO}" ${arg_DEPS})
+    set(fast ballast_${name}_fast)
+  endif()
+  if(arg_FAST)
+    add_library(${fast} STATIC ${arg_FAST})
+    ballast_fast_setup(${fast} "${arg_IO}" ${arg_DEPS})
+    if(arg_SOURCES)
+      target_link_libraries(ballast_${name} PUBLIC ${fast})
+    endif()
+  endif()
+endfunction()
+
+# ballast_grouped_library(NAME GROUPS a+b c ... [DEPS ...] [IO]): one library from all
+# sources in these directories. The directories of a group are compiled together, so the names in
+# their unnamed namespaces must differ.
+function(ballast_grouped_library name)
+  cmake_parse_arguments(arg "IO" "" "GROUPS;DEPS" ${ARGN})
+  set(all)
+  foreach(group ${arg_GROUPS})
+    string(REPLACE "+" "/*.cpp;" patterns "${group}/*.cpp")
+    file(GLOB sources CONFIGURE_DEPENDS ${patterns})
+    string(MAKE_C_IDENTIFIER ${group} identifier)
+    set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${identifier})
+    list(APPEND all ${sources})
+  endforeach()
+  add_library(ballast_${name} STATIC ${all})
   ballast_target_setup(ballast_${name} "${arg_IO}" ${arg_DEPS})
+  set_target_properties(ballast_${name} PROPERTIES UNITY_BUILD_MODE GROUP)
 endfunction()
 
 # ballast_executable(NAME SOURCES ... [DEPS ...] [IO])

@@ -11,7 +11,11 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
 
+#include "common/agent_api/agent.hpp"
 #include "common/base/pure_pch.hpp"
+#include "common/kafka/connection.hpp"
+#include "common/kafka/exchange.hpp"
+#include "common/kafka/metadata.hpp"
 
 // Never called: Asio's services and executors are instantiated here once, not in every source.
 inline void ballast_precompile_asio(boost::asio::io_context& context) {

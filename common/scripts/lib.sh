@@ -10,6 +10,7 @@ PROGRAMS=(ballast ballast-agent ballast-init ballast-coordinator)
 PHASE=
 PHASE_TIMES=() # "SECONDS NAME" of each phase that has ended
 TEMPORARY=()
+BUILD_PID= # The ninja that start_build started, until finish_build has waited for it.
 
 say() { printf '%s\n' "$*"; }
 
@@ -47,6 +48,7 @@ phase() {
 # The exit trap of the scripts: nothing half made stays behind.
 on_exit() {
   local code=$?
+  [ -z "$BUILD_PID" ] || stop_build
   [ "${#TEMPORARY[@]}" -eq 0 ] || rm -rf -- "${TEMPORARY[@]}"
   [ "$code" -ne 0 ] && [ -n "$PHASE" ] || exit "$code"
   if [ "$code" -ge 129 ]; then
@@ -112,17 +114,38 @@ drop_outdated_headers() {
   done < <(find "$tree" -name '*.pch')
 }
 
-# compile PRESET target...: builds in a configured tree, and shows ninja's own progress.
-compile() {
-  local preset=$1
-  shift
-  drop_outdated_headers "$preset"
+# start_build PRESET target...: starts to build in a configured tree, so that downloads can run beside it.
+start_build() {
+  drop_outdated_headers "$1"
+  make_temporary BUILD_LOG
+  BUILD_STARTED=$EPOCHSECONDS
+  : >"$BUILD_LOG/ninja"
   # Huge pages make the compiler faster.
-  GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ninja -C "$BALLAST_ROOT/build/$preset" "$@"
+  GLIBC_TUNABLES=glibc.malloc.hugetlb=1 NINJA_STATUS='[%f/%t] ' \
+    ninja -C "$BALLAST_ROOT/build/$1" "${@:2}" </dev/null >>"$BUILD_LOG/ninja" 2>&1 &
+  BUILD_PID=$!
+}
+
+# finish_build: shows the progress and the errors of the started build, and returns its exit code.
+finish_build() {
+  local pid=$BUILD_PID
+  [ -n "$pid" ] || return 0
+  # The script waits in `wait`, where a signal interrupts it at once.
+  tail -n +1 -f -s 0.1 --pid "$pid" "$BUILD_LOG/ninja" | "$BALLAST_ROOT/common/scripts/build_progress" "$BUILD_STARTED" &
+  wait "$!"
+  BUILD_PID=
+  wait "$pid"
+}
+
+# ninja ends its compilers and deletes their unfinished files.
+stop_build() {
+  kill "$BUILD_PID" 2>/dev/null || true
+  wait "$BUILD_PID" || true
 }
 
 # build PRESET target...
 build() {
   configure "$1"
-  compile "$@"
+  start_build "$@"
+  finish_build
 }

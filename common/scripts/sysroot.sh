@@ -3,6 +3,7 @@
 # shellcheck shell=bash
 
 NATIVE_ARCH=$(dpkg --print-architecture)
+NATIVE_PRESET=optimized
 SYSROOTS=$BALLAST_ROOT/build/sysroots
 
 check_architecture() {
@@ -15,9 +16,15 @@ machine_of() {
   if [ "$1" = amd64 ]; then say x86_64; else say aarch64; fi
 }
 
+# use_preset NAME: tests pack the programs that they have already built.
+use_preset() {
+  [ "$1" = optimized ] || [ "$1" = release ] || die 2 "unknown preset '$1': use optimized or release"
+  NATIVE_PRESET=$1
+}
+
 # preset_of ARCH: prints the CMake preset that builds the programs for the architecture.
 preset_of() {
-  if [ "$1" = "$NATIVE_ARCH" ]; then say release; else say "$1"; fi
+  if [ "$1" = "$NATIVE_ARCH" ]; then say "$NATIVE_PRESET"; else say "$1"; fi
 }
 
 # private_apt SUITE ARCH arguments...: runs apt-get with its own package lists and nothing installed.

@@ -1,1 +1,3 @@
-ballast_library(coordinator_model SOURCES disk_growth.cpp partition_table.cpp DEPS ballast_base)
+ballast_library(coordinator_model
+  FAST disk_growth.cpp partition_table.cpp
+  DEPS ballast_base)

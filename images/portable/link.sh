@@ -1,4 +1,4 @@
-# Links the objects of the release build again, into programs that need nothing but glibc 2.28.
+# Links the objects of the optimized build again, into programs that need nothing but glibc 2.28.
 # Source it after common/scripts/sysroot.sh.
 # shellcheck shell=bash
 

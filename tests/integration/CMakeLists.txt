@@ -68,15 +68,16 @@ function(ballast_integration_share name timeout)
     ENVIRONMENT "GTEST_FILTER=${patterns}")
 endfunction()
 
-# ballast_smoke_test(NAME FILTER): the cases of an executable that the default tier runs, as
-# NAME.smoke. Together they take about 6 minutes, and none of them may judge a latency.
+# ballast_smoke_test(NAME FILTER [ci]): the cases of an executable that the default tier runs, as
+# NAME.smoke; with the label ci, only `tests/run --ci` does. Together they take about 5 minutes, and
+# none of them may judge a latency.
 function(ballast_smoke_test name filter)
   ballast_integration_run(${name}.smoke ${name} SMOKE TIMEOUT 900 ENVIRONMENT "GTEST_FILTER=${filter}")
-  set_property(TEST ${name}.smoke APPEND PROPERTY LABELS subset)
+  set_property(TEST ${name}.smoke APPEND PROPERTY LABELS subset ${ARGN})
 endfunction()
 
 ballast_integration_test(lifecycle_test SOURCES lifecycle_test.cpp TIMEOUT 900)
-ballast_smoke_test(lifecycle_test -*.L2_*)
+ballast_smoke_test(lifecycle_test -*.L2_* ci)
 ballast_integration_test(overview_test SOURCES overview_test.cpp TIMEOUT 900)
 ballast_integration_test(roll_test SOURCES roll_test.cpp TIMEOUT 1500
   ENVIRONMENT GTEST_FILTER=-*HoldsWhenABroker*:*TenTimes*:*KilledAgainAndAgain*)
@@ -105,7 +106,7 @@ target_link_libraries(names_test PRIVATE ballast_http)
 ballast_integration_test(next_start_test SOURCES next_start_test.cpp TIMEOUT 900)
 ballast_integration_test(apply_test SOURCES apply_test.cpp changes_test.cpp TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=-*DoesEachChange*)
-ballast_smoke_test(apply_test *.SaysBefore*:*.RestartsNobody*)
+ballast_smoke_test(apply_test *.SaysBefore*:*.RestartsNobody* ci)
 ballast_integration_run(apply_test.EachChange apply_test TIMEOUT 2400
   ENVIRONMENT GTEST_FILTER=*DoesEachChange*)
 ballast_integration_run(apply_test.EachChange.separately apply_test TIMEOUT 2400

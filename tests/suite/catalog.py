@@ -2,6 +2,7 @@
 import dataclasses
 import fnmatch
 import json
+import os
 import pathlib
 import subprocess
 
@@ -10,6 +11,8 @@ import shards
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 BUILD = ROOT / "build"
+# The CMake preset of the tests that run without sanitizers.
+PRESET = os.environ.get("BALLAST_PRESET", "release")
 # This entry stands for the whole build with sanitizers and all of its tests.
 SANITIZERS = "sanitizers"
 

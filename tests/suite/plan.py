@@ -33,6 +33,7 @@ def tier(tests, options):
     return [test for test in tests if "fuzz" not in test.labels
             and options.soak == ("soak" in test.labels)
             and ("subset" if options.full else "slow") not in test.labels
+            and (options.ci or options.full or "ci" not in test.labels)
             and not (options.no_integration and test.uses_jvms)]
 
 
@@ -70,7 +71,7 @@ def choose_changed(tests, options):
 
 
 def choose(tests, options):
-    """Returns the tests to run in the release tree, and those to run with sanitizers."""
+    """Returns the tests to run without sanitizers, and those to run with them."""
     if options.unit:
         units = [test for test in tests if "unit" in test.labels]
         return [find(units, options.unit, "unit test program")], []
@@ -86,7 +87,7 @@ def choose(tests, options):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    for flag in ("--full", "--soak", "--no-integration", "--list", "--list-shards"):
+    for flag in ("--ci", "--full", "--soak", "--no-integration", "--list", "--list-shards"):
         parser.add_argument(flag, action="store_true")
     parser.add_argument("--shard", default="1/1")
     parser.add_argument("--unit")
@@ -94,7 +95,7 @@ def main():
     parser.add_argument("--changed", help="a revision, or an empty string for the default")
     parser.add_argument("plan", type=pathlib.Path)
     options = parser.parse_args()
-    tree = catalog.BUILD / "release"
+    tree = catalog.BUILD / catalog.PRESET
     tests = catalog.read_tests(tree)
     if options.list_shards:
         list_shards(tier(tests, options))

@@ -20,9 +20,9 @@ import shards  # noqa: E402
 import summary  # noqa: E402
 
 # Each stage has a file of test names in the plan, a build tree and a title.
-STAGES = [("checks", "release", "tests without JVMs"),
+STAGES = [("checks", catalog.PRESET, "tests without JVMs"),
           ("sanitized", "asan", "tests with sanitizers"),
-          ("clusters", "release", "tests on real clusters")]
+          ("clusters", catalog.PRESET, "tests on real clusters")]
 
 
 def ctest(tree, junit, names):
@@ -67,7 +67,7 @@ def run_tests(plan, phases, keep=False):
 
 def record(plan, phases, results):
     chosen = (plan / "checks").read_text().split() + (plan / "clusters").read_text().split()
-    # Where a unit test ran in both trees, the time of the release tree counts.
+    # Where a unit test ran in both trees, its time without sanitizers counts.
     measured = {test.name: test.seconds for test in reversed(results)
                 if test.outcome == "passed" and test.name in chosen}
     if catalog.SANITIZERS in (plan / "sanitized").read_text().split():

@@ -64,11 +64,11 @@ class Stages(unittest.TestCase):
         """Runs one test of each stage."""
         with tempfile.TemporaryDirectory() as folder:
             build = pathlib.Path(folder)
-            trees = {"release": f"add_test(lint {lint_command})\nadd_test(jvm true)\nadd_test(other false)",
-                     "asan": "add_test(unit true)"}
-            for tree, tests in trees.items():
+            tests = f"add_test(lint {lint_command})\nadd_test(jvm true)\nadd_test(other false)"
+            trees = {catalog.PRESET: tests, "asan": "add_test(unit true)"}
+            for tree, text in trees.items():
                 (build / tree).mkdir()
-                (build / tree / "CTestTestfile.cmake").write_text(tests)
+                (build / tree / "CTestTestfile.cmake").write_text(text)
             for stage, name in {"checks": "lint", "sanitized": catalog.SANITIZERS, "clusters": "jvm"}.items():
                 (build / stage).write_text(name)
             with unittest.mock.patch.object(catalog, "BUILD", build):

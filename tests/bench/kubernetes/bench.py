@@ -11,7 +11,7 @@ import time
 import report
 
 RIG = pathlib.Path("tests/k8s").resolve()
-BALLAST = pathlib.Path("build/release/bin/ballast").resolve()
+BALLAST = pathlib.Path("build/optimized/bin/ballast").resolve()
 COORDINATOR = ("kubectl", "exec", "deploy/demo-coordinator", "-c", "coordinator", "--")
 SET = "statefulset/demo-kafka"
 TOPIC = "judged"

@@ -5,7 +5,7 @@ import pathlib
 
 import report
 
-PROGRAM = pathlib.Path("build/release/bin/planner_load").resolve()
+PROGRAM = pathlib.Path("build/optimized/bin/planner_load").resolve()
 # Brokers, partitions, placement, slack, cap, dirty of 10,000; batches of first fit that were
 # measured for such placements before this was built (other seeds: a few more or fewer are noise).
 ROWS = [

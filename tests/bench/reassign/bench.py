@@ -5,7 +5,7 @@ import pathlib
 
 import report
 
-PROGRAM = pathlib.Path("build/release/bin/reassign_load").resolve()
+PROGRAM = pathlib.Path("build/optimized/bin/reassign_load").resolve()
 # Brokers before and after, partitions, sizes, and racks: of the last one only each n-th broker.
 ROWS = [
     (3, 6, 300, "uniform", 1),

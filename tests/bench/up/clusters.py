@@ -10,7 +10,7 @@ import tempfile
 import time
 import uuid
 
-BIN = pathlib.Path("build/release/bin").resolve()
+BIN = pathlib.Path("build/optimized/bin").resolve()
 CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME", pathlib.Path.home() / ".cache")) / "ballast"
 KAFKA = CACHE / "kafka/3.9.2"
 JAVA_HOME = pathlib.Path(os.environ.get("JAVA_HOME") or pathlib.Path(shutil.which("java")).resolve().parents[1])
@@ -133,7 +133,8 @@ def cpu_seconds(pids):
 class Ballast:
     """`ballast up` into a folder of its own; stop() purges it."""
 
-    def __init__(self, *arguments, kafka=KAFKA.name):
+    def __init__(self, *arguments, kafka=KAFKA.name, programs=BIN):
+        self.program = programs / "ballast"
         self.kafka = kafka
         self.arguments = arguments
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="ballast-bench-"))
@@ -144,7 +145,7 @@ class Ballast:
 
     def start(self):
         self.process = subprocess.Popen(
-            [BIN / "ballast", "up", *self.names, "--kafka", self.kafka, "--kafka-home", KAFKA.with_name(self.kafka),
+            [self.program, "up", *self.names, "--kafka", self.kafka, "--kafka-home", KAFKA.with_name(self.kafka),
              "--java-home", JAVA_HOME, *self.arguments], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
 
     @property
@@ -167,7 +168,7 @@ class Ballast:
 
     def run(self, *words):
         """`ballast WORDS` for this cluster."""
-        return subprocess.run([BIN / "ballast", *words, *self.names], capture_output=True, text=True, check=False)
+        return subprocess.run([self.program, *words, *self.names], capture_output=True, text=True, check=False)
 
     def nodes(self):
         """Those of `ballast status`, by name; it fails while one is not ready, and tells all the same."""
@@ -205,7 +206,7 @@ class Ballast:
         if self.process:
             self.process.terminate()  # nothing to do unless this bench was broken off
             self.process.wait()
-        subprocess.run([BIN / "ballast", "down", "--purge", "--yes", *self.names], check=True,
+        subprocess.run([self.program, "down", "--purge", "--yes", *self.names], check=True,
                        stdout=subprocess.DEVNULL)
         shutil.rmtree(self.folder)
 

@@ -1,2 +1,2 @@
 ballast_integration_test(sizing_clusters_test SOURCES sizing_clusters_test.cpp TIMEOUT 1200)
-ballast_smoke_test(sizing_clusters_test *.ScaleToTheSameNumber*)
+ballast_smoke_test(sizing_clusters_test *.ScaleToTheSameNumber* ci)
