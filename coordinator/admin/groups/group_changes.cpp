@@ -168,12 +168,12 @@ Result<void> include_records_of_unknown_age(AskedBrokers& brokers,
                        leader == leaders.end() ? -1 : leader->second, ranges[i].begin,
                        std::max(ranges[i].begin, ranges[i].at_time.value_or(ranges[i].end))});
     }
-    const auto verdicts = check_record_ages(brokers, old, {.only_newest = true});
+    const auto verdicts = check_record_ages(brokers, old, {.only_last_run = true});
     for (std::size_t i = 0; i < ranges.size(); ++i) {
-        if (verdicts[i].lacks_timestamp) {
+        if (verdicts[i].without_timestamp) {
             ranges[i].at_time = verdicts[i].end;
             ranges[i].earlier = EarlierRecords::without_timestamp;
-        } else if (verdicts[i].unchecked > 0 && verdicts[i].unchecked == old[i].to - old[i].from) {
+        } else if (verdicts[i].is_unread(old[i])) {
             ranges[i].earlier = EarlierRecords::not_checked;
         }
     }

@@ -91,9 +91,10 @@ std::vector<std::string> timestamp_warnings(const std::vector<OffsetMove>& moves
     std::vector<std::string> warnings;
     if (const auto& found = partitions[EarlierRecords::without_timestamp]; found.count > 0) {
         warnings.push_back(
-            fmt::format("records without a timestamp were found in {}; their age is unknown, so "
-                        "the reset skips none of them. "
-                        "To choose another position, use --to-offset",
+            fmt::format("records without a timestamp come just before that time in {}; their age "
+                        "is unknown, so the group "
+                        "reads them too, and the whole partition if they are too many to check. To "
+                        "choose another position, use --to-offset",
                         words(found)));
     }
     if (const auto& unread = partitions[EarlierRecords::not_checked]; unread.count > 0) {

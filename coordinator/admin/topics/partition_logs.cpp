@@ -134,12 +134,11 @@ Result<kafka::FetchResponse> fetch_from(AskedBrokers& brokers, std::int32_t lead
 
 std::vector<AgeVerdict> check_record_ages(AskedBrokers& brokers,
                                           const std::vector<OldRecords>& ranges,
-                                          const AgeLimits& limits) {
-    const auto fetch = [&](const OldRecords& range, std::int64_t offset,
-                           kafka::FetchOptions options) {
-        return fetch_from(brokers, range.leader, range.topic, range.partition, offset, options);
+                                          const AgeOptions& options) {
+    const auto fetch = [&](const OldRecords& range, std::int64_t offset, kafka::FetchOptions size) {
+        return fetch_from(brokers, range.leader, range.topic, range.partition, offset, size);
     };
-    return check_record_ages(ranges, limits, fetch, SystemClock());
+    return check_record_ages(ranges, options, fetch, SystemClock());
 }
 
 }  // namespace ballast

@@ -33,6 +33,6 @@ Result<kafka::FetchResponse> fetch_from(AskedBrokers& brokers, std::int32_t lead
 // Checks the ranges on their leaders.
 std::vector<AgeVerdict> check_record_ages(AskedBrokers& brokers,
                                           const std::vector<OldRecords>& ranges,
-                                          const AgeLimits& limits);
+                                          const AgeOptions& options);
 
 }  // namespace ballast

@@ -1,107 +1,143 @@
 #include "coordinator/admin/topics/record_ages.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 namespace ballast {
 namespace {
 
-// Kafka reads only forward, so the check goes back through a range in growing windows. Once it has
-// met a record without a timestamp, it no longer trusts unread records, and goes forward from the
-// start of the range instead.
+// Kafka reads only forward, so the check goes back through each range in growing windows. A round
+// reads one window of every range.
 class AgeCheck {
   public:
-    AgeCheck(const AgeLimits& limits, const OldRecordFetcher& fetch, const Clock& clock)
-        : limits_(limits), fetch_(fetch), clock_(clock), until_(clock.steady() + limits.time) {}
+    AgeCheck(const AgeOptions& options, const OldRecordFetcher& fetch, const Clock& clock)
+        : options_(options), fetch_(fetch), clock_(clock), until_(clock.steady() + options.time) {}
 
     std::vector<AgeVerdict> run(const std::vector<OldRecords>& ranges) {
-        std::vector<AgeVerdict> verdicts;
-        std::vector<std::size_t> open;
+        std::vector<Cursor> cursors;
         for (const auto& range : ranges) {
-            if (range.from < range.to) {
-                open.push_back(verdicts.size());
-            }
-            verdicts.push_back({.end = range.to, .unchecked = range.to - range.from});
+            cursors.push_back({&range,
+                               {.end = range.to, .unchecked = range.to - range.from},
+                               range.from < range.to});
         }
         constexpr std::int64_t kLongestWindow = std::int64_t{1} << 40U;
-        for (std::int64_t window = 16; !open.empty() && has_budget();
-             window = std::min(4 * window, kLongestWindow)) {
-            for (const auto index : open) {
-                read_older(ranges[index], window, verdicts[index]);
-            }
-            std::erase_if(open, [&](std::size_t index) {
-                const auto& verdict = verdicts[index];
-                return limits_.only_newest || verdict.unchecked == 0 || verdict.failure;
-            });
+        for (std::int64_t size = 16; std::ranges::any_of(cursors, &Cursor::is_open) && has_budget();
+             size = std::min(4 * size, kLongestWindow)) {
+            read_round(cursors, size);
         }
-        for (std::size_t i = 0; i < ranges.size(); ++i) {
-            if (verdicts[i].lacks_timestamp) {
-                verdicts[i].end = read(ranges[i], ranges[i].from, verdicts[i].end).offset;
-            }
-        }
+        std::vector<AgeVerdict> verdicts;
+        std::ranges::transform(cursors, std::back_inserter(verdicts), &Cursor::verdict);
         return verdicts;
     }
 
   private:
-    // Where a read ended, and why, unless it reached its end or a limit.
-    struct Stop {
-        std::int64_t offset = 0;
-        bool lacks_timestamp = false;
-        std::optional<Error> failure = {};
+    struct Cursor {
+        const OldRecords* range = nullptr;
+        AgeVerdict verdict;
+        bool is_open = false;
+    };
+    struct Window {
+        std::int64_t next = 0;
+        std::int64_t to = 0;
+        bool has_timestamp = false;
+        // The first such record, or with `only_last_run` the first after the last timestamp.
+        std::optional<std::int64_t> without_timestamp = {};
     };
 
-    const AgeLimits& limits_;
+    const AgeOptions& options_;
     const OldRecordFetcher& fetch_;
     const Clock& clock_;
     SteadyTime until_;
     std::int64_t bytes_ = 0;
+    bool is_first_round_ = true;
 
-    bool has_budget() const { return bytes_ < limits_.bytes && clock_.steady() < until_; }
+    bool has_budget() const {
+        return (is_first_round_ || bytes_ < options_.bytes) && clock_.steady() < until_;
+    }
 
-    void read_older(const OldRecords& range, std::int64_t window, AgeVerdict& verdict) {
-        const auto to = range.from + verdict.unchecked;
-        const auto from = to - std::min(window, verdict.unchecked);
-        auto stop = read(range, from, to);
-        if (stop.lacks_timestamp) {
-            verdict = {.end = stop.offset, .lacks_timestamp = true};
-        } else if (stop.failure) {
-            verdict.failure = std::move(stop.failure);
-        } else {
-            verdict.unchecked -= stop.offset - from;
+    void read_round(std::vector<Cursor>& cursors, std::int64_t size) {
+        for (auto& cursor : cursors) {
+            if (cursor.is_open) {
+                read_older(cursor, size);
+            }
+        }
+        bytes_ = std::exchange(is_first_round_, false) ? 0 : bytes_;
+        for (auto& cursor : cursors) {
+            if (cursor.is_open && cursor.verdict.without_timestamp && !options_.only_last_run) {
+                find_first_without_timestamp(cursor);
+            }
         }
     }
 
-    Stop read(const OldRecords& range, std::int64_t from, std::int64_t to) {
-        Stop stop{.offset = from};
-        // The first fetch is small, so that the limit reaches the newest records of many
-        // partitions.
-        for (auto size = 16 * 1024; stop.offset < to && !stop.lacks_timestamp && has_budget();
+    void read_older(Cursor& cursor, std::int64_t size) {
+        auto& verdict = cursor.verdict;
+        const auto start = cursor.range->from;
+        const auto to = start + verdict.unchecked;
+        const auto from = to - std::min(size, verdict.unchecked);
+        const auto window = read(cursor, from, to);
+        if (window.without_timestamp) {
+            verdict.without_timestamp = window.without_timestamp;
+            verdict.end = start;  // Unread records of this range no longer count as old.
+        }
+        if (window.next < to) {
+            cursor.is_open = !verdict.failure;
+            return;
+        }
+        verdict.unchecked = from - start;
+        cursor.is_open = from > start && !(options_.only_last_run && window.has_timestamp);
+        if (!cursor.is_open) {
+            verdict.end = verdict.without_timestamp.value_or(verdict.end);
+        }
+    }
+
+    void find_first_without_timestamp(Cursor& cursor) {
+        auto& verdict = cursor.verdict;
+        const auto window = read(cursor, cursor.range->from, *verdict.without_timestamp);
+        verdict.end = window.next;
+        if (window.without_timestamp) {
+            verdict.without_timestamp = window.without_timestamp;
+        }
+        cursor.is_open = false;
+    }
+
+    bool has_found(const Window& window) const {
+        return window.without_timestamp && !options_.only_last_run;
+    }
+
+    Window read(Cursor& cursor, std::int64_t from, std::int64_t to) {
+        Window window{.next = from, .to = to};
+        // The first fetch is small, because most windows are.
+        for (auto size = 16 * 1024; window.next < to && !has_found(window) && has_budget();
              size = std::min(4 * size, kafka::FetchOptions().bytes)) {
-            if (auto done = fetch_once(range, to, size, stop); !done) {
-                stop.failure = std::move(done).error();
+            if (auto done = fetch_into(window, *cursor.range, size); !done) {
+                cursor.verdict.failure = std::move(done).error();
                 break;
             }
         }
-        return stop;
+        return window;
     }
 
-    Result<void> fetch_once(const OldRecords& range, std::int64_t to, std::int32_t size,
-                            Stop& stop) {
-        TRY(const auto fetched, fetch_(range, stop.offset, {.bytes = size}));
+    Result<void> fetch_into(Window& window, const OldRecords& range, std::int32_t size) {
+        TRY(const auto fetched, fetch_(range, window.next, {.bytes = size}));
         bytes_ += std::ssize(fetched.batches);
-        const auto from = stop.offset;
         const auto visit = [&](const kafka::FetchedRecord& record) {
-            if (record.offset < to && record.timestamp < 0) {
-                stop = {.offset = record.offset, .lacks_timestamp = true};
+            if (record.offset >= window.to) {
+                return false;
             }
-            return record.offset < to - 1 && !stop.lacks_timestamp && has_budget();
+            if (record.timestamp >= 0) {
+                window.has_timestamp = true;
+                window.without_timestamp.reset();
+            } else if (!window.without_timestamp) {
+                window.without_timestamp = record.offset;
+            }
+            return record.offset < window.to - 1 && !has_found(window) && clock_.steady() < until_;
         };
-        TRY(const auto next, kafka::visit_records(fetched.batches, from, visit));
-        if (next <= from) {
+        TRY(const auto next, kafka::visit_records(fetched.batches, window.next, visit));
+        if (next <= window.next) {
             return fail(ErrorKind::unreachable, "the leader returned nothing; try again");
         }
-        if (!stop.lacks_timestamp) {
-            stop.offset = std::min(next, to);
-        }
+        window.next = has_found(window) ? *window.without_timestamp : std::min(next, window.to);
         return {};
     }
 };
@@ -109,9 +145,9 @@ class AgeCheck {
 }  // namespace
 
 std::vector<AgeVerdict> check_record_ages(const std::vector<OldRecords>& ranges,
-                                          const AgeLimits& limits, const OldRecordFetcher& fetch,
+                                          const AgeOptions& options, const OldRecordFetcher& fetch,
                                           const Clock& clock) {
-    return AgeCheck(limits, fetch, clock).run(ranges);
+    return AgeCheck(options, fetch, clock).run(ranges);
 }
 
 }  // namespace ballast

@@ -22,17 +22,24 @@ struct OldRecords {
 };
 
 struct AgeVerdict {
-    // If the range has a record without a timestamp, this is the first offset that was not found to
-    // have one. Otherwise it is the end of the range.
+    // The records before this offset count as old. If it is before `without_timestamp`, a limit or
+    // a failure ended the search for an earlier such record.
     std::int64_t end = 0;
-    bool lacks_timestamp = false;
-    std::int64_t unchecked = 0;  // So many offsets before `end` were not read.
+    std::optional<std::int64_t> without_timestamp = {};
+    std::int64_t unchecked =
+        0;  // The search from the newest record on left so many offsets unread.
     std::optional<Error> failure = {};
+
+    // Whether nothing is known even about the newest records.
+    bool is_unread(const OldRecords& range) const {
+        return !without_timestamp && unchecked > 0 && unchecked == range.to - range.from;
+    }
 };
 
-struct AgeLimits {
-    bool only_newest = false;  // Read on only if one of the newest records has no timestamp.
-    std::int64_t bytes = 256 * kMebi;
+struct AgeOptions {
+    // Look only for records without a timestamp that follow the last record with one.
+    bool only_last_run = false;
+    std::int64_t bytes = 256 * kMebi;  // The newest records of each range do not count.
     std::chrono::seconds time{20};
 };
 
@@ -41,7 +48,7 @@ using OldRecordFetcher = std::function<Result<kafka::FetchResponse>(
 
 // Reads the newest records of all ranges first. Returns one verdict for each range, in order.
 std::vector<AgeVerdict> check_record_ages(const std::vector<OldRecords>& ranges,
-                                          const AgeLimits& limits, const OldRecordFetcher& fetch,
+                                          const AgeOptions& options, const OldRecordFetcher& fetch,
                                           const Clock& clock);
 
 }  // namespace ballast

@@ -11,6 +11,7 @@
 #include "coordinator/admin/topics/internal_topics.hpp"
 #include "coordinator/admin/topics/partition_logs.hpp"
 #include "coordinator/admin/topics/request_numbers.hpp"
+#include "coordinator/admin/topics/truncation_by_time.hpp"
 #include "coordinator/plan/finding.hpp"
 
 namespace ballast {
@@ -189,66 +190,6 @@ void add_affected_groups(const AdminCluster& cluster, const guard::Truncation& c
             entry["unread"] = unread;
         }
     }
-}
-
-struct AgeReport {
-    std::int64_t unchecked = 0;
-    std::vector<std::string> warnings = {};
-};
-
-// Ends the truncation of each partition at its first record without a timestamp.
-Result<AgeReport> keep_records_of_unknown_age(AskedBrokers& brokers, const PartitionLogs& logs,
-                                              guard::Truncation& change) {
-    constexpr AgeLimits kLimits;
-    std::vector<OldRecords> ranges;
-    for (const auto& [partition, offset] : change.offsets) {
-        const auto& log = logs.at(partition);
-        ranges.push_back({change.topic, partition, log.leader, log.start, offset});
-    }
-    const auto verdicts = check_record_ages(brokers, ranges, kLimits);
-    AgeReport report;
-    coordinator::NamedPartitions kept;
-    auto reason = fmt::format("the check reads the newest records first, for at most {} or {} s",
-                              rounded_size(kLimits.bytes), kLimits.time.count());
-    for (std::size_t i = 0; i < ranges.size(); ++i) {
-        const auto& range = ranges[i];
-        const auto& verdict = verdicts[i];
-        const auto name = fmt::format("{}-{}", range.topic, range.partition);
-        if (verdict.failure) {
-            reason = fmt::format("{} could not be read: {}", name, verdict.failure->message);
-        }
-        if (verdict.failure && verdict.unchecked == range.to - range.from) {
-            return fail(
-                verdict.failure->kind == ErrorKind::invalid ? ErrorKind::refused
-                                                            : verdict.failure->kind,
-                fmt::format(
-                    "nothing was deleted, because the age of the records is unknown: {}. "
-                    "To delete the records that Kafka takes for older without reading them, use "
-                    "--partition {} --before-offset {}",
-                    reason, range.partition, range.to),
-                "AGE_UNKNOWN");
-        }
-        report.unchecked += verdict.unchecked;
-        if (verdict.lacks_timestamp) {
-            kept.add(name);
-        }
-        change.offsets[range.partition] = verdict.end;
-        if (verdict.end == range.from) {
-            change.offsets.erase(range.partition);
-        }
-    }
-    if (kept.count > 0) {
-        report.warnings.push_back(fmt::format(
-            "records without a timestamp were found in {}; their age is unknown, so they and all "
-            "later records are kept. To delete them, use --partition and --before-offset",
-            words(kept)));
-    }
-    if (report.unchecked > 0) {
-        report.warnings.push_back(fmt::format(
-            "up to {} were not checked, and are deleted even if they have no timestamp, because {}",
-            counted(report.unchecked, "older record"), reason));
-    }
-    return report;
 }
 
 void add_emptied_partitions(const guard::Truncation& change, const PartitionLogs& logs,

@@ -349,7 +349,7 @@ TEST_F(GroupRoutesTest, SkipsNoRecordsWithoutATimestampJustBeforeTheTime) {
     EXPECT_TRUE(plan()["warnings"].empty());
     timestamps[7] = timestamps[11] = -1;
     EXPECT_EQ(plan()["partitions"][0]["to"], 7);
-    EXPECT_THAT(plan()["warnings"][0].asString(), HasSubstr("skips none of them"));
+    EXPECT_THAT(plan()["warnings"][0].asString(), HasSubstr("reads them too"));
 }
 
 TEST_F(GroupRoutesTest, ResetsANewGroupOnlyOnRequest) {

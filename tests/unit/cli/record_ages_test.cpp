@@ -12,12 +12,13 @@ namespace {
 class RecordAgesTest : public testing::Test {
   protected:
     // Every partition has a record at each `gap_`th offset.
-    std::vector<AgeVerdict> check(int partitions, std::int64_t end, const AgeLimits& limits = {}) {
+    std::vector<AgeVerdict> check(int partitions, std::int64_t end,
+                                  const AgeOptions& options = {}) {
         std::vector<OldRecords> ranges;
         for (int partition = 0; partition < partitions; ++partition) {
             ranges.push_back({"orders", partition, 0, 0, end});
         }
-        return check_record_ages(ranges, limits, std::bind_front(&RecordAgesTest::fetch, this),
+        return check_record_ages(ranges, options, std::bind_front(&RecordAgesTest::fetch, this),
                                  clock_);
     }
 
@@ -57,8 +58,7 @@ TEST_F(RecordAgesTest, FindsTheFirstRecordWithoutATimestampWhereverItIs) {
             };
             const auto verdict = check(1, 100).front();
             EXPECT_EQ(verdict.end, std::min<std::int64_t>(first, 100));
-            EXPECT_EQ(verdict.lacks_timestamp, first < 100);
-            EXPECT_EQ(verdict.unchecked, 0);
+            EXPECT_EQ(verdict.without_timestamp.value_or(100), verdict.end);
         }
     }
 }
@@ -68,15 +68,22 @@ TEST_F(RecordAgesTest, ChecksTheNewestRecordsOfEachPartitionOfALargeTopic) {
         return partition == 29 && offset == kHuge - 1;
     };
     const auto verdicts = check(30, kHuge, {.bytes = kMebi});
-    EXPECT_LT(bytes_, 2 * kMebi);
+    EXPECT_LT(bytes_, 3 * kMebi);
+    EXPECT_GT(verdicts.back().end, 0) << "the search for its first such record comes next";
     for (const auto& verdict : std::span(verdicts).first(29)) {
         EXPECT_EQ(verdict.end, kHuge);
         EXPECT_THAT(verdict.unchecked,
                     testing::AllOf(testing::Gt(kHuge / 2), testing::Le(kHuge - 16)));
     }
-    EXPECT_TRUE(verdicts.back().lacks_timestamp);
+    EXPECT_TRUE(verdicts.back().without_timestamp);
     EXPECT_LT(verdicts.back().end, kMebi)
         << "unread records of this partition must not count as old";
+}
+
+TEST_F(RecordAgesTest, ReadsTheNewestRecordsWhateverTheirSize) {
+    for (const auto& verdict : check(5, 100, {.bytes = 1})) {
+        EXPECT_LE(verdict.unchecked, 84);
+    }
 }
 
 TEST_F(RecordAgesTest, KeepsAllOfALargePartitionWithoutTimestamps) {
@@ -101,11 +108,15 @@ TEST_F(RecordAgesTest, CountsWhatCannotBeReadAsUnchecked) {
     EXPECT_EQ(check(1, 100).front().end, 0);
 }
 
-TEST_F(RecordAgesTest, ReadsOnlyTheNewestRecordsOnRequest) {
-    lacks_timestamp_ = [](int, std::int64_t offset) { return offset == 3; };
-    EXPECT_EQ(check(1, 100, {.only_newest = true}).front().end, 100);
-    lacks_timestamp_ = [](int, std::int64_t offset) { return offset == 3 || offset == 99; };
-    EXPECT_EQ(check(1, 100, {.only_newest = true}).front().end, 3);
+TEST_F(RecordAgesTest, GoesBackOnlyToTheLastTimestampOnRequest) {
+    for (std::int64_t run = 0; run <= 100; ++run) {
+        lacks_timestamp_ = [&](int, std::int64_t offset) {
+            return offset >= run || (offset % 3 == 0 && offset != run - 1);
+        };
+        EXPECT_EQ(check(1, 100, {.only_last_run = true}).front().end, run);
+    }
+    lacks_timestamp_ = [](int, std::int64_t offset) { return offset > 5; };
+    EXPECT_EQ(check(1, kHuge, {.only_last_run = true, .bytes = kMebi}).front().end, 0);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include "common/base/json.hpp"
 #include "common/kafka/list_offsets.hpp"
 #include "coordinator/admin/topics/topic_change.hpp"
+#include "coordinator/admin/topics/truncation_by_time.hpp"
 #include "tests/unit/cli/record_batches.hpp"
 #include "tests/unit/cli/topic_group_calls.hpp"
 
@@ -106,12 +107,25 @@ TEST_F(TruncationTest, KeepsEverythingFromTheFirstRecordWithoutATimestamp) {
     timestamps_[0][10] = timestamps_[1][40] = timestamps_[1][99] = -1;
     const auto planned = plan(R"({"before_timestamp": 5})").value().body;
     EXPECT_THAT(to_json(planned["warnings"]),
-                testing::AllOf(testing::HasSubstr("2 partitions (orders-0, orders-1)"),
+                testing::AllOf(testing::HasSubstr(
+                                   "2 partitions (orders-0 at offset 10, orders-1 at offset 40)"),
                                testing::HasSubstr("--before-offset")));
     EXPECT_EQ(planned["unchecked_records"], 0);
     EXPECT_EQ(planned["emptied_partitions"], 0);
     EXPECT_TRUE(apply(planned));
     EXPECT_THAT(deleted_, testing::ElementsAre(testing::Pair(1, 40)));
+}
+
+TEST_F(TruncationTest, LeavesAPartitionThatItHadNoTimeToRead) {
+    AskedBrokers brokers({}, std::chrono::seconds{1});
+    guard::Truncation change{.topic = "orders", .offsets = {{0, 30}}};
+    const auto report =
+        keep_records_of_unknown_age(brokers, {{0, {.start = 10, .end = 100}}}, change, {.time = {}})
+            .value();
+    EXPECT_THAT(change.offsets, testing::IsEmpty());
+    EXPECT_EQ(report.unchecked, 0);
+    EXPECT_THAT(report.warnings,
+                testing::ElementsAre(testing::HasSubstr("are kept in 1 partition")));
 }
 
 TEST_F(TruncationTest, SaysWhichPartitionsBecomeEmpty) {

@@ -21,7 +21,7 @@ export const truncateTopic = (name: string): Change => ({
     if (Object.values(request).some(Number.isNaN)) throw new Error("The time is not valid.");
     const plan = await post<Truncation>(`${member("plan/topics", name)}/truncate`, request);
     const { offsets, effects, groups = [], warnings, space } = plan;
-    if (!offsets.length) throw new Error("There are no records to delete.");
+    if (!offsets.length) throw new Error(["There are no records to delete", ...warnings].join("; ").concat("."));
     return {
       summary: (
         <>
