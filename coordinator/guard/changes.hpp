@@ -41,7 +41,7 @@ struct SettingChange {
 
 // A partition that has a leader, and replicas that are not in sync.
 struct LaggingPartition {
-    std::int32_t index = 0;
+    std::string name;
     std::int64_t in_sync = 0;
 };
 
@@ -70,6 +70,8 @@ struct ReplicationChange {
 // Changes the dynamic settings that apply to all brokers.
 struct BrokerChange {
     std::vector<SettingChange> settings;
+    // Only topics without a min.insync.replicas of their own count.
+    std::vector<LaggingPartition> lagging = {};
 };
 
 // What decides how an ACL works. An empty member is not known, and causes no warnings.

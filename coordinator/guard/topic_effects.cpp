@@ -31,26 +31,25 @@ std::string why_writes_fail(const Effect& about, const std::vector<LaggingPartit
         return "";
     }
     return fmt::format(
-        "writes with acks=all {} fail in {} of {} until more replicas are in sync (partition {} "
-        "has {})",
+        "writes with acks=all {} fail in {} until more replicas are in sync ({} has {})",
         to ? "would" : "could", counted(std::ranges::count_if(lagging, is_blocked), "partition"),
-        about.object, first->index, first->in_sync);
+        first->name, first->in_sync);
 }
 
-// `about` names the object. `topic` is the change that has the setting, if the topic exists.
+// `about` names the object.
 void add_setting_effects(Effects& effects, Effect about, const SettingChange& setting,
-                         const TopicChange& topic = {}) {
+                         const std::vector<LaggingPartition>& lagging,
+                         bool needs_eligible_leaders) {
     about.key = setting.name;
     about.from = canonical_setting(setting.from);
     about.to = canonical_setting(setting.to.value_or(document::kConfirmsDefault));
-    if (setting.name == kMinIsrKey && topic.needs_eligible_leaders) {
+    if (setting.name == kMinIsrKey && needs_eligible_leaders) {
         effects.push_back(
             with_outcome(about, EffectKind::loses_records,
                          "Kafka clears the eligible leader replicas of the offline partitions, "
                          "which may then need an unclean leader election"));
     }
-    if (auto why = why_writes_fail(about, topic.lagging);
-        setting.name == kMinIsrKey && !why.empty()) {
+    if (auto why = why_writes_fail(about, lagging); setting.name == kMinIsrKey && !why.empty()) {
         effects.push_back(with_outcome(about, EffectKind::locks_clients_out, std::move(why)));
     }
     if (coordinator::is_throttle(setting.name)) {
@@ -73,7 +72,8 @@ void add_setting_effects(Effects& effects, Effect about, const SettingChange& se
 Effects effects_of(const TopicCreation& change) {
     Effects effects;
     for (const auto& [name, value] : change.configs) {
-        add_setting_effects(effects, {.object = "topic " + change.name}, {name, "", value});
+        add_setting_effects(effects, {.object = "topic " + change.name}, {name, "", value}, {},
+                            false);
     }
     std::erase_if(effects, [](const Effect& effect) { return effect.kind != EffectKind::warning; });
     return effects;
@@ -119,7 +119,7 @@ Effects effects_of(const TopicChange& change) {
             "latest record in both partitions";
     }
     for (const auto& setting : change.settings) {
-        add_setting_effects(effects, about, setting, change);
+        add_setting_effects(effects, about, setting, change.lagging, change.needs_eligible_leaders);
     }
     return effects;
 }
@@ -140,7 +140,8 @@ Effects effects_of(const ReplicationChange& change) {
 Effects effects_of(const BrokerChange& change) {
     Effects effects;
     for (const auto& setting : change.settings) {
-        add_setting_effects(effects, {.object = "the brokers' configuration"}, setting);
+        add_setting_effects(effects, {.object = "the brokers' configuration"}, setting,
+                            change.lagging, false);
     }
     return effects;
 }

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <functional>
 
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/guard/risky_settings.hpp"
@@ -129,13 +128,15 @@ class TopicPlanner {
         }
     }
 
-    // No mark can accept failing writes, and none is needed: the replicas catch up by themselves.
-    bool waits_for_replicas(const guard::Effects& effects) {
+    // A higher minimum needs no mark, because the replicas catch up by themselves. One that was
+    // lowered by hand is drift meanwhile, which fails no Helm release.
+    bool waits_for_replicas(const guard::Effects& effects, bool was_applied) {
         const auto effect = std::ranges::find_if(effects, &guard::Effect::blocks_writes);
         if (effect != effects.end()) {
-            report_.waiting.push_back(
-                fmt::format("{}: {} is not yet changed from {} to {}, because {}", effect->object,
-                            effect->key, effect->from, effect->to, effect->message));
+            (was_applied ? report_.drift : report_.waiting)
+                .push_back(fmt::format("{}: {} is not yet changed from {} to {}, because {}",
+                                       effect->object, effect->key, effect->from, effect->to,
+                                       effect->message));
         }
         return effect != effects.end();
     }
@@ -144,16 +145,15 @@ class TopicPlanner {
         const auto& key = setting.name;
         auto alone = change_for({});
         alone.settings = {setting};
-        const auto effects = effects_of(alone);
-        auto harms = guard::unconfirmed(effects, {});
-        std::erase_if(harms, std::mem_fn(&guard::Effect::blocks_writes));
-        if (!harms.empty() && record_.overrides.contains(path_ + key)) {
+        const bool was_applied = setting.to && has_setting(applied_.config, key, *setting.to);
+        const auto harms = guard::unconfirmed(effects_of(alone), {});
+        // The default after an unset is unknown and may end an outage, so a mark decides about it.
+        const bool waits = setting.to && waits_for_replicas(harms, was_applied);
+        if (!waits && !harms.empty() && record_.overrides.contains(path_ + key)) {
             report_.drift.push_back(fmt::format(
                 "topic {}: {} is {} but its override is {}; it is not set back, because {}",
                 declared_.name, key, setting.from, harms.front().to, harms.front().message));
-        } else if (is_confirmed(harms,
-                                setting.to && has_setting(applied_.config, key, *setting.to)) &&
-                   !waits_for_replicas(effects)) {
+        } else if (!waits && is_confirmed(harms, was_applied)) {
             plan_.change.settings.push_back(setting);
         } else if (applied_.config.contains(key)) {
             plan_.applied.config[key] = applied_.config.at(key);

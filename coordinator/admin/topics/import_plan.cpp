@@ -12,6 +12,25 @@
 #include "coordinator/guard/quota_words.hpp"
 
 namespace ballast {
+namespace {
+
+Result<std::vector<guard::LaggingPartition>> lagging_with_default_minimum(
+    KafkaAdmin& kafka, const coordinator::Inventory& present) {
+    ReadScope scope{.topics = {}, .has_access = false};
+    for (const auto& [name, topic] : present.topics) {
+        if (!topic.config.contains(guard::kMinIsrKey)) {
+            scope.topics.push_back(name);
+        }
+    }
+    TRY(const auto state, kafka.read(scope));
+    std::vector<guard::LaggingPartition> lagging;
+    for (const auto& [name, topic] : state.topics) {
+        std::ranges::move(lagging_partitions(topic), std::back_inserter(lagging));
+    }
+    return lagging;
+}
+
+}  // namespace
 
 Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Inventory& present,
                                     const coordinator::InventoryChanges& changes) {
@@ -33,6 +52,9 @@ Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Invent
             {.name = name,
              .from = present.brokers.contains(name) ? present.brokers.at(name) : "",
              .to = operation == kafka::ConfigOperation::set ? std::optional(value) : std::nullopt});
+        if (name == guard::kMinIsrKey) {
+            TRY(set.brokers.front().lagging, lagging_with_default_minimum(kafka, present));
+        }
     }
     // ACLs without effect are imported too, since an export has to restore what the cluster had.
     if (!changes.new_acls.empty() || !changes.old_acls.empty()) {

@@ -30,6 +30,17 @@ std::string in_kafka_units(std::string_view key, const std::string& value) {
     return key.ends_with(".bytes") && size ? std::to_string(*size) : value;
 }
 
+std::vector<guard::LaggingPartition> lagging_partitions(const kafka::Topic& topic) {
+    std::vector<guard::LaggingPartition> lagging;
+    for (const auto& partition : topic.partitions) {
+        if (partition.leader >= 0 && partition.isr.size() < partition.replicas.size()) {
+            lagging.push_back(
+                {fmt::format("{}-{}", topic.name, partition.index), std::ssize(partition.isr)});
+        }
+    }
+    return lagging;
+}
+
 Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterOptions& options) {
     const auto now = static_cast<std::int32_t>(topic.topic.partitions.size());
     TopicChange change{.topic = topic.topic.name,
@@ -45,11 +56,7 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
     change.needs_eligible_leaders =
         topic.has_eligible_leaders &&
         std::ranges::any_of(topic.topic.partitions, [](const auto& one) { return one.leader < 0; });
-    for (const auto& partition : topic.topic.partitions) {
-        if (partition.leader >= 0 && partition.isr.size() < partition.replicas.size()) {
-            change.lagging.push_back({partition.index, std::ssize(partition.isr)});
-        }
-    }
+    change.lagging = lagging_partitions(topic.topic);
     for (const auto& [name, value] : options.config) {
         const auto own = topic.config.find(name);
         if (own == topic.config.end() ||

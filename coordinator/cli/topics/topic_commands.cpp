@@ -353,7 +353,8 @@ CommandSpec topic_alter_spec() {
         .summary = "Change a topic's settings or add partitions",
         .text =
             "The command shows the changes and applies them. If records may be lost, for example "
-            "through a shorter retention or a different cleanup policy, it warns you and asks for "
+            "through a shorter retention or a different cleanup policy, or if writes would fail "
+            "through a higher min.insync.replicas, it warns you and asks for "
             "confirmation. The number of partitions can only be increased. Adding partitions "
             "cannot be undone, and it changes which partition a key maps to.",
         .arguments = {{.value = value(ValueKind::topic, "NAME"), .help = "Name of the topic"}},

@@ -2,6 +2,7 @@
 
 #include "coordinator/admin/declared/declaration_review.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/admin/topics/import_plan.hpp"
 #include "coordinator/state/declarations_file.hpp"
 #include "tests/sim/declarations/kafka_model.hpp"
 
@@ -81,10 +82,37 @@ TEST_F(DeclaredObjects, AHigherMinimumWaitsUntilTheReplicasAreInSync) {
     kafka_.lagging_replicas = 1;
     setting("min.insync.replicas") = "2";
     EXPECT_THAT(pass(), IsEmpty());
-    EXPECT_THAT(report_.waiting, ElementsAre(HasSubstr("writes with acks=all would fail")));
+    EXPECT_THAT(report_.drift, ElementsAre(HasSubstr("writes with acks=all would fail")));
+    EXPECT_THAT(report_.waiting, IsEmpty());
     EXPECT_THAT(declare_topic("config: {min.insync.replicas: 3}"), IsEmpty());
     kafka_.lagging_replicas = 0;
     EXPECT_THAT(pass(), ElementsAre(HasSubstr("min.insync.replicas: 2 -> 3")));
+}
+
+TEST_F(DeclaredObjects, AMarkCanRemoveAMinimumWhileReplicasLag) {
+    kafka_.topics["a"].replicas = 3;
+    ASSERT_THAT(declare_topic("config: {min.insync.replicas: 2}"), SizeIs(1));
+    kafka_.lagging_replicas = 1;
+    EXPECT_THAT(declare_topic("config: {min.insync.replicas: 3}"), IsEmpty());
+    EXPECT_THAT(report_.waiting, SizeIs(1));
+    EXPECT_THAT(declare_topic("partitions: 2"), IsEmpty());
+    EXPECT_THAT(report_.refused, testing::Contains(HasSubstr("could fail")));
+    EXPECT_THAT(declare_topic(advised_line()), SizeIs(1));
+}
+
+TEST_F(DeclaredObjects, AnImportOfTheBrokersMinimumKnowsTheTopicsThatInheritIt) {
+    kafka_.topics["a"].replicas = 3;
+    kafka_.lagging_replicas = 1;
+    const auto blocks_writes = [&] {
+        const auto present = kafka_.read({.topics = {"a"}, .has_access = false}).value().inventory;
+        const auto set = import_change_set(
+            kafka_, present, {.brokers = {{guard::kMinIsrKey, kafka::ConfigOperation::set, "3"}}});
+        return std::ranges::any_of(effects_of(set.value().brokers.at(0)),
+                                   &guard::Effect::blocks_writes);
+    };
+    EXPECT_TRUE(blocks_writes());
+    setting("min.insync.replicas") = "1";
+    EXPECT_FALSE(blocks_writes());
 }
 
 TEST_F(DeclaredObjects, ASecondDeletionNeedsACodeThatCountsOnce) {

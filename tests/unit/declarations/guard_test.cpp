@@ -66,7 +66,7 @@ TEST(Guard, AsksBeforeAHigherMinimumBlocksWrites) {
                                                     {"2", "3", 1, false},
                                                     {"3", "2", 1, false}}) {
         const TopicChange change{
-            .topic = "a", .settings = {{kMinIsrKey, from, to}}, .lagging = {{0, in_sync}}};
+            .topic = "a", .settings = {{kMinIsrKey, from, to}}, .lagging = {{"a-0", in_sync}}};
         const auto open = unconfirmed(effects_of(change), {.lockout = true, .less_security = true});
         ASSERT_EQ(std::ranges::any_of(open, &Effect::blocks_writes), blocks)
             << from << " " << to.value_or("");
