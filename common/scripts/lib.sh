@@ -11,6 +11,7 @@ PHASE=
 PHASE_TIMES=() # "SECONDS NAME" of each phase that has ended
 TEMPORARY=()
 BUILD_PID= # The ninja that start_build started, until finish_build has waited for it.
+PROGRESS_PID=
 
 say() { printf '%s\n' "$*"; }
 
@@ -132,15 +133,17 @@ finish_build() {
   [ -n "$pid" ] || return 0
   # The script waits in `wait`, where a signal interrupts it at once.
   tail -n +1 -f -s 0.1 --pid "$pid" "$BUILD_LOG/ninja" | "$BALLAST_ROOT/common/scripts/build_progress" "$BUILD_STARTED" &
-  wait "$!"
+  PROGRESS_PID=$!
+  wait "$PROGRESS_PID"
   BUILD_PID=
+  PROGRESS_PID=
   wait "$pid"
 }
 
 # ninja ends its compilers and deletes their unfinished files.
 stop_build() {
   kill "$BUILD_PID" 2>/dev/null || true
-  wait "$BUILD_PID" || true
+  wait "$BUILD_PID" ${PROGRESS_PID:+"$PROGRESS_PID"} || true
 }
 
 # build PRESET target...

@@ -33,6 +33,6 @@ ballast_lint(areas ${root}/tests/suite/check_tables.py ${CMAKE_BINARY_DIR})
 # They take all cores.
 set_tests_properties(lint.dropped_results lint.tidy lint.dropped_results.all lint.tidy.all
   PROPERTIES RUN_SERIAL TRUE)
-set_tests_properties(lint.dropped_results.all lint.tidy.all lint.format.all lint.shell.all lint.planted
-  PROPERTIES LABELS "lint;slow")
+set_tests_properties(lint.dropped_results.all lint.tidy.all lint.planted PROPERTIES LABELS "lint;slow")
+set_tests_properties(lint.format.all lint.shell.all PROPERTIES LABELS "lint;slow;ci")
 set_tests_properties(lint.tidy lint.format lint.shell PROPERTIES LABELS "lint;subset")

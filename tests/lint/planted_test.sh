@@ -118,7 +118,9 @@ git -C "$root" branch -q --set-upstream-to published
 plant agent/a.cpp <<<'struct   bad_name {};'
 plant 'agent/a script.sh' <<<$'#!/usr/bin/env bash\necho $1'
 commit 'Add findings'
+BALLAST_LINT_SINCE=day finds a.cpp "$here/check_format.sh" "$root" --recent
 GIT_COMMITTER_DATE=$(date -d '2 days' -R) commit 'Two days later'
+BALLAST_LINT_SINCE=day passes "$here/check_format.sh" "$root" --recent
 recent_lints_find_all() {
   finds bad_name "$here/each_source.py" tidy "$root" "$root/build" agent --recent
   finds a.cpp "$here/check_format.sh" "$root" --recent

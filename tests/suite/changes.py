@@ -12,6 +12,9 @@ BUDGET_SECONDS = 30 * 60
 # The build with sanitizers and its tests, on 2 cores: what every unit test needs, and each program.
 SANITIZER_BASE_SECONDS = 240
 SANITIZER_PROGRAM_SECONDS = 8
+# These test a real release, so they compile the optimized build first.
+RELEASE_TESTS = ["portable_test", "kubernetes.registry"]
+OPTIMIZED_BUILD_SECONDS = 780
 INCLUDE = re.compile(r'^#include "(.+)"', re.MULTILINE)
 
 
@@ -116,7 +119,8 @@ def select(tests, files, areas, budget=BUDGET_SECONDS):
                           + SANITIZER_PROGRAM_SECONDS * len(sanitized))
     budget -= selection.sanitizer_seconds
     weights = dict.fromkeys(files, 1.0)
-    left = [test for test in related if "slow" in test.labels]
+    left = [dataclasses.replace(test, seconds=test.seconds + OPTIMIZED_BUILD_SECONDS)
+            if test.matches(RELEASE_TESTS) else test for test in related if "slow" in test.labels]
     while left:
         best = max(left, key=lambda test: sum(weights[file] for file in covered[test.name]) / test.seconds)
         left.remove(best)

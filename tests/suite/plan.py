@@ -28,12 +28,17 @@ def find(tests, name, kind):
     return refuse(f"there is no {kind} named '{name}'. {hint}'tests/run --full --list' prints all names.")
 
 
+def is_in_tier(test, options):
+    """A subset is a part of another test of --full."""
+    if options.full:
+        return "subset" not in test.labels
+    return options.ci if "ci" in test.labels else "slow" not in test.labels
+
+
 def tier(tests, options):
-    """The fuzz corpora only run with sanitizers. A subset is a part of another test of --full."""
+    """The fuzz corpora only run with sanitizers."""
     return [test for test in tests if "fuzz" not in test.labels
-            and options.soak == ("soak" in test.labels)
-            and ("subset" if options.full else "slow") not in test.labels
-            and (options.ci or options.full or "ci" not in test.labels)
+            and options.soak == ("soak" in test.labels) and is_in_tier(test, options)
             and not (options.no_integration and test.uses_jvms)]
 
 
