@@ -14,7 +14,7 @@ SANITIZER_BASE_SECONDS = 240
 SANITIZER_PROGRAM_SECONDS = 8
 # These test a real release, so they compile the optimized build first.
 RELEASE_TESTS = ["portable_test", "kubernetes.registry"]
-OPTIMIZED_BUILD_SECONDS = 780
+OPTIMIZED_BUILD_SECONDS = 900
 INCLUDE = re.compile(r'^#include "(.+)"', re.MULTILINE)
 
 

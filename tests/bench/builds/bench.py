@@ -1,5 +1,6 @@
 """Compares the programs of ./quickstart with those of the packages. The two builds alternate."""
 import argparse
+import functools
 import json
 import pathlib
 import statistics
@@ -73,42 +74,51 @@ class Broker:
         return statistics.median(seconds[1:])
 
     def read(self, programs):
-        """Returns the median of 20 reads, after the one that also reads the topics' settings."""
+        """Returns the median of 100 reads, after the one that also reads the topics' settings."""
         self.use_agent_of(programs)
-        probe = [programs / "view_probe", self.cluster.cluster / "coordinator", "21"]
+        probe = [programs / "view_probe", self.cluster.cluster / "coordinator", "101"]
         _, *reads = map(json.loads, subprocess.check_output(probe, text=True).splitlines())
         if reads[-1]["partitions"] < self.partitions:
             raise SystemExit(f"the read with {programs} is incomplete")
         return statistics.median(read["seconds"] for read in reads)
 
 
-def scrapes_and_reads(runs):
+def startups(runs):
+    startup(clusters.BIN)  # This creates the CDS archives.
+    return alternate("startup", runs, startup)
+
+
+def on_one_broker(title, partitions, measure, runs):
     cluster = clusters.Ballast("--brokers", "1", kafka=KAFKA)
     try:
         cluster.start()
         cluster.finish_start()
         broker = Broker(cluster)
-        broker.grow_to(2000)
-        broker.scrape(clusters.BIN)  # This warms up the JVM.
-        scrapes = alternate("scrape", runs, broker.scrape)
-        broker.grow_to(10_000)
-        broker.read(clusters.BIN)
-        return {"scrape": scrapes, "read": alternate("read", runs, broker.read)}
+        broker.grow_to(partitions)
+        measure(broker, clusters.BIN)  # This warms up the JVM.
+        return alternate(title, runs, functools.partial(measure, broker))
     finally:
         cluster.stop()
+
+
+MEASUREMENTS = {"startup": startups,
+                "scrape": functools.partial(on_one_broker, "scrape", 2000, Broker.scrape),
+                "read": functools.partial(on_one_broker, "read", 10_000, Broker.read)}
 
 
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--runs", type=int, default=5)
-    runs = parser.parse_args().runs
-    startup(clusters.BIN)  # This creates the CDS archives.
-    samples = {"startup": alternate("startup", runs, startup)} | scrapes_and_reads(runs)
+    parser.add_argument("--only", choices=MEASUREMENTS)
+    options = parser.parse_args()
+    samples = {title: measure(options.runs) for title, measure in MEASUREMENTS.items()
+               if options.only in (None, title)}
     for title, columns in samples.items():
         report.print_table(title, report.figures(columns))
     ratios = {f"{title}_ratio": statistics.median(of["quickstart"]) / statistics.median(of["packaged"])
               for title, of in samples.items()}
     goals = json.loads((pathlib.Path(__file__).parent / "goals.json").read_text())
+    goals = {name: goals[name] for name in ratios}
     report.write("builds", samples, goals, ratios, report.judge(goals, ratios))
 
 
