@@ -122,7 +122,7 @@ start_build() {
   BUILD_STARTED=$EPOCHSECONDS
   : >"$BUILD_LOG/ninja"
   # Huge pages make the compiler faster.
-  GLIBC_TUNABLES=glibc.malloc.hugetlb=1 NINJA_STATUS='[%f/%t] ' \
+  GLIBC_TUNABLES=glibc.malloc.hugetlb=1 NINJA_STATUS='[%f/%t %e] ' \
     ninja -C "$BALLAST_ROOT/build/$1" "${@:2}" </dev/null >>"$BUILD_LOG/ninja" 2>&1 &
   BUILD_PID=$!
 }

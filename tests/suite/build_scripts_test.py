@@ -24,8 +24,8 @@ build endless: run
 """
 
 
-def status_lines(finished, total):
-    return "".join(f"[{step}/{total}] Building {step}.o\n" for step in range(finished + 1)).encode()
+def status_lines(finished, total, seconds):
+    return "".join(f"[{step}/{total} {seconds}.250] Building a.o\n" for step in range(finished + 1)).encode()
 
 
 def progress(seconds_ago):
@@ -34,15 +34,18 @@ def progress(seconds_ago):
 
 class Progress(unittest.TestCase):
     def test_a_log_gets_few_lines_with_the_time_left(self):
-        shown = subprocess.check_output(progress(60), input=status_lines(100, 100))
+        shown = subprocess.check_output(progress(60), input=status_lines(100, 100, 60))
         self.assertEqual(shown, b"  20% (20 of 100 steps), about 4 min left\n")
 
+    def test_old_steps_give_no_estimate(self):
+        self.assertEqual(subprocess.check_output(progress(300), input=status_lines(50, 100, 60)), b"")
+
     def test_a_short_build_logs_nothing(self):
-        self.assertEqual(subprocess.check_output(progress(0), input=status_lines(100, 100)), b"")
+        self.assertEqual(subprocess.check_output(progress(0), input=status_lines(100, 100, 0)), b"")
 
     def test_a_terminal_gets_one_line_that_is_cleared_in_the_end(self):
         reader, terminal = pty.openpty()
-        subprocess.run(progress(30), input=status_lines(10, 20), stdout=terminal, check=True)
+        subprocess.run(progress(30), input=status_lines(10, 20, 30), stdout=terminal, check=True)
         os.write(terminal, b"end")
         shown = b""
         while not shown.endswith(b"end"):
