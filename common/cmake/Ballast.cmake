@@ -29,9 +29,10 @@ endif()
 function(ballast_share_precompiled_code target source)
   target_compile_options(${target} PRIVATE -fpch-codegen)
   set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
-    COMPILE_OPTIONS "-Xclang;-building-pch-with-obj")
+    COMPILE_OPTIONS "-Xclang;-building-pch-with-obj;-fdata-sections")
   target_link_libraries(${target} PUBLIC jsoncpp_lib)
   # Some inline functions that nothing calls refer to symbols that their library does not export.
+  # So does UBSan's data about them, which needs sections of its own to be dropped with them.
   target_link_options(${target} PUBLIC -Wl,--gc-sections)
 endfunction()
 
