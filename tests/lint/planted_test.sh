@@ -115,8 +115,8 @@ passes "$here/each_source.py" dropped_results "$root" "$root/build" agent
 BALLAST_LINT_BASE=$(git -C "$root" rev-parse HEAD)
 git -C "$root" branch -q published
 git -C "$root" branch -q --set-upstream-to published
-plant agent/a.cpp <<<'struct   bad_name {};'
 plant 'agent/a script.sh' <<<$'#!/usr/bin/env bash\necho $1'
+plant agent/a.cpp <<<'struct   bad_name {};'
 commit 'Add findings'
 BALLAST_LINT_SINCE=day finds a.cpp "$here/check_format.sh" "$root" --recent
 GIT_COMMITTER_DATE=$(date -d '2 days' -R) commit 'Two days later'

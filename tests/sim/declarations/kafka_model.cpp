@@ -7,12 +7,9 @@
 namespace ballast::sim {
 namespace {
 
-const TextMap kDefaults{{"retention.ms", "5000"},
-                        {"retention.bytes", "-1"},
-                        {"delete.retention.ms", "5000"},
-                        {"cleanup.policy", "delete"},
-                        {"min.insync.replicas", "1"},
-                        {"max.message.bytes", "5000"}};
+const TextMap kDefaults{{"retention.ms", "5000"},        {"retention.bytes", "-1"},
+                        {"delete.retention.ms", "5000"}, {"cleanup.policy", "delete"},
+                        {"min.insync.replicas", "1"},    {"max.message.bytes", "5000"}};
 
 kafka::Uuid uuid_of(const ModelTopic& topic) {
     kafka::Uuid id;
