@@ -364,6 +364,7 @@ void Agent::explain(const JvmExit& exit,
 void Agent::on_started(const JvmRunning& jvm) {
     life_ = {.started_at = jvm.started_at, .oom = OomBaseline(jvm.process.pid)};
     logs_.forget_recent();
+    api_.start_requests.is_by_operator = false;
     look_after(jvm.process.pid);
     node_.on_jvm_started(jvm);
 }
@@ -415,7 +416,8 @@ void Agent::prepare(std::uint64_t ticket) {
         .is_wanted = [this, ticket] { return node_.awaits_preparation(ticket); },
         .tell_action = [this](const std::string& code,
                               const std::string& what) { tell_action(code, what); },
-        .cause_removed = [this] { node_.on_cause_removed(); }};
+        .cause_removed = [this] { node_.on_cause_removed(); },
+        .requests = api_.start_requests};
     net::co_spawn(loop_, run_start_sequence(std::move(sequence)),
                   [this, ticket](const std::exception_ptr& failure, Preparation preparation) {
                       if (failure) {

@@ -14,6 +14,9 @@ NodeReport Agent::report() const {
     auto report = node_.report();
     report.rss_bytes = report.pid == 0 ? 0 : resident_bytes(report.pid);
     report.rack = in_.rack;
+    if (node_.state() == State::held) {
+        report.config_revision = in_.accepted_revision;  // It may never have started with this one.
+    }
     report.reloads_settings = true;
     report.knows_pools = true;
     report.born = !in_.identity.birth;

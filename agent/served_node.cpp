@@ -21,7 +21,9 @@ constexpr std::chrono::minutes kReserveAgain{10};
 
 Result<std::int64_t> keep_reserve(const PreparationInputs& inputs) {
     TRY(const auto facts, facts_of_machine(inputs));
-    return make_reserve(facts, inputs.folders.volume());
+    auto on_volume = make_reserve(facts, inputs.folders.volume());
+    TRY_VOID(make_log_dir_reserves(facts));
+    return on_volume;
 }
 
 }  // namespace
@@ -59,6 +61,7 @@ net::awaitable<Result<void>> Agent::take_peers(Peers peers) {
 // A server that served is a member of a born ensemble: from now on it never initialises again. And
 // a node that served has room enough to keep some back for the day when it has not.
 void Agent::on_served() {
+    api_.start_requests.settings.reset();
     const bool was_empty = std::exchange(in_.identity.never_served, false);
     if (std::exchange(in_.identity.birth, false) || was_empty) {
         keep_birth();

@@ -16,8 +16,12 @@
 #include "coordinator/inventory/read_inventory.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
+#include "coordinator/plan/settings_trial.hpp"
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/store/kept_inventories.hpp"
+#include "coordinator/upkeep/settings_repair.hpp"
+#include "coordinator/upkeep/stored_settings.hpp"
 
 namespace ballast::coordinator {
 
@@ -101,6 +105,21 @@ net::awaitable<Result<std::vector<SettingDrift>>> Coordinator::find_drift_now(
             }
         }
     }
+    const bool none_serves = serving_broker() == nullptr;
+    if (keeper_.view().agentless || (!none_serves && !has_crashing_broker(keeper_.view()))) {
+        co_return all;
+    }
+    const auto stored = co_await ask_stored_settings(keeper_.view(), api_.agent);
+    if (!stored) {
+        co_return none_serves ? std::unexpected(stored.error()) : Result<decltype(all)>(all);
+    }
+    for (auto& drift : stored_drift(*stored, documented, settings_.own(), keeper_.view())) {
+        const auto node = std::ranges::find(nodes, drift.node, &NodeView::name);
+        if (node == nodes.end() ? none_serves
+                                : node->state != "SERVING" && !is_our_limit(drift.name, node->id)) {
+            all.push_back(std::move(drift));
+        }
+    }
     co_return all;
 }
 
@@ -164,18 +183,23 @@ net::awaitable<void> Coordinator::offer_to_all(std::string document) {
     }
 }
 
-// Any broker that serves can tell.
+// The broker that would try them first is asked, so that no override of its own is overwritten.
 net::awaitable<Result<std::vector<SettingVerdict>>> Coordinator::judge_settings_now(
     BrokerSettings wanted) {
     co_await settings_.catch_up();
-    const auto* const broker = serving_broker();
+    const auto* const broker = choose_trial_broker(keeper_.view());
     if (broker == nullptr) {
         co_return fail(ErrorKind::unreachable, "no broker is serving", "BROKER_DOWN");
     }
-    const auto id = broker->id;
-    co_return co_await judge_settings(
-        {.agent = *keeper_.agent(broker->name), .broker = id, .limit = kSettings},
-        std::move(wanted), settings_.replaceable());
+    const auto name = broker->name;
+    CO_TRY(auto verdicts,
+           co_await judge_settings(
+               {.agent = *keeper_.agent(name), .broker = broker->id, .limit = kSettings},
+               std::move(wanted), settings_.replaceable()));
+    for (auto& verdict : verdicts) {
+        verdict.node = name;
+    }
+    co_return verdicts;
 }
 
 }  // namespace ballast::coordinator

@@ -60,12 +60,15 @@ net::awaitable<Result<void>> can_be_spared(const ApiParts& parts) {
                               last_look(executor, jmx::LocalJvm{parts.node.report().pid}));
 }
 
-net::awaitable<Result<void>> look(const ApiParts& parts, bool allow_unavailable) {
+net::awaitable<Result<void>> look(const ApiParts& parts, const Command& command) {
     using net::experimental::awaitable_operators::operator&&;
     if (parts.node.report().pid == 0) {
         co_return Result<void>{};
     }
-    if (allow_unavailable) {
+    if (command.id == parts.start_requests.checked_restart) {
+        co_return command.allow_unavailable ? Result<void>() : co_await can_be_spared(parts);
+    }
+    if (command.allow_unavailable) {
         co_return co_await parts.can_start_again();
     }
     const auto [starts, spared] = co_await (parts.can_start_again() && can_be_spared(parts));
@@ -79,7 +82,7 @@ net::awaitable<Result<Admission>> admit(const ApiParts& parts, const Command& co
     if (admission != Admission::fresh || !needs_last_look(command)) {
         co_return admission;
     }
-    const auto looked = co_await look(parts, command.allow_unavailable);
+    const auto looked = co_await look(parts, command);
     // Another command may have come meanwhile.
     const auto admitted_still = parts.node.admit(command, caller);
     if (admitted_still == Admission::fresh && !looked) {
@@ -109,6 +112,10 @@ net::awaitable<Response> post_command(ApiParts& parts, Request request) {
     co_await net::this_coro::reset_cancellation_state(net::disable_cancellation());
     if (*admission == Admission::fresh) {
         parts.node.record(*command, caller.name);
+        if (command->verb == Verb::restart ||
+            (command->verb == Verb::start && parts.node.incarnation().empty())) {
+            parts.start_requests.is_by_operator = !command->epoch;
+        }
     } else {
         parts.node.raise_epoch(command->epoch.value_or(0));
     }

@@ -38,8 +38,13 @@ net::awaitable<http::Response> post_next_document(ApiParts& parts, http::Request
         co_return http::error_response(body.error());
     }
     const auto revision = document::revision(body->document);
-    const auto kept =
-        co_await parts.offer_document(std::move(body->command), std::move(body->document));
+    // A repeated command must not bring back a configuration with which the node has since failed.
+    Result<void> kept;
+    if (const auto* const taken = parts.node.journal().find_command(body->command);
+        taken == nullptr || taken->state == "failed") {
+        kept = co_await parts.offer_document(body->command, std::move(body->document));
+    }
+    parts.start_requests.checked_restart = kept ? body->command : "";
     if (!kept) {
         co_return http::error_response(kept.error());
     }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "agent/node/metadata_volume.hpp"
+#include "common/agent_api/damaged_copies.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/cluster_nodes.hpp"
@@ -17,6 +18,7 @@ namespace {
 struct VolumeCall {
     http::Request request;
     bool is_stopped = false;
+    bool is_held = false;
     WallTime now;
 
     std::int64_t position() { return parse_integer(request.query["at"]).value_or(-1); }
@@ -87,12 +89,30 @@ Result<http::Response> post_recovery(const MetadataVolume& volume, VolumeCall& c
     return get_known_recovery(volume, call);
 }
 
+Result<http::Response> get_metadata_damage(const MetadataVolume& volume, VolumeCall& /*call*/) {
+    Json::Value out;
+    out["file"] = volume.damaged_file().string();
+    return http::json_response(out);
+}
+
+// A sound log always stays, so a repeated request cannot take the new copy.
+Result<http::Response> set_damaged_log_aside(const MetadataVolume& volume, VolumeCall& call) {
+    if (!volume.damaged_file().empty()) {
+        if (!call.is_stopped && !call.is_held) {
+            return fail(ErrorKind::refused, "the node is not stopped", "NODE_RUNNING");
+        }
+        TRY_VOID(volume.set_aside());
+    }
+    return http::json_response(Json::Value(Json::objectValue));
+}
+
 // A start is prepared on the same thread, so it cannot overtake a change of the log.
 boost::asio::awaitable<http::Response> serve_from_volume(ApiParts& parts, VolumeHandler handler,
                                                          http::Request request) {
     const auto node = parts.node.report();
     VolumeCall call{.request = std::move(request),
                     .is_stopped = parts.node.state() == State::stopped && !node.run_wanted(),
+                    .is_held = parts.node.state() == State::held,
                     .now = parts.clock.wall()};
     auto response =
         co_await run_blocking(parts.disk,
@@ -115,15 +135,19 @@ std::vector<http::Route> quorum_recovery_routes(ApiParts& parts) {
     };
     // The files contain credentials, so a viewer may not read them.
     const auto file = std::string(agent_api::kMetadataLogPath) + "/{file}";
-    return {{"GET", agent_api::kQuorumRecoveryPath, http::Role::node, serve(get_known_recovery)},
-            {"POST", agent_api::kQuorumRecoveryPath, http::Role::operator_, serve(post_recovery)},
-            {"GET", agent_api::kMetadataLogPath, http::Role::operator_, serve(get_metadata_log)},
-            {"GET", file, http::Role::operator_, serve(get_metadata_piece)},
-            {.method = "PUT",
-             .pattern = file,
-             .handler = serve(put_metadata_piece),
-             .body_limit = agent_api::kMetadataPieceBytes,
-             .takes = agent_api::kMetadataPieceType}};
+    return {
+        {"GET", agent_api::kQuorumRecoveryPath, http::Role::node, serve(get_known_recovery)},
+        {"POST", agent_api::kQuorumRecoveryPath, http::Role::operator_, serve(post_recovery)},
+        {"GET", agent_api::kMetadataLogPath, http::Role::operator_, serve(get_metadata_log)},
+        {"GET", agent_api::kMetadataDamagePath, http::Role::operator_, serve(get_metadata_damage)},
+        {"POST", agent_api::kMetadataDamagePath, http::Role::operator_,
+         serve(set_damaged_log_aside)},
+        {"GET", file, http::Role::operator_, serve(get_metadata_piece)},
+        {.method = "PUT",
+         .pattern = file,
+         .handler = serve(put_metadata_piece),
+         .body_limit = agent_api::kMetadataPieceBytes,
+         .takes = agent_api::kMetadataPieceType}};
 }
 
 }  // namespace ballast::agent

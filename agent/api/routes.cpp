@@ -6,6 +6,7 @@
 #include "agent/api/command_routes.hpp"
 #include "agent/api/controllers_route.hpp"
 #include "agent/api/document_route.hpp"
+#include "agent/api/dynamic_settings_routes.hpp"
 #include "agent/api/jvm_routes.hpp"
 #include "agent/api/kafka_version_routes.hpp"
 #include "agent/api/log_route.hpp"
@@ -13,6 +14,7 @@
 #include "agent/api/metrics_routes.hpp"
 #include "agent/api/partition_logs_route.hpp"
 #include "agent/api/quorum_recovery_routes.hpp"
+#include "agent/api/replica_routes.hpp"
 #include "agent/relay/relay_routes.hpp"
 #include "agent/secrets/agent_credentials.hpp"
 #include "common/base/json.hpp"
@@ -95,7 +97,18 @@ http::StreamHandler stream(ApiParts& parts, LogStore& store) {
     };
 }
 
+net::awaitable<Response> respond_with_json(ApiParts& parts, JsonHandler handler, Request request) {
+    const auto body = co_await handler(parts, std::move(request));
+    co_return body ? http::json_response(*body) : http::error_response(body.error());
+}
+
 }  // namespace
+
+http::Route json_route(ApiParts& parts, const char* method, const char* path, JsonHandler handler) {
+    return {method, path, Role::operator_, http::Handler([&parts, handler](Request request) {
+                return respond_with_json(parts, handler, std::move(request));
+            })};
+}
 
 std::vector<http::Route> make_routes(ApiParts& parts) {
     std::vector<http::Route> routes{
@@ -119,8 +132,9 @@ std::vector<http::Route> make_routes(ApiParts& parts) {
         stored_features_route(parts),
         metrics_route(parts, Role::viewer),
     };
-    for (auto& more : {make_relay_routes(parts.node.identity()), make_jvm_routes(parts),
-                       parts.drains.routes(), quorum_recovery_routes(parts)}) {
+    for (auto& more :
+         {make_relay_routes(parts.node.identity()), make_jvm_routes(parts), parts.drains.routes(),
+          quorum_recovery_routes(parts), dynamic_settings_routes(parts), replica_routes(parts)}) {
         routes.insert(routes.end(), more.begin(), more.end());
     }
     return parts.fence.guard(std::move(routes));

@@ -8,6 +8,7 @@
 
 #include "agent/api/coordinator_fence.hpp"
 #include "agent/api/drain_routes.hpp"
+#include "agent/api/start_requests.hpp"
 #include "agent/health/probe_answers.hpp"
 #include "agent/logs/log_store.hpp"
 #include "agent/metrics/agent_metrics.hpp"
@@ -54,7 +55,12 @@ struct ApiParts {
     CoordinatorFence fence{folders, disk, clock};
     DrainRoutes drains{folders.state(), disk};
     bool is_terminating = false;  // Its pod or service has received a stop signal.
+    StartRequests start_requests = {};
 };
+
+// Returns a route for operators and the coordinator.
+using JsonHandler = boost::asio::awaitable<Result<Json::Value>> (*)(ApiParts&, http::Request);
+http::Route json_route(ApiParts& parts, const char* method, const char* path, JsonHandler handler);
 
 // Of the control API (7443, mutual TLS).
 std::vector<http::Route> make_routes(ApiParts& parts);

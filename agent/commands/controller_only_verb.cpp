@@ -15,30 +15,10 @@
 #include "agent/node/preparation.hpp"
 #include "common/base/core_dumps.hpp"
 #include "common/base/files.hpp"
-#include "common/base/properties.hpp"
-#include "common/base/text.hpp"
 #include "common/cluster/cluster_nodes.hpp"
 
 namespace ballast::agent {
 namespace {
-
-// The JVM reads the node's server.properties of the last start, with these arguments on top.
-Result<std::vector<std::string>> controller_overrides(const NodeFolder& folders) {
-    TRY(const auto text, read_file(folders.config() / "server.properties"));
-    auto properties = parse_properties(text);
-    if (properties["process.roles"] != "broker,controller") {
-        return fail(ErrorKind::refused, "this node did not run as both broker and controller");
-    }
-    std::vector<std::string> words{"--override", "process.roles=controller"};
-    for (const char* key : {"listeners", "advertised.listeners"}) {
-        for (const auto listener : split(properties[key], ',')) {
-            if (listener.starts_with(fmt::format("{}://", kControllerListener))) {
-                words.insert(words.end(), {"--override", fmt::format("{}={}", key, listener)});
-            }
-        }
-    }
-    return words;
-}
 
 std::vector<char*> as_c_strings(std::vector<std::string>& words) {
     std::vector<char*> out;

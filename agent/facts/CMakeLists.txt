@@ -25,4 +25,5 @@ ballast_library(agent_facts
 # What ZooKeeper, or other brokers, say. Coroutines on the event loop.
 ballast_library(agent_facts_zookeeper IO
   SOURCES broker_facts.cpp cluster_facts.cpp deregistration.cpp ensemble_facts.cpp partition_states.cpp registration_watch.cpp
+    replica_state.cpp
   DEPS ballast_agent_recovery ballast_agent_relay ballast_zookeeper)

@@ -13,6 +13,7 @@
 #include "agent/facts/durable_folder.hpp"
 #include "agent/recovery/disk_room.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/partition_name.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -20,14 +21,16 @@ namespace {
 namespace fs = std::filesystem;
 constexpr std::int64_t kMostReserve = 256 * kMebi;
 
-fs::path state_of(const fs::path& volume) {
-    return volume / "state";
+struct ReserveFiles {
+    fs::path reserve;
+    fs::path unfinished;
+};
+
+ReserveFiles reserve_of(const fs::path& volume) {
+    return {volume / "state" / "reserve", volume / "state" / ".reserve.tmp"};
 }
-fs::path reserve_of(const fs::path& volume) {
-    return state_of(volume) / "reserve";
-}
-fs::path unfinished_of(const fs::path& volume) {
-    return state_of(volume) / ".reserve.tmp";
+ReserveFiles reserve_in(const fs::path& log_dir) {
+    return {log_dir / kLogDirReserve, log_dir / (std::string(kLogDirReserve) + ".tmp")};
 }
 
 // What deleting it would free; a file with holes frees less than its length.
@@ -102,29 +105,18 @@ Result<void> cut(const fs::path& file, std::int64_t size, FileCalls& calls) {
                       : std::unexpected(system_error("cannot truncate " + file.string(), error));
 }
 
-}  // namespace
-
-std::int64_t reserve_bytes(const fs::path& volume) {
-    return allocated_bytes(reserve_of(volume));
-}
-
-bool reserve_helps(const fs::path& volume, std::span<const DirFacts> dirs) {
-    return dir_beside(volume, dirs) != nullptr;
-}
-
-Result<std::int64_t> make_reserve(const StartFacts& facts, const fs::path& volume,
-                                  FileCalls& calls) {
-    const auto unfinished = unfinished_of(volume);
+Result<std::int64_t> fill_reserve(const ReserveFiles& files, const StartFacts& facts,
+                                  const DirFacts* dir, FileCalls& calls) {
+    const auto& [reserve, unfinished] = files;
     if (calls.unlink(unfinished) != 0 && errno != ENOENT) {
         return std::unexpected(system_error("cannot remove " + unfinished.string(), errno));
     }
-    const auto present = reserve_bytes(volume);
-    const auto* dir = dir_beside(volume, facts.dirs);
+    const auto present = allocated_bytes(reserve);
     if (dir == nullptr) {
         return present;
     }
     // Rounded up, with what the agent writes between the end of a JVM and the next start.
-    const auto least = facts.floor_bytes + kJournalRoom + 3 * kMebi - 1;
+    const auto least = 2 * facts.floor_bytes + kJournalRoom + 3 * kMebi - 1;
     const auto size =
         std::max(least, std::min(kMostReserve, dir->total_bytes / 100)) / kMebi * kMebi;
     if (present >= size || dir->total_bytes <= 0 ||
@@ -136,20 +128,20 @@ Result<std::int64_t> make_reserve(const StartFacts& facts, const fs::path& volum
         calls.unlink(unfinished);
         return written ? Result<std::int64_t>(present) : std::unexpected(written.error());
     }
-    if (calls.rename(unfinished, reserve_of(volume)) != 0) {
+    if (calls.rename(unfinished, reserve) != 0) {
         const int error = errno;
         calls.unlink(unfinished);
-        return std::unexpected(system_error("cannot create " + reserve_of(volume).string(), error));
+        return std::unexpected(system_error("cannot create " + reserve.string(), error));
     }
-    TRY_VOID(sync_folder(state_of(volume), calls));
-    return reserve_bytes(volume);
+    TRY_VOID(sync_folder(reserve.parent_path(), calls));
+    return allocated_bytes(reserve);
 }
 
-Result<std::int64_t> give_back_reserve(const fs::path& volume, std::int64_t keep,
-                                       FileCalls& calls) {
+Result<std::int64_t> shrink_reserve(const ReserveFiles& files, std::int64_t keep,
+                                    FileCalls& calls) {
     std::int64_t freed = 0;
     for (const auto& [file, kept] :
-         {std::pair(reserve_of(volume), keep), std::pair(unfinished_of(volume), std::int64_t{0})}) {
+         {std::pair(files.reserve, keep), std::pair(files.unfinished, std::int64_t{0})}) {
         const auto bytes = allocated_bytes(file);
         if (kept > 0 && bytes > 0) {
             TRY_VOID(cut(file, kept, calls));
@@ -160,8 +152,64 @@ Result<std::int64_t> give_back_reserve(const fs::path& volume, std::int64_t keep
             return std::unexpected(system_error("cannot remove " + file.string(), errno));
         }
     }
-    TRY_VOID(sync_folder(state_of(volume), calls));
+    TRY_VOID(sync_folder(files.reserve.parent_path(), calls));
     return freed;
+}
+
+}  // namespace
+
+std::int64_t reserve_bytes(const fs::path& volume) {
+    return allocated_bytes(reserve_of(volume).reserve);
+}
+
+bool reserve_helps(const fs::path& volume, std::span<const DirFacts> dirs) {
+    return dir_beside(volume, dirs) != nullptr;
+}
+
+Result<std::int64_t> make_reserve(const StartFacts& facts, const fs::path& volume,
+                                  FileCalls& calls) {
+    return fill_reserve(reserve_of(volume), facts, dir_beside(volume, facts.dirs), calls);
+}
+
+Result<std::int64_t> give_back_reserve(const fs::path& volume, std::int64_t keep,
+                                       FileCalls& calls) {
+    return shrink_reserve(reserve_of(volume), keep, calls);
+}
+
+void find_log_dir_reserves(const fs::path& volume, std::span<DirFacts> dirs) {
+    for (const auto& holder : dirs) {
+        const auto device = device_of(holder.path);
+        if (!holder.meta || !device || device == device_of(volume)) {
+            continue;
+        }
+        const auto bytes = allocated_bytes(reserve_in(holder.path).reserve);
+        for (auto& dir : dirs) {
+            if ((dir.reserve_holder.empty() || bytes > dir.own_reserve_bytes) &&
+                device_of(dir.path) == device) {
+                dir.reserve_holder = holder.path;
+                dir.own_reserve_bytes = bytes;
+            }
+        }
+    }
+}
+
+// One failed disk must not leave the others without a reserve.
+Result<void> make_log_dir_reserves(const StartFacts& facts, FileCalls& calls) {
+    Result<void> outcome;
+    for (const auto& dir : facts.dirs) {
+        if (dir.path != dir.reserve_holder) {
+            continue;
+        }
+        if (const auto made = fill_reserve(reserve_in(dir.path), facts, &dir, calls); !made) {
+            outcome = std::unexpected(made.error());
+        }
+    }
+    return outcome;
+}
+
+Result<std::int64_t> give_back_log_dir_reserve(const fs::path& holder, std::int64_t keep,
+                                               FileCalls& calls) {
+    return shrink_reserve(reserve_in(holder), keep, calls);
 }
 
 bool make_room_for_journal(const fs::path& volume, FileCalls& calls) {

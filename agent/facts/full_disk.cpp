@@ -38,6 +38,9 @@ Result<void> try_full_disk(const fs::path& volume, FileCalls& calls) {
     if (fd < 0 || calls.close(fd) != 0) {
         return std::unexpected(system_error("cannot create " + file.string(), errno));
     }
+    if (calls.unlink(failed(volume)) != 0 && errno != ENOENT) {
+        return std::unexpected(system_error("cannot remove " + failed(volume).string(), errno));
+    }
     return sync_folder(file.parent_path(), calls);
 }
 

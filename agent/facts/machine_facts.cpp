@@ -74,6 +74,7 @@ void look_at_reserve(const std::filesystem::path& volume, StartFacts& facts) {
     for (auto& dir : facts.dirs) {
         dir.has_reserve = facts.reserve_bytes > 0 && reserve_helps(volume, {&dir, 1});
     }
+    find_log_dir_reserves(volume, facts.dirs);
     facts.full_disk = full_disk(volume);
     if (facts.full_disk != FullDisk::untried &&
         std::ranges::all_of(facts.dirs, [&](const DirFacts& dir) {

@@ -90,7 +90,11 @@ struct Carrier {
     }
 
     Result<std::string> operator()(const GiveBackReserve& action) const {
-        TRY(const auto bytes, give_back_reserve(paths.volume, action.keep_bytes, calls));
+        TRY(auto bytes, give_back_reserve(paths.volume, action.keep_bytes, calls));
+        for (const auto& [dir, keep] : action.keep_in_log_dirs) {
+            TRY(const auto more, give_back_log_dir_reserve(dir, keep, calls));
+            bytes += more;
+        }
         if (action.try_full_disk) {  // last: only with that room there is a try
             TRY_VOID(try_full_disk(paths.volume, calls));
         }

@@ -9,9 +9,11 @@
 #include <utility>
 
 #include "agent/config/server_properties.hpp"
+#include "agent/facts/checkpoint_files.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/log_dir_record.hpp"
 #include "agent/node/preparation.hpp"
+#include "agent/recovery/metadata_log_damaged.hpp"
 #include "common/base/base64.hpp"
 #include "common/base/json.hpp"
 #include "common/base/properties.hpp"
@@ -175,6 +177,19 @@ Result<bool> MetadataVolume::is_empty() const {
     return kafka::is_metadata_log_empty(log_);
 }
 
+fs::path MetadataVolume::damaged_file() const {
+    using Check = std::pair<const char*, bool (*)(std::string_view)>;
+    for (const auto& [name, is_whole] :
+         {Check{"quorum-state", [](std::string_view text) { return parse_json(text).has_value(); }},
+          Check{"leader-epoch-checkpoint", is_whole_checkpoint},
+          Check{"partition.metadata", is_whole_partition_metadata}}) {
+        if (const auto text = read_file(log_ / name); text && !is_whole(*text)) {
+            return log_ / name;
+        }
+    }
+    return kafka::find_damaged_metadata_file(log_);
+}
+
 LogPosition MetadataVolume::known_recovery() const {
     return std::max(
         {recovery_named_in(state_), recovery_named_in(work_ / kReadyLog), recovery_named_in(log_)});
@@ -289,6 +304,11 @@ Result<void> MetadataVolume::reset(LogPosition recovery) const {
     return install_received(recovery);
 }
 
+Result<void> MetadataVolume::set_aside() const {
+    TRY_VOID(discard_folder(work_ / kReceivedLog));
+    return install_received(known_recovery());
+}
+
 Result<void> MetadataVolume::follow(LogPosition recovery) const {
     TRY(const auto directory, directory_id());
     // An unformatted directory may be a missing mount, so nothing is written there.
@@ -334,6 +354,9 @@ Result<void> MetadataVolume::check_start(LogPosition reported) const {
     const auto recovery = std::max(reported, known_recovery());
     if (recovery_named_in(log_).epoch >= recovery.epoch) {
         return {};
+    }
+    if (const auto file = damaged_file(); !file.empty()) {
+        return fail(ErrorKind::refused, metadata_damage_in_words(file), kMetadataDamageCode);
     }
     TRY(const auto own, report());
     const auto danger = danger_of_log(own, identity_.id, recovery);

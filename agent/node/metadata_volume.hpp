@@ -30,6 +30,8 @@ class MetadataVolume {
     static Result<MetadataVolume> of(const NodeFolder& folders, const NodeIdentity& identity);
 
     Result<bool> is_empty() const;
+    // Returns a file of the log with which Kafka cannot start, or an empty path.
+    std::filesystem::path damaged_file() const;
     LogPosition known_recovery() const;
     Result<agent_api::MetadataLogReport> report(const std::set<std::int32_t>& lost = {}) const;
 
@@ -44,10 +46,14 @@ class MetadataVolume {
                       const std::set<std::int32_t>& lost, WallTime now) const;
     // Replaces the log by an empty one. No JVM may run.
     Result<void> reset(LogPosition recovery) const;
+    // Does the same outside a recovery, so that the node copies the log from the leader. It must
+    // not be a voter, and no JVM may run.
+    Result<void> set_aside() const;
     // Keeps the log, and records that it belongs to this recovery.
     Result<void> follow(LogPosition recovery) const;
 
-    // `reported` is the latest recovery that others know. Errors: refused (QUORUM_RECOVERED).
+    // `reported` is the latest recovery that others know. Errors: refused (QUORUM_RECOVERED,
+    // METADATA_LOG_DAMAGED).
     Result<void> check_start(LogPosition reported) const;
     // For a recovery that only the coordinator's journal knows. That may be the journal of an
     // earlier cluster, so nothing is recorded. Errors: refused (RECOVERY_UNCONFIRMED).

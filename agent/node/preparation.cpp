@@ -13,6 +13,7 @@
 #include "agent/config/memory_limit.hpp"
 #include "agent/config/zookeeper_config.hpp"
 #include "agent/config/zookeeper_security.hpp"
+#include "agent/facts/full_disk.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/chosen_java.hpp"
 #include "agent/node/controller_retirement.hpp"
@@ -283,6 +284,12 @@ Result<Prepared> prepare_start(const PreparationInputs& inputs) {
                                     kPrivateFile));
     }
     TRY_VOID(keep_variables(inputs.folders, inputs.identity.role, inputs.environment));
+    // By default, Kafka notices truncated records only every five minutes.
+    if (const std::string key = "log.retention.check.interval.ms";
+        identity.role == Role::kafka && full_disk(paths.volume) == FullDisk::tried &&
+        !document.kafka.config.contains(key)) {
+        planned.command.argv.insert(planned.command.argv.end(), {"--override", key + "=5000"});
+    }
     return Prepared{.argv = std::move(planned.command.argv),
                     .environment = jvm_environment(inputs.environment, data),
                     .working_directory = paths.log.string(),

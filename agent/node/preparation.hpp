@@ -50,6 +50,10 @@ Result<void> check_start(const PreparationInputs& inputs);
 // start as they are. Changes nothing. Errors: as check_start().
 Result<Prepared> jvm_of_last_start(const PreparationInputs& inputs);
 
+// With these arguments on top of its server.properties, a combined node runs only its controller.
+// Errors: refused (it is not a combined node), io.
+Result<std::vector<std::string>> controller_overrides(const NodeFolder& folders);
+
 // How the node and its agent reach ZooKeeper from now on: the secrets that this takes, or none.
 // Errors: refused, with the code that the node is HELD with; io.
 Result<void> prepare_zookeeper_login(const document::Document& document,

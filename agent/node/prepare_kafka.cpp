@@ -1,4 +1,5 @@
 // What a broker needs on its volume before a start.
+#include <fmt/format.h>
 #include <algorithm>
 
 #include "agent/config/server_properties.hpp"
@@ -6,6 +7,8 @@
 #include "agent/node/log_dir_record.hpp"
 #include "agent/node/preparation.hpp"
 #include "common/base/files.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 
 namespace ballast::agent {
@@ -47,6 +50,23 @@ ReplicationSecurity present_replication(const NodeFolder& folders) {
     const auto size = std::filesystem::file_size(replication_password(folders), error);
     const bool chosen = error ? error != std::errc::no_such_file_or_directory : size != 0;
     return chosen ? ReplicationSecurity::sasl : ReplicationSecurity::plaintext;
+}
+
+Result<std::vector<std::string>> controller_overrides(const NodeFolder& folders) {
+    TRY(const auto text, read_file(folders.config() / "server.properties"));
+    auto properties = parse_properties(text);
+    if (properties["process.roles"] != "broker,controller") {
+        return fail(ErrorKind::refused, "this node did not run as both broker and controller");
+    }
+    std::vector<std::string> words{"--override", "process.roles=controller"};
+    for (const char* key : {"listeners", "advertised.listeners"}) {
+        for (const auto listener : split(properties[key], ',')) {
+            if (listener.starts_with(fmt::format("{}://", kControllerListener))) {
+                words.insert(words.end(), {"--override", fmt::format("{}={}", key, listener)});
+            }
+        }
+    }
+    return words;
 }
 
 }  // namespace ballast::agent

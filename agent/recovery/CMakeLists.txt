@@ -32,6 +32,7 @@ ballast_library(agent_recovery
     log_dirs_differ.cpp
     log_text.cpp
     meta_unreadable.cpp
+    metadata_log_damaged.cpp
     mixed_dirs.cpp
     myid_mismatch.cpp
     next_start.cpp

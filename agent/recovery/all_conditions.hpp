@@ -9,6 +9,7 @@ extern const Condition kOrphanJvm;
 // Of a broker's volume and its place in the cluster.
 extern const Condition kLogDirLocked;
 extern const Condition kMetaUnreadable;
+extern const Condition kMetadataLogDamaged;
 extern const Condition kLogDirsDiffer;
 extern const Condition kBrokerIdMismatch;
 extern const Condition kClusterIdMismatch;

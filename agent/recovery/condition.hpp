@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <variant>
@@ -25,6 +26,7 @@ struct RemoveInitialize {};  // the one-shot file of a birth, which must not hap
 struct GiveBackReserve {     // our own file
     std::int64_t keep_bytes = 0;
     bool try_full_disk = false;  // what follows is the one start on a full disk
+    std::map<std::filesystem::path, std::int64_t> keep_in_log_dirs = {};
 };
 using SafeAction = std::variant<StopOwnJvm, MoveAside, RemoveInitialize, GiveBackReserve>;
 

@@ -44,6 +44,7 @@ constexpr std::array kConditions{
     &kLimitReached,
     &kOutOfMemory,
     &kJvmCrashed,
+    &kMetadataLogDamaged,
     &kCheckpointDamaged,
     &kAllLogDirsFailed,
     &kLogDirOffline,

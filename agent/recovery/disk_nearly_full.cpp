@@ -4,11 +4,12 @@
 // exit 1 or ZooKeeper's exit 10 with "No space left on device". What is not known is enough.
 // Safe action: before the start, the reserve counts as room. After an end that nobody asked for: it
 // is given back for one start on each full disk with less, but for a small floor, since only a JVM
-// that runs deletes old segments and snapshots. Else HELD, and looked at again. While it runs: a
-// warning.
-// Refuses: to delete segments or snapshots, to shorten a retention, and to try twice. A broker that
-// starts with nothing free dies half-way (its mapped index files have no blocks) and recovers again
-// each time.
+// that runs deletes old segments and snapshots. Half of it stays for a start that an operator
+// requests, because producers can fill the disk again at once. Else HELD, and looked at again.
+// While it runs: a warning.
+// Refuses: to delete segments or snapshots, to shorten a retention, and to try twice by itself. A
+// broker that starts with nothing free dies half-way (its mapped index files have no blocks) and
+// recovers again each time.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -53,8 +54,8 @@ const ByRole<std::string> kRemedies{
         "free up space or enlarge the file system; you can delete files that are not Kafka's, but "
         "never delete any of its metadata"};
 
-// Nobody asked for the end that made this start necessary. Who asks for one is held instead: its
-// JVM had run on. An order clears the code; then a broker's missing marker of a clean stop tells.
+// Nobody asked for the end that made this start necessary. An order clears the code; then a
+// broker's missing marker of a clean stop tells.
 bool follows_an_unplanned_end(const StartFacts& facts) {
     if (facts.last_end_code.empty()) {
         return facts.identity.role == Role::kafka &&
@@ -64,49 +65,93 @@ bool follows_an_unplanned_end(const StartFacts& facts) {
     return !facts.last_end_code.starts_with("STOPPED");
 }
 
-// Every dir has the floor once the reserve gave back so many bytes.
-bool has_floor(const StartFacts& facts, std::int64_t given_back) {
+std::int64_t reserve_for(const StartFacts& facts, const DirFacts& dir) {
+    return dir.has_reserve ? facts.reserve_bytes : dir.own_reserve_bytes;
+}
+
+std::int64_t releasable(const StartFacts& facts, const DirFacts& dir) {
+    return std::max<std::int64_t>(0, reserve_for(facts, dir) - kJournalRoom);
+}
+
+bool has_floor(const StartFacts& facts) {
+    return fullest(facts.dirs, facts.floor_bytes) == nullptr;
+}
+
+bool has_floor_with_reserves(const StartFacts& facts) {
     return std::ranges::none_of(facts.dirs, [&](const DirFacts& dir) {
-        return lacks_room(dir, facts.floor_bytes - (dir.has_reserve ? given_back : 0));
+        return lacks_room(dir, facts.floor_bytes - releasable(facts, dir));
     });
 }
 
 // It counts as room, and stays for the day when there is none.
 bool suffices_with_reserve(const StartFacts& facts) {
-    return has_floor(facts, 0) && std::ranges::none_of(facts.dirs, [&](const DirFacts& dir) {
-               return lacks_room(
-                   dir, facts.needed_free_bytes - (dir.has_reserve ? facts.reserve_bytes : 0));
+    return has_floor(facts) && std::ranges::none_of(facts.dirs, [&](const DirFacts& dir) {
+               return lacks_room(dir, facts.needed_free_bytes - reserve_for(facts, dir));
            });
 }
 
-StartVerdict give_back(const StartFacts& facts, const DirFacts& dir, std::int64_t keep,
-                       bool try_full_disk, std::string_view what_for) {
+// The first start gets half of a reserve if that is enough. Disks with room keep theirs.
+GiveBackReserve release_for_start(const StartFacts& facts) {
+    GiveBackReserve action{.keep_bytes = facts.reserve_bytes, .try_full_disk = true};
+    for (const auto& dir : facts.dirs) {
+        if (!lacks_room(dir, facts.needed_free_bytes) || releasable(facts, dir) == 0) {
+            continue;
+        }
+        const auto half = releasable(facts, dir) / 2;
+        const bool keeps_half =
+            facts.full_disk == FullDisk::untried && !lacks_room(dir, facts.floor_bytes - half);
+        (dir.has_reserve ? action.keep_bytes : action.keep_in_log_dirs[dir.reserve_holder]) =
+            kJournalRoom + (keeps_half ? half : 0);
+    }
+    return action;
+}
+
+std::string way_out(const StartFacts& facts) {
+    auto by_hand = kRemedies[facts.identity.role] +
+                   "; the node starts automatically when there is enough space";
+    if (facts.identity.role != Role::kafka || !has_floor_with_reserves(facts)) {
+        return by_hand;
+    }
+    const auto restart = fmt::format(
+        "pause the producers and run `ballast node restart {}` to start it with the space that is "
+        "left or reserved",
+        facts.identity.name);
+    return facts.is_forecast
+               ? fmt::format(
+                     "delete records with `ballast topic truncate`. Only if a log directory is "
+                     "offline, first {}; that interrupts its other partitions. Or {}",
+                     restart, by_hand)
+               : fmt::format("{}, then delete records with `ballast topic truncate`. Or {}",
+                             restart, by_hand);
+}
+
+StartVerdict give_back(const StartFacts& facts, const DirFacts& dir, GiveBackReserve action,
+                       std::string_view what_for) {
     return {.step = StartStep::act,
             .finding = {.code = std::string(kFull),
                         .reason = fmt::format("{}: {}", room_in_words(dir, facts.needed_free_bytes),
                                               what_for),
                         .next_step = {}},
             .look_again = std::chrono::seconds{1},
-            .action = GiveBackReserve{.keep_bytes = keep, .try_full_disk = try_full_disk}};
+            .action = std::move(action)};
 }
 
 std::optional<StartVerdict> before_start(const StartFacts& facts) {
     const auto needed = facts.needed_free_bytes;
     const auto* dir = fullest(facts.dirs, needed);
-    if (dir == nullptr || suffices_with_reserve(facts) ||
-        (facts.full_disk == FullDisk::tried && has_floor(facts, 0))) {
+    if (dir == nullptr || (!facts.is_forecast && suffices_with_reserve(facts)) ||
+        (facts.full_disk == FullDisk::tried && has_floor(facts))) {
         return std::nullopt;
     }
-    const auto reserve = dir->has_reserve ? facts.reserve_bytes : 0;
-    const auto spare = std::max<std::int64_t>(0, facts.reserve_bytes - kJournalRoom);
-    if (facts.full_disk == FullDisk::untried && follows_an_unplanned_end(facts) &&
-        has_floor(facts, spare)) {
+    const bool may_try = facts.is_requested ||
+                         (facts.full_disk == FullDisk::untried && follows_an_unplanned_end(facts));
+    if (may_try && has_floor_with_reserves(facts)) {
         return give_back(
-            facts, *dir, kJournalRoom, true,
+            facts, *dir, release_for_start(facts),
             "the node is started once anyway, so that it can delete old segments or snapshots");
     }
-    if (reserve > 0 && dir->free_bytes < kLeastForJournal) {
-        return give_back(facts, *dir, spare, false,
+    if (!facts.is_forecast && dir->has_reserve && dir->free_bytes < kLeastForJournal) {
+        return give_back(facts, *dir, {.keep_bytes = releasable(facts, *dir)},
                          "releasing reserved space for the agent's journal");
     }
     return StartVerdict{
@@ -116,8 +161,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                               (facts.full_disk == FullDisk::failed
                                    ? "; an attempt to start with less ran out of space"
                                    : ""),
-                    .next_step = kRemedies[facts.identity.role] +
-                                 "; the node starts automatically when there is enough space"},
+                    .next_step = way_out(facts)},
         .look_again = kLookAgain,
         .action = {}};
 }

@@ -38,6 +38,7 @@ struct ExitFacts {
     std::int64_t largest_data_file = 0;  // of a ZooKeeper server, in version-2
     std::deque<LogEntry> recent;         // the last entries of its log, oldest first
     Deployment deployment = Deployment::local;
+    std::filesystem::path damaged_metadata{};  // This is looked for only after a failed start.
 };
 
 enum class AfterExit : std::uint8_t {

@@ -59,7 +59,8 @@ void take_others_for_good(StartFacts& facts) {
 std::optional<Finding> find_hold_of_next_start(StartFacts facts, pid_t jvm) {
     leave_out_own(facts, jvm);
     take_others_for_good(facts);
-    facts.reserve_bytes = 0;
+    facts.is_forecast = true;
+    facts.is_requested = false;
     facts.full_disk = FullDisk::untried;  // and wants the full room
     facts.last_end_code = "STOPPED";      // the end to come is one in order
     for (const auto* condition : conditions()) {

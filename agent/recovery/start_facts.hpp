@@ -48,6 +48,9 @@ struct DirFacts {
     std::optional<OtherProcess> lock_holder;     // of the fcntl lock on .lock
     std::vector<std::string> foreign_folders{};  // over which a broker ends at its start; sorted
     bool is_new = false;                         // the node has never been started with it
+    // On another file system than the volume's, one log directory holds the reserve for all.
+    std::filesystem::path reserve_holder{};
+    std::int64_t own_reserve_bytes = 0;
     // A broker would recreate there the logs that it has lost; it skips a dir it cannot write to.
     bool would_be_filled() const { return empty && !is_new && write_error.empty(); }
 };
@@ -149,6 +152,8 @@ struct StartFacts {
                std::ranges::all_of(dirs, &DirFacts::readable);
     }
     std::string last_end_code;  // of the condition that explained the JVM's last end; may be empty
+    bool is_requested = false;  // An operator asked for this start.
+    bool is_forecast = false;  // The JVM still runs, and a planned restart must not need a reserve.
 };
 
 }  // namespace ballast::agent

@@ -6,6 +6,7 @@
 #include "agent/secrets/agent_credentials.hpp"
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
+#include "common/base/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/base/time_left.hpp"
 #include "common/cluster/replication_password.hpp"
@@ -31,6 +32,13 @@ Result<PeerLogin> PeerLogin::for_brokers(const NodeFolder& folders,
                                          const document::BrokersListener& listener) {
     return read_peer_login(listener.port, replication_password(folders),
                            listener.tls ? folders.ca_certificate() : "");
+}
+
+Result<PeerLogin> PeerLogin::for_quorum(const NodeFolder& folders) {
+    TRY(const auto properties, read_file(folders.config() / "server.properties"));
+    const auto protocols = parse_properties(properties)["listener.security.protocol.map"];
+    return for_brokers(
+        folders, {.port = ports::kController, .tls = protocols.contains("CONTROLLER:SASL_SSL")});
 }
 
 Result<PeerLogin> PeerLogin::for_controllers(const NodeIdentity& controller) {

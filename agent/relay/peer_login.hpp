@@ -21,6 +21,8 @@ struct PeerLogin {
     // Blocks on the disk. Errors: not_found, io, invalid.
     static Result<PeerLogin> for_brokers(const NodeFolder& folders,
                                          const document::BrokersListener& listener);
+    // Reaches the controllers as the node's last start did. Errors: likewise.
+    static Result<PeerLogin> for_quorum(const NodeFolder& folders);
     // By what the start of this controller left in memory. Errors: likewise.
     static Result<PeerLogin> for_controllers(const NodeIdentity& controller);
 };

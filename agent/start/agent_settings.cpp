@@ -19,7 +19,8 @@ AgentSettings agent_settings(const NodeFolder& folders, const NodeIdentity& iden
                                                : document.metrics.server_rules,
             .web = document.metrics.web,
             .java_home = java,
-            .java_version = read_java_version(java).text};
+            .java_version = read_java_version(java).text,
+            .revision = document::revision(document)};
 }
 
 Result<void> check_new_metrics_files(const AgentSettings& present, const AgentSettings& next) {
@@ -57,6 +58,7 @@ boost::asio::awaitable<void> Agent::reload_settings() {
         collector_.set_rules(in_.identity.role, next->rules);
     }
     in_.versions.java = next->java_version;
+    in_.accepted_revision = next->revision;
     in_.settings = *next;
 }
 

@@ -15,6 +15,7 @@ struct AgentSettings {
     std::filesystem::path web = {};
     std::filesystem::path java_home = {};
     std::string java_version = {};
+    std::string revision = {};
 };
 
 // Blocks.

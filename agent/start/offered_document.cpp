@@ -85,7 +85,11 @@ boost::asio::awaitable<Result<void>> Agent::take_offer(std::string command,
     inputs.document = document;
     const auto held = co_await run_blocking(
         probes_, [&inputs, jvm = node_.report().pid] { return look_at_next_start(inputs, jvm); });
-    if (held) {
+    // A node that is down for another reason must not return later with an outdated configuration.
+    const auto present = node_.report();
+    const bool is_held_anyway = held && present.pid == 0 && held->code == present.code &&
+                                (held->code == "DISK_FULL" || held->reason == present.reason);
+    if (held && !is_held_anyway) {
         co_return could_not_start(held->code, held->reason);
     }
     co_return co_await run_blocking(disk_,

@@ -13,10 +13,13 @@
 #include "agent/node/log_dir_record.hpp"
 #include "agent/node/next_document.hpp"
 #include "agent/recovery/conditions.hpp"
+#include "agent/recovery/metadata_log_damaged.hpp"
 #include "agent/recovery/next_start.hpp"
 #include "agent/start/birth_question.hpp"
 #include "agent/start/broker_rack.hpp"
 #include "agent/start/recovery_question.hpp"
+#include "agent/start/replica_replacement.hpp"
+#include "agent/start/settings_repair.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/net/blocking.hpp"
@@ -39,6 +42,7 @@ StartVerdict held(const Error& error, const PreparationInputs& inputs) {
     const auto next_step =
         error.kind == ErrorKind::invalid ? "correct the cluster configuration, then " +
                                                remedy(deployment, Remedy::apply_correction)
+        : error.code == kMetadataDamageCode ? metadata_damage_remedy(inputs.identity.name)
         : error.code == "QUORUM_RECOVERED"
             ? "move that directory out of the log directory, or give the node an empty volume; the "
               "node then starts automatically"
@@ -69,12 +73,8 @@ net::awaitable<void> ask_the_others(const StartSequence& sequence, StartFacts& f
     }
     const auto limit = logs ? kReplicasLimit : kClusterLimit;
     if (identity.has_left_zookeeper()) {
-        auto login =
-            co_await run_blocking(sequence.disk, [inputs = sequence.inputs]() -> Result<PeerLogin> {
-                TRY(const auto document, document_of(inputs));
-                return PeerLogin::for_brokers(inputs.folders,
-                                              brokers_listeners(document.security).front());
-            });
+        auto login = co_await run_blocking(
+            sequence.disk, [inputs = sequence.inputs] { return login_for_brokers(inputs); });
         if (login) {
             facts.cluster =
                 co_await ask_brokers(identity, *std::move(login), std::move(logs), limit);
@@ -134,6 +134,11 @@ net::awaitable<std::optional<StartVerdict>> take_new_document(const StartSequenc
 }
 
 }  // namespace
+
+Result<PeerLogin> login_for_brokers(const PreparationInputs& inputs) {
+    TRY(const auto document, document_of(inputs));
+    return PeerLogin::for_brokers(inputs.folders, brokers_listeners(document.security).front());
+}
 
 Result<StartFacts> facts_of_machine(const PreparationInputs& inputs) {
     TRY(const auto document, document_of(inputs));
@@ -202,6 +207,7 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
             co_return held(facts.error(), inputs);
         }
         facts->last_end_code = sequence.last_end_code;
+        facts->is_requested = sequence.requests.is_by_operator;
         co_await ask_the_others(sequence, *facts);
         inputs.members = facts->ensemble.members;
         auto verdict = decide_start(*facts);
@@ -251,6 +257,12 @@ net::awaitable<Preparation> run_start_sequence(StartSequence sequence) {
         co_await run_blocking(sequence.disk, [&inputs] { return prepare_start(inputs); });
     if (!prepared) {
         co_return held(prepared.error(), inputs);
+    }
+    if (auto again = co_await repair_settings(sequence, *prepared)) {
+        co_return *std::move(again);
+    }
+    if (auto again = co_await replace_replica(sequence, *prepared)) {
+        co_return *std::move(again);
     }
     co_return *std::move(prepared);
 }

@@ -7,9 +7,11 @@
 #include <map>
 #include <string>
 
+#include "agent/api/start_requests.hpp"
 #include "agent/facts/registration_watch.hpp"
 #include "agent/node/node.hpp"
 #include "agent/node/preparation.hpp"
+#include "agent/relay/peer_login.hpp"
 #include "common/base/clock.hpp"
 
 namespace ballast::agent {
@@ -18,6 +20,9 @@ namespace ballast::agent {
 Result<StartFacts> facts_of_machine(const PreparationInputs& inputs);
 // What would hold the next start of the JVM that runs; nothing: it would start. Blocks on the disk.
 std::optional<Finding> look_at_next_start(PreparationInputs inputs, pid_t jvm);
+
+// Blocks on the disk. Errors: those of load_accepted() and PeerLogin.
+Result<PeerLogin> login_for_brokers(const PreparationInputs& inputs);
 
 struct StartSequence {
     PreparationInputs inputs;
@@ -36,6 +41,7 @@ struct StartSequence {
     std::function<bool()> is_wanted;
     std::function<void(const std::string& code, const std::string& what)> tell_action;
     std::function<void()> cause_removed;  // what ended the last JVM is about to be put right
+    StartRequests& requests;
 };
 
 // Never asks for more than it may: what cannot be found out within a second or two is unknown, and

@@ -9,9 +9,7 @@
 #include "agent/node/log_dir_record.hpp"
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
-#include "common/base/properties.hpp"
 #include "common/cluster/partition_name.hpp"
-#include "common/cluster/ports.hpp"
 #include "common/kafka/broker_fence.hpp"
 #include "common/kafka/end_quorum_epoch.hpp"
 #include "common/kafka/metadata_log.hpp"
@@ -54,11 +52,7 @@ Result<std::optional<DeadRegistration>> read_dead_registration(const NodeFolder&
     if (!last || std::ranges::count(last->hosts, broker.address) == 0) {
         return fail(ErrorKind::not_found, "its metadata log has no registration of this node");
     }
-    TRY(const auto properties, read_file(folders.config() / "server.properties"));
-    const auto protocols = parse_properties(properties)["listener.security.protocol.map"];
-    TRY(auto login,
-        PeerLogin::for_brokers(folders, {.port = ports::kController,
-                                         .tls = protocols.contains("CONTROLLER:SASL_SSL")}));
+    TRY(auto login, PeerLogin::for_quorum(folders));
     return DeadRegistration{.epoch = last->epoch,
                             .login = std::move(login),
                             .led_epoch = epoch_led_by(broker.id, dir / kMetadataLog)};

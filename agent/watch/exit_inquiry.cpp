@@ -15,6 +15,7 @@
 #include "agent/logs/log_reader.hpp"
 #include "agent/logs/log_store.hpp"
 #include "agent/node/accepted_document.hpp"
+#include "agent/node/metadata_volume.hpp"
 #include "agent/node/next_document.hpp"
 #include "agent/recovery/checkpoint_damaged.hpp"
 #include "agent/recovery/conditions.hpp"
@@ -82,6 +83,11 @@ ExitAccount account_for_exit(const PreparationInputs& inputs, const JvmExit& exi
                     .largest_data_file = largest_data_file(inputs),
                     .recent = std::move(log)};
     facts.deployment = inputs.identity.deployment;
+    if (!life.served && exit.signal == 0 && exit.exit_code == 1) {
+        if (const auto volume = MetadataVolume::of(inputs.folders, inputs.identity)) {
+            facts.damaged_metadata = volume->damaged_file();
+        }
+    }
     if (may_be_a_damaged_checkpoint(facts)) {
         if (auto first = first_dir_failure(inputs, life.started_at)) {
             facts.recent.push_front(*std::move(first));

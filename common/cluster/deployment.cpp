@@ -28,10 +28,7 @@ Advice advice_for(Remedy wanted) {
                     "run `systemctl restart ballast-CLUSTER-NODE` on the node's host",
                     "delete the node's pod"};
         case Remedy::apply_correction:
-            return {"run `ballast down` and `ballast up --file FILE`",
-                    "run `ballast apply FILE`; if the node cannot start, first stop its unit, run "
-                    "`ballast-agent accept --node-dir DIR --document FILE` as its user, and start "
-                    "the unit",
+            return {"run `ballast apply FILE`", "run `ballast apply FILE`",
                     "run `helm upgrade` with the corrected values"};
         case Remedy::change_with_downtime:
             return {
@@ -39,9 +36,7 @@ Advice advice_for(Remedy wanted) {
                 kOnlyAtCreation, kOnlyAtCreation};
         case Remedy::choose_java:
             return {"run `ballast down` and `ballast up --java-home DIR`",
-                    "link the node's present Java directory to it, and apply jvm.home once the "
-                    "node runs",
-                    "use an image that has this Java"};
+                    "set jvm.home with `ballast apply`", "use an image that has this Java"};
         case Remedy::choose_kafka:
             return {
                 "select another installation with `ballast down` and `ballast up --kafka-home DIR`",

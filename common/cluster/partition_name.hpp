@@ -8,6 +8,9 @@
 
 namespace ballast {
 
+// The agent's reserve in a log directory with its own file system. Kafka ignores regular files.
+inline constexpr std::string_view kLogDirReserve = ".ballast-reserve";
+
 // Where brokers without ZooKeeper keep the cluster's metadata: no log of records.
 constexpr std::string_view kMetadataLog = "__cluster_metadata-0";
 

@@ -203,6 +203,31 @@ Result<MetadataCopy> read_metadata_copy(const fs::path& folder) {
     return copy;
 }
 
+fs::path find_damaged_metadata_file(const fs::path& folder) {
+    const auto files = list_copy_files(folder).value_or(CopyFiles{});
+    bool has_footer = false;
+    // A file that cannot be opened is not known to be damaged.
+    const auto is_damaged = [&](const CopyFile& file, bool needs_footer) {
+        const auto valid = visit_checked_batches(file.path, [&](const CheckedBatch& batch) {
+            return for_each_control_record(batch.bytes, [&](ControlType type, Reader& /*fields*/) {
+                has_footer = type == ControlType::footer;
+            });
+        });
+        return valid && (*valid < file.size || (needs_footer && !has_footer));
+    };
+    if (files.snapshot && is_damaged(*files.snapshot, true)) {
+        return files.snapshot->path;
+    }
+    const auto& segments = files.segments;
+    for (std::size_t i = 0; i + 1 < segments.size(); ++i) {
+        const bool is_needed = !files.snapshot || segments[i + 1].offset > files.snapshot->offset;
+        if (is_needed && is_damaged(segments[i], false)) {
+            return segments[i].path;
+        }
+    }
+    return {};
+}
+
 Result<bool> is_metadata_log_empty(const fs::path& folder) {
     TRY(const auto files, list_copy_files(folder));
     return files.segments.empty() && (!files.snapshot || files.snapshot->offset == 0);

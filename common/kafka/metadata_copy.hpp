@@ -28,6 +28,10 @@ struct MetadataCopy {
 // batch. Blocks. Errors: io, invalid (the log is damaged elsewhere, or has a gap).
 Result<MetadataCopy> read_metadata_copy(const std::filesystem::path& folder);
 
+// Returns the newest snapshot or a closed segment after it if that fails its checksums, or else an
+// empty path. Kafka itself cuts the last segment at a damaged batch. Blocks.
+std::filesystem::path find_damaged_metadata_file(const std::filesystem::path& folder);
+
 // Looks only at the names and sizes of the files. Errors: io.
 Result<bool> is_metadata_log_empty(const std::filesystem::path& folder);
 

@@ -140,7 +140,8 @@ Result<void> for_each_control_record(
     });
 }
 
-Result<void> replay_metadata_log(const fs::path& folder, const MetadataBatchVisitor& visit) {
+Result<std::int64_t> replay_metadata_snapshot(const fs::path& folder,
+                                              const MetadataBatchVisitor& visit) {
     std::int64_t from = 0;
     if (const auto snapshots = files_of(folder, ".checkpoint"); !snapshots.empty()) {
         from = offset_of(snapshots.back());
@@ -150,6 +151,11 @@ Result<void> replay_metadata_log(const fs::path& folder, const MetadataBatchVisi
             return visit(start, batch);
         }));
     }
+    return from;
+}
+
+Result<void> replay_metadata_log(const fs::path& folder, const MetadataBatchVisitor& visit) {
+    TRY(const auto from, replay_metadata_snapshot(folder, visit));
     for (const auto& segment : files_of(folder, ".log")) {
         TRY_VOID(read_batches(segment, from, visit));
     }

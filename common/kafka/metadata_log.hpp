@@ -52,6 +52,9 @@ std::uint32_t crc32c(std::string_view bytes);
 inline constexpr std::int32_t kLargestMetadataBatch = 64U << 20U;  // Kafka's own limit is 8 MiB.
 
 using MetadataBatchVisitor = std::function<Result<void>(BatchStart, std::string_view batch)>;
+// Visits only the newest snapshot, and returns the offset at which it ends, or 0 without one.
+Result<std::int64_t> replay_metadata_snapshot(const std::filesystem::path& folder,
+                                              const MetadataBatchVisitor& visit);
 // Visits the batches of the newest snapshot in `folder`, then those that follow it in the log.
 // Blocks. Errors: io, invalid, and those of `visit`.
 Result<void> replay_metadata_log(const std::filesystem::path& folder,

@@ -22,7 +22,7 @@ bool purpose_allows(OwnPurpose purpose, const ConfigResource& resource,
             return is_broker && change.operation == ConfigOperation::remove &&
                    change.name.ends_with(".ssl.keystore.location");
         case OwnPurpose::journaled:
-            return is_broker && resource.name.empty();
+            return is_broker;
         case OwnPurpose::canary:
             break;
     }

@@ -19,7 +19,7 @@ enum class OwnPurpose : std::uint8_t {
     canary,
     log_level,
     certificate_reload,
-    // The cluster-wide settings of an accepted configuration, or the reassignments of an operation.
+    // The broker settings of an accepted configuration or of an operation, or its reassignments.
     // The gate checked their consent before it stored them.
     journaled,
 };

@@ -94,6 +94,21 @@ std::string encode_request(std::int32_t xid, Operation operation, std::string_vi
     return framed(out);
 }
 
+std::string encode_create_sequential(std::int32_t xid, std::string_view path,
+                                     std::string_view data) {
+    constexpr std::int32_t kReadPermission = 1;  // The parent's ACL says who may delete it.
+    constexpr std::int32_t kPersistentSequential = 2;
+    auto out = request(xid, Operation::create);
+    out.text(path);
+    out.text(data);
+    out.int32(1);  // The ACL has one entry.
+    out.int32(kReadPermission);
+    out.text("world");
+    out.text("anyone");
+    out.int32(kPersistentSequential);
+    return framed(out);
+}
+
 std::string encode_set_data(std::int32_t xid, std::string_view path, std::string_view data,
                             std::int32_t version) {
     auto out = request(xid, Operation::set_data);

@@ -15,6 +15,7 @@ namespace ballast::zookeeper {
 constexpr std::size_t kMaxFrame = std::size_t{4} << 20U;
 
 enum class Operation : std::int32_t {
+    create = 1,
     remove = 2,
     get_data = 4,
     set_data = 5,
@@ -60,6 +61,9 @@ constexpr std::int32_t kAuthXid = -4;  // of encode_authenticate(), and of its r
 std::string encode_connect(std::int32_t timeout_ms);
 // `path` for all but ping and close_session; never with a watch.
 std::string encode_request(std::int32_t xid, Operation operation, std::string_view path = {});
+// The znode gets a number after its path. It is persistent, and read-only.
+std::string encode_create_sequential(std::int32_t xid, std::string_view path,
+                                     std::string_view data);
 // Both are refused (BAD_VERSION) where the znode's data has another version.
 std::string encode_set_data(std::int32_t xid, std::string_view path, std::string_view data,
                             std::int32_t version);

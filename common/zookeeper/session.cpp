@@ -292,6 +292,15 @@ net::awaitable<Result<bool>> Session::set_data(std::string path, std::string dat
     co_return found;
 }
 
+net::awaitable<Result<bool>> Session::create_sequential(std::string path, std::string data,
+                                                        std::chrono::milliseconds limit) {
+    bool found = false;
+    auto request = encode_create_sequential(++impl_->xid, path, data);
+    CO_TRY_VOID(
+        co_await impl_->bounded(impl_->change(std::move(request), std::move(path), found), limit));
+    co_return found;
+}
+
 net::awaitable<Result<bool>> Session::remove(std::string path, std::int32_t version,
                                              std::chrono::milliseconds limit) {
     bool found = false;

@@ -65,6 +65,10 @@ class Session {
     boost::asio::awaitable<Result<bool>> remove(std::string path, std::int32_t version,
                                                 std::chrono::milliseconds limit);
 
+    // Returns false if the parent does not exist.
+    boost::asio::awaitable<Result<bool>> create_sequential(std::string path, std::string data,
+                                                           std::chrono::milliseconds limit);
+
     // Adds what another identity may do. Errors: refused (AUTH_FAILED).
     boost::asio::awaitable<Result<void>> authenticate(std::string scheme, std::string credentials,
                                                       std::chrono::milliseconds limit);

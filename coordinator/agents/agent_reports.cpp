@@ -95,6 +95,10 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.next_start_held = report.next_start ? fmt::format("{}: {}", report.next_start->code,
                                                            report.next_start->reason)
                                              : "";
+    node.heap_bytes = report.heap_bytes;
+    const bool has_crashed = !report.exits.empty() && !report.exits.back().asked;
+    node.crashed = has_crashed ? std::optional(report.exits.back().at) : std::nullopt;
+    node.crash = has_crashed ? report.exits.back().code + ": " + report.exits.back().cause : "";
     take_fullest(report.disks, node);
     node.since = std::chrono::floor<std::chrono::seconds>(report.since);
 }

@@ -24,6 +24,8 @@ using Entries = std::vector<kafka::ConfigEntry>;
 
 namespace {
 
+enum class Reach : std::uint8_t { all_brokers, this_broker };
+
 class Conversation {
   public:
     explicit Conversation(const AskedAgent& asked)
@@ -62,10 +64,18 @@ class Conversation {
         co_return std::move(answer.front().entries);
     }
 
-    // For all brokers. Its answer's words where Kafka refuses; empty: it does not.
-    net::awaitable<Result<std::string>> alter(const BrokerSettings& settings, bool validate_only) {
+    net::awaitable<Result<void>> change(BrokerSettings settings, Reach reach) {
+        CO_TRY(const auto refusal, co_await alter(settings, false, reach));
+        co_return refusal.empty() ? Result<void>()
+                                  : fail(ErrorKind::refused, refusal, "SETTING_REFUSED");
+    }
+
+    // Its answer's words where Kafka refuses; empty: it does not.
+    net::awaitable<Result<std::string>> alter(const BrokerSettings& settings, bool validate_only,
+                                              Reach reach = Reach::all_brokers) {
+        const auto broker = reach == Reach::this_broker ? std::to_string(asked_.broker) : "";
         kafka::IncrementalAlterConfigs request{
-            .resources = {{.resource = {kafka::ResourceType::broker, ""}, .changes = {}}},
+            .resources = {{.resource = {kafka::ResourceType::broker, broker}, .changes = {}}},
             .validate_only = validate_only};
         for (const auto& setting : settings) {
             request.resources.front().changes.push_back(
@@ -83,6 +93,10 @@ class Conversation {
                            "BAD_FRAME");
         }
         const auto& result = answer.front();
+        if (const auto error = kafka::error_name(result.error);
+            error == "REQUEST_TIMED_OUT" || error == "NOT_CONTROLLER") {
+            co_return fail(ErrorKind::timed_out, "the broker cannot reach the active controller");
+        }
         co_return result.error == 0 ? std::string()
         : result.message.empty()    ? std::string(kafka::error_name(result.error))
                                     : result.message;
@@ -108,9 +122,52 @@ net::awaitable<Result<std::vector<SettingVerdict>>> judge(Conversation& kafka,
                 verdict = judge_refusal(std::move(verdict), refusal);
             }
         }
+        verdict.previous = cluster_value(entries, verdict.setting.name);
+        if (auto value = trial_value(verdict.setting, entries);
+            value && verdict.result == SettingClass::live) {
+            CO_TRY(const auto refusal,
+                   co_await kafka.alter(next_step({{verdict.setting.name, value}}, entries), true,
+                                        Reach::this_broker));
+            verdict.trial_value = refusal.empty() ? std::move(value) : std::nullopt;
+        }
         verdicts.push_back(std::move(verdict));
     }
     co_return verdicts;
+}
+
+net::awaitable<Result<bool>> step_towards(Conversation& kafka, BrokerSettings settings,
+                                          Reach reach) {
+    CO_TRY(const auto before, co_await kafka.settings(settings));
+    if (is_in_force(settings, before)) {
+        co_return true;
+    }
+    CO_TRY_VOID(co_await kafka.change(next_step(settings, before), reach));
+    CO_TRY(const auto after, co_await kafka.settings(settings));
+    co_return is_in_force(settings, after);
+}
+
+// The cluster-wide value comes first, so that the broker does not fall back in between. Returns
+// whether the overrides were gone already.
+net::awaitable<Result<bool>> withdraw_overrides(Conversation& kafka, BrokerSettings settings,
+                                                BrokerSettings withdrawn) {
+    CO_TRY(const auto entries, co_await kafka.settings(withdrawn));
+    std::erase_if(settings, [&](const BrokerSetting& setting) {
+        const auto present = cluster_value(entries, setting.name);
+        return !has_override(entries, setting.name) || present == setting.value ||
+               is_own({setting}, {setting.name, present});
+    });
+    if (!settings.empty()) {
+        CO_TRY_VOID(co_await kafka.change(settings, Reach::all_brokers));
+        co_return false;
+    }
+    bool are_gone = true;
+    for (auto& setting : withdrawn) {
+        are_gone = are_gone && !has_override(entries, setting.name);
+        setting = next_withdrawal(setting.name, entries);
+    }
+    // This is sent in any case, because the broker may not show a new override yet.
+    CO_TRY_VOID(co_await kafka.change(withdrawn, Reach::this_broker));
+    co_return are_gone;
 }
 
 std::string_view source_of(const kafka::ConfigEntry& entry) {
@@ -169,19 +226,23 @@ net::awaitable<Result<std::vector<SettingDrift>>> look_for_drift(AskedAgent aske
     co_return find_drift(node, entries, documented, own);
 }
 
-net::awaitable<Result<bool>> set_live(AskedAgent asked, BrokerSettings settings) {
+net::awaitable<Result<bool>> set_live(AskedAgent asked, BrokerSettings settings,
+                                      BrokerSettings withdrawn) {
     Conversation kafka(asked);
     CO_TRY_VOID(co_await kafka.begin());
-    CO_TRY(const auto before, co_await kafka.settings(settings));
-    if (is_in_force(settings, before)) {
-        co_return true;
+    if (!withdrawn.empty()) {
+        CO_TRY(const bool are_gone, co_await withdraw_overrides(kafka, settings, withdrawn));
+        if (!are_gone) {
+            co_return false;
+        }
     }
-    CO_TRY(const auto refusal, co_await kafka.alter(next_step(settings, before), false));
-    if (!refusal.empty()) {
-        co_return fail(ErrorKind::refused, refusal, "SETTING_REFUSED");
-    }
-    CO_TRY(const auto after, co_await kafka.settings(settings));
-    co_return is_in_force(settings, after);
+    co_return co_await step_towards(kafka, std::move(settings), Reach::all_brokers);
+}
+
+net::awaitable<Result<bool>> try_live(AskedAgent asked, BrokerSettings settings) {
+    Conversation kafka(asked);
+    CO_TRY_VOID(co_await kafka.begin());
+    co_return co_await step_towards(kafka, std::move(settings), Reach::this_broker);
 }
 
 net::awaitable<Result<DescribedSettings>> describe_settings(AskedAgent asked,
@@ -198,10 +259,7 @@ net::awaitable<Result<void>> set_cluster_value(AskedAgent asked, BrokerSetting s
     const BrokerSettings settings{setting};
     Conversation kafka(asked);
     CO_TRY_VOID(co_await kafka.begin());
-    CO_TRY(const auto refusal, co_await kafka.alter(settings, false));
-    if (!refusal.empty()) {
-        co_return fail(ErrorKind::refused, refusal, "SETTING_REFUSED");
-    }
+    CO_TRY_VOID(co_await kafka.change(settings, Reach::all_brokers));
     net::steady_timer pause(co_await net::this_coro::executor);
     for (auto left = asked.limit / kAskAgain; left > 0; --left) {
         CO_TRY(const auto entries, co_await kafka.settings(settings));

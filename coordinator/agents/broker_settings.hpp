@@ -38,7 +38,11 @@ boost::asio::awaitable<Result<SettingInForce>> read_setting(AskedAgent asked, st
 
 // Gives them to Kafka where it has them not yet, or the next step on the way there; true when this
 // broker works by all of them. Errors also: refused (SETTING_REFUSED), and nothing is changed then.
-boost::asio::awaitable<Result<bool>> set_live(AskedAgent asked, BrokerSettings settings);
+// It also removes this broker's own overrides of the settings in `withdrawn`.
+boost::asio::awaitable<Result<bool>> set_live(AskedAgent asked, BrokerSettings settings,
+                                              BrokerSettings withdrawn = {});
+// Does the same with overrides of this broker alone.
+boost::asio::awaitable<Result<bool>> try_live(AskedAgent asked, BrokerSettings settings);
 
 struct DescribedSettings {
     std::vector<kafka::ConfigEntry> entries;  // with their synonyms

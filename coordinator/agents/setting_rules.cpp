@@ -196,6 +196,32 @@ BrokerSettings next_step(BrokerSettings settings, const std::vector<ConfigEntry>
     return settings;
 }
 
+std::optional<std::string> trial_value(const BrokerSetting& setting,
+                                       const std::vector<ConfigEntry>& entries) {
+    // The KRaft controllers act on these two, and they read only the cluster-wide value.
+    if (setting.name == "min.insync.replicas" || setting.name == "unclean.leader.election.enable") {
+        return std::nullopt;
+    }
+    const auto* const entry = find_entry(entries, setting.name);
+    if (setting.value || entry == nullptr) {
+        return setting.value;
+    }
+    const auto* const fallback = find_source(*entry, ConfigSource::built_in);
+    // A synonym has another unit, and a value in a file makes the removal a restart.
+    return fallback != nullptr && fallback->name == setting.name ? fallback->value : std::nullopt;
+}
+
+bool has_override(const std::vector<ConfigEntry>& entries, std::string_view name) {
+    const auto* const entry = find_entry(entries, name);
+    return entry != nullptr && find_source(*entry, ConfigSource::dynamic_broker) != nullptr;
+}
+
+BrokerSetting next_withdrawal(const std::string& name, const std::vector<ConfigEntry>& entries) {
+    const BrokerSetting target{.name = name, .value = cluster_value(entries, name)};
+    auto step = next_step({target}, entries).front();
+    return step == target || !has_override(entries, name) ? BrokerSetting{.name = name} : step;
+}
+
 SettingVerdict judge_refusal(SettingVerdict verdict, std::string_view message) {
     // DynamicBrokerConfig's words for a setting that it takes of no one, or of single brokers.
     if (message.contains("Cannot update these configs")) {

@@ -34,6 +34,14 @@ SettingVerdict judge_setting(const BrokerSetting& wanted,
 // its pools of threads.
 BrokerSettings next_step(BrokerSettings settings, const std::vector<kafka::ConfigEntry>& entries);
 
+// The value with which one broker can try the setting. For a removal, that is its static value.
+std::optional<std::string> trial_value(const BrokerSetting& setting,
+                                       const std::vector<kafka::ConfigEntry>& entries);
+bool has_override(const std::vector<kafka::ConfigEntry>& entries, std::string_view name);
+// Removes the broker's own override, or takes its thread pool one step closer to that.
+BrokerSetting next_withdrawal(const std::string& name,
+                              const std::vector<kafka::ConfigEntry>& entries);
+
 // After Kafka refused to take it, by its words.
 SettingVerdict judge_refusal(SettingVerdict verdict, std::string_view message);
 

@@ -140,6 +140,7 @@ net::awaitable<Response> post_diff(ApiParts& parts, Request request) {
         change_answer(change, present, wanted,
                       plan_documents(present, wanted, *parts.view(), parts.operations.book()));
     append_lines(answer, "notes", notes);
+    append_lines(answer, "warnings", change.warnings);
     if (scaled) {
         answer["scale"]["role"] = std::string(to_string(*scaled));
         answer["scale"]["replicas"] = replicas_of(wanted, *scaled);

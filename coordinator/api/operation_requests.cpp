@@ -82,10 +82,10 @@ Result<Work> read_work(const Json::Value& root) {
     TRY(work.options, read_roll_options(root));
     if (*kind == OperationKind::apply) {
         TRY(work.document.text, view.string("document"));
-        TRY(work.document.accepts_loss, view.boolean_or("accept_loss", false));
-        TRY(work.document.accepts_less_security, view.boolean_or("accept_less_security", false));
         TRY(work.document.against, read_against(root));
     }
+    TRY(work.document.accepts_loss, view.boolean_or("accept_loss", false));
+    TRY(work.document.accepts_less_security, view.boolean_or("accept_less_security", false));
     if (!row_of(*kind).needs_nodes) {
         return work;
     }
@@ -134,6 +134,12 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
             return wrong("/goal: must be kraft, revert or finalize");
         }
         request.goal = *goal;
+    }
+    if (request.work.kind == OperationKind::reset_dynamic) {
+        TRY(request.reset_keys, view.strings("keys"));
+        if (request.reset_keys.empty()) {
+            return wrong("/keys: must name at least one setting");
+        }
     }
     if (request.work.kind == OperationKind::rebalance) {
         TRY(request.rebalance, read_rebalance_options(root));

@@ -89,6 +89,10 @@ struct NodeView {
     std::optional<bool> metadata_log_empty = {};
     std::int64_t recovery_epoch = 0;
     std::int64_t recovery_offset = 0;
+    std::int64_t heap_bytes = 0;
+    // These two describe the last exit of its JVM, if nobody had asked for it.
+    std::optional<WallTime> crashed = {};
+    std::string crash = {};
 };
 
 // Who keeps the metadata where there is no ZooKeeper, as the leader of them tells it.

@@ -15,10 +15,10 @@
 namespace ballast::coordinator {
 namespace {
 
-constexpr std::array<std::string_view, 16> kOrders{
+constexpr std::array<std::string_view, 18> kOrders{
     "claim",    "restart",     "elect",         "canary",       "upgrade_agent", "offer",
     "set",      "move",        "limit",         "limit_topics", "stop",          "hand_back",
-    "add_vote", "remove_vote", "move_on_disks", "reorder"};
+    "add_vote", "remove_vote", "move_on_disks", "reorder",      "try_settings",  "store_settings"};
 // An agent's refusals that waiting does not mend: of its clock or its disk, or since its broker
 // judges otherwise than the cluster's view does.
 constexpr std::array<std::string_view, 6> kNoRemedyButAPerson{
@@ -152,8 +152,17 @@ void note_answer(Attention& attention, const Order& order, const Result<OrderSta
     }
     note_move_answer(attention.moving, order, answer, refused);
     const auto node = attention.nodes.find(order.node);
-    const bool is_for_turn = order.kind == OrderKind::restart ||
-                             order.kind == OrderKind::upgrade_agent || order.kind == OrderKind::set;
+    if (order.kind == OrderKind::store_settings) {
+        attention.stored_settings.is_done = answer.has_value();
+        attention.stored_settings.problem = answer ? "" : answer.error().message;
+    }
+    if ((order.kind == OrderKind::set || order.kind == OrderKind::try_settings) &&
+        node != attention.nodes.end()) {
+        node->second.has_settings = answer == OrderState::done;
+        node->second.settings_refusal = refused ? answer.error().message : "";
+    }
+    const bool is_for_turn =
+        order.kind == OrderKind::restart || order.kind == OrderKind::upgrade_agent;
     if (!is_for_turn || node == attention.nodes.end()) {
         return;
     }

@@ -47,8 +47,10 @@ enum class OrderKind : std::uint8_t {
     hand_back,     // a ZooKeeper server's: from controllers that have ended to a broker
     add_vote,      // any broker's, for the controllers' leader
     remove_vote,
-    move_on_disks,  // a broker's: replicas begin to move between its directories
-    reorder,        // The controller changes the order of replicas, which copies nothing.
+    move_on_disks,   // a broker's: replicas begin to move between its directories
+    reorder,         // The controller changes the order of replicas, which copies nothing.
+    try_settings,    // One broker gets them as its own overrides.
+    store_settings,  // An agent writes them to the metadata quorum, without a broker.
 };
 std::string_view to_string(OrderKind kind);
 
@@ -78,6 +80,8 @@ struct Order {
     std::vector<DiskMove> disk_moves = {};     // by `to` alone
     bool of_disks = false;                     // a limit for those
     std::vector<std::size_t> throttled = {};   // the indexes of the moves that `topics` lists
+    // `store_settings` and `restart` write these to the quorum, and `set` removes these overrides.
+    agent_api::DynamicSettings dynamic = {};
 
     bool operator==(const Order&) const = default;
 };
@@ -152,6 +156,10 @@ struct Attention {
         std::string refusal;               // its words, or why it was not asked
         bool disobeys = false;             // for a reason that only a person removes
         bool would_not_start = false;      // again, and so does not stop
+        std::optional<SteadyTime> held_since;  // It was HELD again after a repair had started it.
+        bool should_serve = false;             // It served in its turn, and nobody has stopped it.
+        bool has_settings = false;             // Its broker confirmed them in the last answer.
+        std::string settings_refusal;
     };
     std::map<std::string, Node, std::less<>> nodes;
     MoveAttention moving;
@@ -169,6 +177,12 @@ struct Attention {
         std::string problem;   // with that order; or empty
         bool is_handed_back = false;
     } quorum;
+    struct StoredSettings {
+        SteadyTime ordered{};
+        std::size_t tries = 0;
+        bool is_done = false;
+        std::string problem;
+    } stored_settings;
     std::size_t leaders_away = 0;  // at the last look
     SteadyTime leaders_moved{};    // when that was less than before
     SteadyTime leaders_excused{};  // when clients waited, so that none was asked to move

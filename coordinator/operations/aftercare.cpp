@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include "coordinator/operations/drained_brokers.hpp"
 #include "coordinator/operations/move_limits.hpp"
+#include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/operations/send_order.hpp"
 
@@ -92,6 +93,24 @@ boost::asio::awaitable<void> Aftercare::restore_orders_left(std::uint64_t epoch)
     }
     for (const auto& order : orders) {
         co_await send(order, epoch, RunnerTimes{}.answer);
+    }
+}
+
+boost::asio::awaitable<void> Aftercare::remove_overrides_left(std::uint64_t epoch) {
+    const auto left = std::ranges::find_if(book_.all(), has_left_overrides);
+    if (left == book_.all().end()) {
+        co_return;
+    }
+    const auto id = left->id;
+    const auto order =
+        order_to_store(left->work.document.rollout.overrides, overrides_, situation(epoch));
+    if (!order || !co_await send(*order, epoch, RunnerTimes{}.answer)) {
+        co_return;
+    }
+    if (auto* const operation = book_.find_to_change(id)) {
+        operation->work.document.rollout.overrides.clear();
+        parts_.log(id + ": removed the overrides of its trial");
+        (void)co_await keep_(*operation);
     }
 }
 

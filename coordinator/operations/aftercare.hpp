@@ -18,6 +18,8 @@ class Aftercare {
     boost::asio::awaitable<void> tend_leaders(std::uint64_t epoch);
     // Removes the throttles of brokers that were away when their operation ended.
     boost::asio::awaitable<void> lift_limits_left(std::uint64_t epoch);
+    // Removes the override of a trial that ended while the metadata quorum was unreachable.
+    boost::asio::awaitable<void> remove_overrides_left(std::uint64_t epoch);
     // Restores the replica orders of operations that have paused, halted or ended.
     boost::asio::awaitable<void> restore_orders_left(std::uint64_t epoch);
 
@@ -27,6 +29,7 @@ class Aftercare {
     Keep keep_;
     LeaderWatch leaders_;
     SteadyTime lifted_again_{};
+    Attention::StoredSettings overrides_;
     std::map<std::string, ReorderWatch> reorders_;  // by operation
     bool is_reorder_refused_ = false;
 

@@ -1,4 +1,5 @@
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
 
 #include <fmt/format.h>
 #include <json/value.h>

@@ -23,4 +23,10 @@ bool follow_new_settings(Operation& operation, Attention& attention, const Situa
 // operation with the id `after`, only later ones count.
 BrokerSettings settings_given(const OperationBook& book, std::string_view after = {});
 
+// Whether the operation has ended, and the override of its trial may still exist.
+bool has_left_overrides(const Operation& operation);
+// Asks the brokers' agents in turn to write the changes to the quorum, at most once a second.
+std::optional<Order> order_to_store(agent_api::DynamicSettings changes,
+                                    Attention::StoredSettings& attention, const Situation& now);
+
 }  // namespace ballast::coordinator

@@ -8,6 +8,7 @@
 
 #include "coordinator/operations/canaries.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/repair_starts.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/may_stop.hpp"
 #include "coordinator/plan/node_rule.hpp"
@@ -21,6 +22,7 @@ constexpr std::chrono::seconds kPasses{30};  // what an agent tells for less may
 RollPlan plan_rest(const Operation& operation, const ClusterView& view, RollRole role) {
     auto options = operation.work.options;
     options.role = role;
+    options.has_new_configuration = stop_policy(operation).has_new_configuration;
     options.nodes.clear();
     for (const auto& node : operation.nodes) {
         if (node.turn == Turn::waiting && is_of(node.role, role)) {
@@ -28,23 +30,6 @@ RollPlan plan_rest(const Operation& operation, const ClusterView& view, RollRole
         }
     }
     return options.nodes.empty() ? RollPlan{} : plan_roll(view, options);
-}
-
-// What made it fail, a new setting say, may be waiting for the others, too.
-std::optional<Blocker> restarted_one_is_down(const Operation& operation, const ClusterView& view) {
-    for (const auto& node : operation.nodes) {
-        const auto* const seen = find_node(view, node.name);
-        if (node.turn == Turn::done && node.note.empty() && seen != nullptr &&
-            is_fresh(view, seen->heard) && seen->state != "SERVING" && seen->intent != "stopped") {
-            return Blocker{
-                .code = "RESTARTED_NODE_DOWN",
-                .message = fmt::format("{} was serving after this operation restarted it, but is "
-                                       "now {}; no other node is stopped until it is serving again",
-                                       node.name, seen->state),
-                .node = node.name};
-        }
-    }
-    return std::nullopt;
 }
 
 // What another document does to brokers is seen at one of them.
@@ -84,8 +69,8 @@ void halt_where_none_would_start(Operation& operation, Attention& attention, con
 std::optional<Batch> next_restarts(Operation& operation, Attention& attention, const Situation& now,
                                    Step& step) {
     auto blocker = just_gone_silent(now.view);
-    if (!blocker) {
-        blocker = restarted_one_is_down(operation, now.view);
+    if (!blocker && waits_for_restarted_node(operation, now, step)) {
+        return std::nullopt;
     }
     if (!blocker) {
         blocker = clients_object(operation, attention, now);
@@ -117,9 +102,7 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
         batch.why += "; one node goes first to verify the new configuration";
     }
     // Said by the same facts and another function: a plan alone stops no broker.
-    const auto may = may_stop(now.view, batch.nodes,
-                              {.spare = operation.work.options.spare,
-                               .allow_unavailable = operation.work.options.allow_unavailable});
+    const auto may = may_stop(now.view, batch.nodes, stop_policy(operation));
     if (may.answer != Answer::yes) {
         step.waits = may.blockers;
         return std::nullopt;
@@ -130,6 +113,17 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
     }
     tell_blind_spots(operation, now);
     return batch;
+}
+
+StopPolicy stop_policy(const Operation& operation) {
+    return {.spare = operation.work.options.spare,
+            .allow_unavailable = operation.work.options.allow_unavailable,
+            .has_new_configuration = operation.work.kind == OperationKind::apply};
+}
+
+bool can_restart_the_rest(const Operation& operation, const ClusterView& view) {
+    const auto plan = plan_rest(operation, view, RollRole::all);
+    return plan.refused.empty() && !plan.batches.empty();
 }
 
 }  // namespace ballast::coordinator

@@ -12,8 +12,11 @@
 #include "coordinator/operations/handover.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/leaders_return.hpp"
+#include "coordinator/operations/next_restarts.hpp"
+#include "coordinator/operations/repair_starts.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
 #include "coordinator/plan/may_stop.hpp"
 #include "coordinator/plan/settled.hpp"
 
@@ -87,6 +90,7 @@ class Follower {
                 .first->second;
         const auto* const seen = find_node(now_.view, node.name);
         if (seen == nullptr || !is_fresh(now_.view, seen->heard)) {
+            attention.held_since.reset();
             wait("NODE_SILENT", node, describe_silence(now_.view, {.name = node.name}));
             give_up(node, attention,
                     now_.view.agentless ? "it is not responding" : "its agent is not responding");
@@ -100,7 +104,8 @@ class Follower {
             return NodePhase::done;
         }
         if (seen->incarnation == node.incarnation) {
-            return order_restart(node, attention, *seen);
+            return node.incarnation.empty() ? start_again(node, attention, *seen)
+                                            : order_restart(node, attention, *seen);
         }
         if (seen->state != "SERVING" || !seen->ready) {
             // One probe that failed does not undo what it did until now.
@@ -108,8 +113,7 @@ class Follower {
                 attention.moved = now_.now;
             }
             attention.served.reset();
-            const auto words = fmt::format("{}{}{}: {}", seen->state, seen->code.empty() ? "" : " ",
-                                           seen->code, seen->reason);
+            const auto words = state_in_words(*seen);
             wait("STARTING", node, fmt::format("{} is {}", node.name, words));
             give_up(node, attention, words);
             // Who named this node waits for it, and goes on by what it says.
@@ -148,9 +152,32 @@ class Follower {
         return settled ? NodePhase::leading : NodePhase::catching_up;
     }
 
+    // The node was down before its turn. If the change does not help it, the fault may be another.
+    NodePhase start_again(OperationNode& node, Attention::Node& attention, const NodeView& seen) {
+        attention.served.reset();
+        const auto failure =
+            start_failing_node(restart_order(operation_, node), seen, attention, now_, step_);
+        if (failure.empty()) {
+            give_up(node, attention, state_in_words(seen));
+            return NodePhase::starting;
+        }
+        const bool has_exited_again = attention.taken && seen.crashed > node.began;
+        if (has_exited_again || !can_restart_the_rest(operation_, now_.view)) {
+            lose(kNodeFailed, fmt::format("{} does not start with the new configuration: {}",
+                                          node.name, failure));
+            return NodePhase::starting;
+        }
+        attention_.nodes.erase(node.name);
+        leave_out(operation_, node, now_.wall, "it was down before, and stays down: " + failure);
+        return NodePhase::done;
+    }
+
     // It serves by the one of before.
     NodePhase look_at_document(OperationNode& node, const NodeView& seen) {
-        if (!seen.document_refused.empty()) {
+        // A node that missed the command to start may still report the refusal of an earlier
+        // change.
+        if (!seen.document_refused.empty() &&
+            (!node.incarnation.empty() || attention_.nodes[node.name].taken)) {
             lose(kDocumentRefused, fmt::format("{} failed to start with the new configuration: {}",
                                                node.name, seen.document_refused));
             return NodePhase::starting;
@@ -229,10 +256,7 @@ class Follower {
             if (!attention.refusal.empty()) {
                 return take_back(node, attention);
             }
-            const auto may =
-                may_stop(now_.view, stopping,
-                         {.spare = operation_.work.options.spare,
-                          .allow_unavailable = operation_.work.options.allow_unavailable});
+            const auto may = may_stop(now_.view, stopping, stop_policy(operation_));
             if (may.answer != Answer::yes) {
                 attention.refusal = may.blockers.front().message;
                 return take_back(node, attention);
@@ -245,16 +269,7 @@ class Follower {
                 return NodePhase::stopping;
             }
             attention.sent = now_.now;
-            step_.orders.push_back(
-                {.kind = OrderKind::restart,
-                 .node = node.name,
-                 .command_id = node.command_id,
-                 .incarnation = node.incarnation,
-                 .reason =
-                     operation_.id + (operation_.reason.empty() ? "" : ": " + operation_.reason),
-                 .allow_unavailable = operation_.work.options.allow_unavailable,
-                 .partitions = {},
-                 .document = operation_.work.document.text});
+            step_.orders.push_back(restart_order(operation_, node));
         }
         wait("STOPPING", node, fmt::format("{} is being stopped", node.name));
         give_up(node, attention, fmt::format("it is still {}", seen.state));
@@ -325,7 +340,7 @@ class Follower {
         std::vector<std::string> names;
         for (const auto& node : operation_.nodes) {
             const auto* const seen = find_node(now_.view, node.name);
-            if (node.turn == Turn::in_hand && seen != nullptr &&
+            if (node.turn == Turn::in_hand && seen != nullptr && !node.incarnation.empty() &&
                 seen->incarnation == node.incarnation) {
                 names.push_back(node.name);
             }

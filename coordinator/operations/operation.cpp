@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/new_settings.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -93,8 +94,9 @@ void Operation::tell(WallTime at, std::string text) {
 }
 
 bool must_be_kept(const Operation& operation) {
-    return !is_over(operation.state) || (row_of(operation.work.kind).runs_in_background &&
-                                         !operation.handover.reordered.empty());
+    return !is_over(operation.state) || has_left_overrides(operation) ||
+           (row_of(operation.work.kind).runs_in_background &&
+            !operation.handover.reordered.empty());
 }
 
 void leave_out(Operation& operation, OperationNode& node, WallTime at, std::string why) {

@@ -66,6 +66,8 @@ struct NewDocument {
     std::vector<DocumentStep> later = {};  // the last one has what was asked for
     std::string phase = {};                // of a migration
 
+    SettingsRollout rollout = {};
+
     bool operator==(const NewDocument&) const = default;
 };
 
@@ -183,7 +185,7 @@ struct Operation {
     bool operator==(const Operation&) const = default;
 };
 
-// No journal may drop it, because it has not ended or a drain's replica orders are not restored.
+// No journal may drop it, because it has not ended, or has left replica orders or overrides.
 bool must_be_kept(const Operation& operation);
 
 // It has no turn (any more).

@@ -10,6 +10,7 @@
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -39,6 +40,25 @@ bool may_run_beside(const OperationRequest& request, const Operation& other) {
 bool may_be_superseded(const Operation& operation) {
     return !operation.staged && operation.parent.empty() &&
            std::ranges::count(operation.nodes, Turn::in_hand, &OperationNode::turn) == 0;
+}
+
+// A roll that only waits for nodes which cannot start must not block their repair.
+bool yields_to_repair(const Operation& other, const Work& work, const ClusterView& view) {
+    if (!row_of(work.kind).turns.starts_failing_nodes || !other.parent.empty() ||
+        other.work.kind != OperationKind::roll) {
+        return false;
+    }
+    bool is_stuck = false;
+    for (const auto& node : other.nodes) {
+        const auto* const seen = find_node(view, node.name);
+        if (seen != nullptr && is_failing(view, *seen) && seen->state == "HELD" &&
+            std::ranges::count(work.options.nodes, node.name) > 0) {
+            is_stuck = true;
+        } else if (node.turn == Turn::in_hand) {
+            return false;
+        }
+    }
+    return is_stuck;
 }
 
 void add_goal_nodes(Operation& operation, const ClusterView& view) {
@@ -193,7 +213,8 @@ std::expected<OperationBook::Begun, Refusal> OperationBook::begin(const Operatio
     }
     const auto* const obstacle = obstacle_to(request);
     // Only the sole unfinished operation can be superseded.
-    if (obstacle != nullptr && (!request.supersede || !may_be_superseded(*obstacle) ||
+    if (obstacle != nullptr && (!((request.supersede && may_be_superseded(*obstacle)) ||
+                                  yields_to_repair(*obstacle, request.work, view)) ||
                                 find_active(operations_, true) != nullptr)) {
         return std::unexpected(refusal_by(*obstacle));
     }

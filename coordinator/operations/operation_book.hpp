@@ -36,6 +36,7 @@ struct OperationRequest {
     bool is_session = false;   // A browser session asks for it.
     // Whoever asks finds its operation again by this, so that the reason is only for people.
     std::string subject = {};
+    std::vector<std::string> reset_keys = {};
 };
 
 // Whether it has the subject of the request. Operations of earlier releases have only a reason.

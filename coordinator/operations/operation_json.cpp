@@ -80,23 +80,20 @@ Result<void> read_lists(const JsonView& view, Operation& operation) {
     return {};
 }
 
-void put_settings(const BrokerSettings& settings, Json::Value& out) {
+void put_settings(const BrokerSettings& settings, const char* key, Json::Value& out) {
     for (const auto& setting : settings) {
         Json::Value entry;
         entry["name"] = setting.name;
         if (setting.value) {
             entry["value"] = *setting.value;
         }
-        out["settings"].append(entry);
+        out[key].append(entry);
     }
 }
 
-Result<BrokerSettings> read_settings(const JsonView& document) {
+Result<BrokerSettings> read_settings(const JsonView& document, const char* key) {
     BrokerSettings settings;
-    if (!document.has("settings")) {
-        return settings;
-    }
-    TRY(const auto entries, document.objects("settings"));
+    TRY(const auto entries, document.objects(key));
     for (const auto& entry : entries) {
         BrokerSetting setting;
         TRY(setting.name, entry.string("name"));
@@ -106,6 +103,33 @@ Result<BrokerSettings> read_settings(const JsonView& document) {
         settings.push_back(std::move(setting));
     }
     return settings;
+}
+
+void put_rollout(const SettingsRollout& rollout, Json::Value& out) {
+    out["trial_node"] = rollout.trial_node;
+    put_settings(rollout.tried, "tried", out);
+    put_settings(rollout.previous, "previous", out);
+    out["repair"] = rollout.is_repair;
+    put_dynamic_settings(rollout.overrides, out);
+    out["spread"] = rollout.has_spread;
+    out["undoing"] = rollout.is_undoing;
+    out["failure_code"] = rollout.failure_code;
+    out["failure"] = rollout.failure;
+}
+
+Result<SettingsRollout> read_rollout(const Json::Value& object) {
+    const JsonView view(object, "/document/rollout");
+    SettingsRollout rollout;
+    TRY(rollout.trial_node, view.string("trial_node"));
+    TRY(rollout.tried, read_settings(view, "tried"));
+    TRY(rollout.previous, read_settings(view, "previous"));
+    TRY(rollout.is_repair, view.boolean_or("repair", false));
+    TRY(rollout.overrides, agent_api::read_dynamic_settings(object));
+    TRY(rollout.has_spread, view.boolean_or("spread", false));
+    TRY(rollout.is_undoing, view.boolean_or("undoing", false));
+    TRY(rollout.failure_code, view.string("failure_code"));
+    TRY(rollout.failure, view.string("failure"));
+    return rollout;
 }
 
 // Only where there is more than one.
@@ -181,11 +205,15 @@ Json::Value to_json_value(const Operation& operation) {
         out["options"]["binary"] = operation.work.agent.binary;
         out["options"]["sha256"] = operation.work.agent.sha256;
     }
-    if (const auto& document = operation.work.document; !document.revision.empty()) {
+    if (const auto& document = operation.work.document;
+        !document.revision.empty() || document.rollout.is_repair) {
         out["document"]["revision"] = document.revision;
         out["document"]["text"] = document.text;
         out["document"]["before"] = document.before;
-        put_settings(document.settings, out["document"]);
+        put_settings(document.settings, "settings", out["document"]);
+        if (document.rollout != SettingsRollout{}) {
+            put_rollout(document.rollout, out["document"]["rollout"]);
+        }
         put_steps(document, out["document"]);
     }
     if (operation.moves.all) {
@@ -254,7 +282,10 @@ Result<Operation> read_operation(std::string_view json) {
         TRY(operation.work.document.revision, document.string("revision"));
         TRY(operation.work.document.text, document.string("text"));
         TRY(operation.work.document.before, document.string("before"));
-        TRY(operation.work.document.settings, read_settings(document));
+        TRY(operation.work.document.settings, read_settings(document, "settings"));
+        if (document.has("rollout")) {
+            TRY(operation.work.document.rollout, read_rollout(root["document"]["rollout"]));
+        }
         TRY_VOID(read_steps(document, operation.work.document));
     }
     if (view.has("moves")) {

@@ -284,7 +284,9 @@ struct OperationRunner::State {
             CO_TRY(elected, co_await send_election(agent, order, times.answer));
             co_return OrderState::done;
         }
-        if (order.kind == OrderKind::restart && parts.replace) {
+        if (order.kind == OrderKind::restart && parts.replace &&
+            (order.dynamic.empty() || !order.document.empty())) {
+            CO_TRY_VOID(co_await check_new_start(agent, order, parts.view(), times.answer));
             // What is made anew runs by it from its first start on.
             // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): awaited below
             const auto offer = [&]() -> net::awaitable<void> {
@@ -327,6 +329,7 @@ struct OperationRunner::State {
             if (std::as_const(book).worker() == nullptr) {
                 co_await aftercare.tend_leaders(epoch);
                 co_await aftercare.lift_limits_left(epoch);
+                co_await aftercare.remove_overrides_left(epoch);
             }
             co_return;
         }
@@ -421,7 +424,7 @@ net::awaitable<std::expected<OperationRunner::Begun, Refusal>> OperationRunner::
         state->times.all_facts);
     // Who asks again, or for another one, is answered by what became of the one before.
     const auto until_kept = co_await state->begin_change();
-    const auto* const other = request.supersede ? state->book.obstacle_to(request) : nullptr;
+    const auto* const other = state->book.obstacle_to(request);
     const auto replaced = other == nullptr ? std::nullopt : std::optional(*other);
     const auto begun = state->book.begin(request, state->parts.view(), state->parts.clock.wall());
     if (!begun) {

@@ -1,11 +1,14 @@
 #include "coordinator/operations/send_order.hpp"
 
+#include <json/value.h>
+#include "common/base/json.hpp"
 #include "common/base/utf8.hpp"
 #include "common/kafka/elect_leaders.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/broker_settings.hpp"
 #include "coordinator/agents/controller_vote.hpp"
 #include "coordinator/agents/replica_moves.hpp"
+#include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 
@@ -49,6 +52,29 @@ std::vector<kafka::LogDirMoves> to_request(const std::vector<DiskMove>& moves) {
 template <class Value>
 Result<OrderState> done(const Result<Value>& answer) {
     return answer ? Result<OrderState>(OrderState::done) : std::unexpected(answer.error());
+}
+
+net::awaitable<Result<OrderState>> send_settings(AskedAgent asked, const Order& order) {
+    BrokerSettings withdrawn;
+    for (const auto& one : order.dynamic) {
+        withdrawn.push_back({.name = one.name});
+    }
+    auto call = order.kind == OrderKind::set ? set_live(asked, order.settings, withdrawn)
+                                             : try_live(asked, order.settings);
+    CO_TRY(const bool in_force, co_await std::move(call));
+    co_return in_force ? OrderState::done : OrderState::accepted;
+}
+
+net::awaitable<Result<std::string>> send_dynamic(agent_api::Agent& agent, const Order& order,
+                                                 std::chrono::milliseconds limit) {
+    Json::Value body;
+    put_dynamic_settings(order.dynamic, body);
+    body["command"] = order.command_id;
+    return agent.ask({.method = "POST",
+                      .target = agent_api::kDynamicSettingsPath,
+                      .body = to_json(body),
+                      .only_reads = true},  // It is safe to repeat.
+                     limit);
 }
 
 }  // namespace
@@ -99,12 +125,13 @@ net::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, const Ord
             co_return done(co_await send_election(agent, order, limit));
         case OrderKind::canary:
             co_return done(co_await agent_api::run_canary(agent, kCanaryLease, limit));
-        case OrderKind::set: {
-            CO_TRY(const bool in_force,
-                   co_await set_live({.agent = agent, .broker = order.broker, .limit = limit},
-                                     order.settings));
-            co_return in_force ? OrderState::done : OrderState::accepted;
-        }
+        case OrderKind::set:
+        case OrderKind::try_settings:
+            co_return co_await send_settings(
+                {.agent = agent, .broker = order.broker, .limit = limit}, order);
+        case OrderKind::store_settings:
+            // The agent may have to wait for two controllers that do not respond.
+            co_return done(co_await send_dynamic(agent, order, 3 * limit));
         case OrderKind::move:
         case OrderKind::reorder:
             co_return done(co_await move_replicas(agent, to_request(order.moves), limit));
@@ -137,9 +164,26 @@ net::awaitable<Result<OrderState>> send_order(agent_api::Agent& agent, const Ord
     if (order.kind == OrderKind::offer) {
         co_return OrderState::done;
     }
+    if (!order.dynamic.empty()) {
+        // An older agent can still restart its node, which is enough for a value in its file.
+        if (const auto sent = co_await send_dynamic(agent, order, limit);
+            !sent && sent.error().kind != ErrorKind::not_found) {
+            co_return std::unexpected(sent.error());
+        }
+    }
     CO_TRY(const auto command,
            co_await agent_api::give(agent, to_command(order, epoch, decided), limit));
     co_return command.state == "done" ? OrderState::done : OrderState::accepted;
+}
+
+net::awaitable<Result<void>> check_new_start(agent_api::Agent& agent, const Order& order,
+                                             const ClusterView& view,
+                                             std::chrono::milliseconds limit) {
+    const auto* const node = find_node(view, order.node);
+    if (node == nullptr || node->next_start_held.empty() || order.document.empty()) {
+        co_return Result<void>{};
+    }
+    co_return co_await agent_api::offer_document(agent, order.command_id, order.document, limit);
 }
 
 }  // namespace ballast::coordinator

@@ -29,4 +29,10 @@ boost::asio::awaitable<Result<ElectedPartitions>> send_election(agent_api::Agent
                                                                 const Order& order,
                                                                 std::chrono::milliseconds limit);
 
+// A platform replaces a pod without asking its agent. If that node could not start with its present
+// configuration, its agent must first accept the new one. The view is read before the first wait.
+boost::asio::awaitable<Result<void>> check_new_start(agent_api::Agent& agent, const Order& order,
+                                                     const ClusterView& view,
+                                                     std::chrono::milliseconds limit);
+
 }  // namespace ballast::coordinator

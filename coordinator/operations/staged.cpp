@@ -69,6 +69,7 @@ Result<Goal> read_goal(const Json::Value& operation) {
     TRY(goal.eligible_leaders, view.boolean_or("eligible_leaders", false));
     TRY(goal.cordoned, view.strings("cordoned"));
     TRY(goal.log_dir, view.string_or("log_dir", ""));
+    TRY(goal.partition, view.string_or("partition", ""));
     TRY(goal.recovery, read_recovery_goal(view));
     TRY(goal.exclude, view.strings("exclude"));
     if (view.has("pools")) {
@@ -147,6 +148,9 @@ Json::Value to_json_value(const Goal& goal) {
         recovery["last_epoch"] = Json::Int64{goal.recovery.last_epoch};
         recovery["end_offset"] = Json::Int64{goal.recovery.end_offset};
         recovery["new_epoch"] = Json::Int64{goal.recovery.new_epoch};
+    }
+    if (!goal.partition.empty()) {
+        out["partition"] = goal.partition;
     }
     if (!goal.log_dir.empty()) {
         out["log_dir"] = goal.log_dir;

@@ -64,6 +64,7 @@ struct Goal {
     std::optional<PoolChange> pools = {};
     // In a recovery, `nodes` are the controllers that restart, and `also_lost` the lost nodes.
     RecoveryGoal recovery = {};
+    std::string partition = {};  // Its replica on the only node is replaced.
 
     bool operator==(const Goal&) const = default;
 };

@@ -134,7 +134,8 @@ void watch_progress(Operation& operation, Attention& attention, const Situation&
         }
     }
     const auto idle = now.now - progress.last;
-    if (operation.state == OperationState::cancelling && idle >= kCancelEnds && !step.fenced) {
+    if (operation.state == OperationState::cancelling && idle >= kCancelEnds && !step.fenced &&
+        !operation.work.document.rollout.is_undoing) {  // That has its own deadline.
         end_incomplete_cancel(operation, now.wall, step);
         step.orders.clear();
     } else if (idle >= stalls_after(operation, step)) {

@@ -6,7 +6,9 @@
 #include <algorithm>
 
 #include "coordinator/operations/next_document.hpp"
+#include "coordinator/operations/repair_starts.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -19,6 +21,8 @@ void leave_out_the_gone(Operation& operation, const Situation& now) {
     }
 }
 
+}  // namespace
+
 void take_in_hand(const Turns& turns, const Batch& batch, Operation& operation,
                   Attention& attention, const Situation& now) {
     std::vector<std::string> names;
@@ -27,7 +31,8 @@ void take_in_hand(const Turns& turns, const Batch& batch, Operation& operation,
             continue;
         }
         const auto& seen = *find_node(now.view, node.name);
-        if (turns.ends_jvm && seen.incarnation.empty()) {
+        if (turns.ends_jvm && seen.incarnation.empty() &&
+            !(turns.starts_failing_nodes && awaits_start(now.view, seen))) {
             leave_out(operation, node, now.wall,
                       fmt::format("its JVM is not running ({})", seen.state));
             continue;
@@ -49,6 +54,8 @@ void take_in_hand(const Turns& turns, const Batch& batch, Operation& operation,
                                    names.size() == 1 ? turns.one : turns.many, batch.why));
     }
 }
+
+namespace {
 
 void begin_batch(const Turns& turns, Operation& operation, Attention& attention,
                  const Situation& now, Step& step) {
@@ -90,12 +97,20 @@ void offer_to_all(const Operation& operation, Attention& attention, const Situat
 
 void take_turns(const Turns& turns, Operation& operation, Attention& attention,
                 const Situation& now, Step& step) {
+    if (turns.ends_jvm && turns.starts_failing_nodes && now.now >= attention.quiet_from) {
+        take_in_hand(turns, nodes_to_start(operation, now.view), operation, attention, now);
+    }
     if (!turns.follow(operation, attention, now, step)) {
         return;
     }
     leave_out_the_gone(operation, now);
     const bool had_turns = std::ranges::find(operation.nodes, Turn::waiting,
                                              &OperationNode::turn) == operation.nodes.end();
+    if (had_turns && turns.ends_jvm && operation.work.kind != OperationKind::migrate &&
+        waits_for_restarted_node(operation, now, step)) {
+        apply(operation, OperationEvent::idle, now.wall, {});
+        return;
+    }
     if (had_turns) {
         offer_to_all(operation, attention, now, step);
     }

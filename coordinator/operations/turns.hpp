@@ -25,9 +25,14 @@ struct Turns {
     bool (*follow)(Operation& operation, Attention& attention, const Situation& now,
                    Step& step) = nullptr;
 
+    bool starts_failing_nodes = false;  // Its change may repair them.
+
     // Clients are asked what they feel.
     bool is_felt() const { return ends_jvm || loads_nodes; }
 };
+
+void take_in_hand(const Turns& turns, const Batch& batch, Operation& operation,
+                  Attention& attention, const Situation& now);
 
 void take_turns(const Turns& turns, Operation& operation, Attention& attention,
                 const Situation& now, Step& step);

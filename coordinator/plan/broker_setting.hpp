@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "common/agent_api/dynamic_settings.hpp"
+
 namespace ballast::coordinator {
 
 struct BrokerSetting {
@@ -14,6 +16,22 @@ struct BrokerSetting {
     bool operator==(const BrokerSetting&) const = default;
 };
 using BrokerSettings = std::vector<BrokerSetting>;
+
+// How an operation brings dynamic settings to the brokers, and how far it is.
+struct SettingsRollout {
+    std::string trial_node = {};  // This broker first gets `tried` as its own overrides.
+    BrokerSettings tried = {};
+    BrokerSettings previous = {};  // These cluster-wide values return after a failure.
+    // Brokers crash with the present values, so nothing is tried first or taken back.
+    bool is_repair = false;
+    agent_api::DynamicSettings overrides = {};  // The operation must still remove these.
+    bool has_spread = false;                    // The cluster-wide values may have been sent.
+    bool is_undoing = false;
+    std::string failure_code = {};  // Both are empty if it undoes for a pause or a cancel.
+    std::string failure = {};
+
+    bool operator==(const SettingsRollout&) const = default;
+};
 
 enum class SettingClass : std::uint8_t {
     live,     // brokers take it while they run
@@ -27,6 +45,10 @@ struct SettingVerdict {
     SettingClass result = SettingClass::restart;
     BrokerSetting setting;  // as Kafka takes it: it may have another name there
     std::string why;        // it is refused
+    // These are known only for a live setting.
+    std::string node = {};                        // This broker was asked, and tries it first.
+    std::optional<std::string> trial_value = {};  // There is none if it cannot be tried there.
+    std::optional<std::string> previous = {};     // This is the present cluster-wide value.
 
     bool operator==(const SettingVerdict&) const = default;
 };

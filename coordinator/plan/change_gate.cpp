@@ -45,6 +45,13 @@ Result<void> check_confirmed(const DocumentChange& change, Confirmations given) 
                         join(weaker, "; ") + ")",
                     kLessSecurity);
     }
+    if (!change.blocks_writes.empty() && !given.blocked_writes) {
+        return fail(
+            ErrorKind::refused,
+            change.blocks_writes +
+                "; wait until they are, or confirm it with `ballast apply --allow-unavailable`",
+            kBlocksWrites);
+    }
     return {};
 }
 

@@ -14,7 +14,9 @@
 #include "common/document/protocol_version.hpp"
 #include "common/document/role_settings.hpp"
 #include "coordinator/guard/risky_settings.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
 #include "coordinator/plan/security_change.hpp"
+#include "coordinator/plan/settings_trial.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -205,6 +207,12 @@ bool DocumentChange::is_less_secure() const {
     return std::ranges::any_of(differences, &Difference::less_secure);
 }
 
+bool DocumentChange::restarts_nothing() const {
+    return !differences.empty() && std::ranges::all_of(differences, [](const auto& difference) {
+        return difference.restarts == "none";
+    });
+}
+
 DocumentChange compare_documents(const document::Document& from, const document::Document& to,
                                  const ClusterView& view, bool is_finalized) {
     DocumentChange change;
@@ -265,10 +273,18 @@ DocumentChange compare_documents(const document::Document& from, const document:
     }
     for (auto blocker :
          {protocol_blocker(from, to), version_blocker(from, to), zookeeper_blocker(from, to),
-          controllers_blocker(from, to, view.own.deployment), old_agent_blocker(change, view)}) {
+          controllers_blocker(from, to, view.own.deployment), old_agent_blocker(change, view),
+          buffer_blocker(from, to, view)}) {
         if (blocker) {
             change.refused.push_back(*std::move(blocker));
         }
+    }
+    if (const auto blocked = blocked_by_default_min_isr(from, to, view); blocked.count > 0) {
+        change.blocks_writes = fmt::format(
+            "with this min.insync.replicas, writes with acks=all to {} would fail, because too few "
+            "replicas are in sync",
+            words(blocked));
+        change.warnings.push_back(change.blocks_writes);
     }
     for (const auto& node : view.nodes) {
         const auto concerns = [&](const auto& difference) {
@@ -334,8 +350,11 @@ void judge_change(DocumentChange& change, const std::vector<SettingVerdict>& ver
     }
     std::erase_if(change.nodes, [&](const std::string& name) {
         const auto node = std::ranges::find(view.nodes, name, &NodeView::name);
-        return node == view.nodes.end() || node->state != "SERVING" || node->role != Role::kafka;
+        return node == view.nodes.end() ||
+               (!is_failing(view, *node) &&
+                (node->state != "SERVING" || node->role != Role::kafka));
     });
+    plan_trial(change, verdicts, view);
 }
 
 }  // namespace ballast::coordinator

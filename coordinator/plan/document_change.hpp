@@ -28,7 +28,11 @@ struct DocumentChange {
     BrokerSettings settings;         // all of it, where brokers take it while they run
     bool may_lose() const;
     bool is_less_secure() const;
+    bool restarts_nothing() const;
     std::vector<Blocker> refused;  // what cannot change while the cluster runs, and the way there
+    SettingsRollout rollout = {};
+    std::vector<std::string> warnings = {};
+    std::string blocks_writes = {};  // This says which writes would fail, if any.
 };
 
 // `is_finalized`: as forbidden_changes() has it.

@@ -129,7 +129,7 @@ MayStop may_stop(const ClusterView& view, std::span<const std::string> names,
         }
         append(result.blockers, names.size() == 1 && kafka_speaks_for(view, *node)
                                     ? blockers_by_kafka(view, *node)
-                                    : node_blockers(view, *node));
+                                    : node_blockers(view, *node, policy.has_new_configuration));
         nodes.push_back(node);
     }
     const auto servers =

@@ -23,6 +23,8 @@ struct StopPolicy {
     // A broker may stop while dedicated controllers or ZooKeeper have only a majority, and one of
     // those may stop while a broker is down.
     bool by_role = false;
+    // The agent checks the next start with that configuration, so the present one does not count.
+    bool has_new_configuration = false;
 };
 
 struct MayStop {

@@ -47,7 +47,8 @@ const HarmRow* find_row(std::string_view code) {
 
 }  // namespace
 
-std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node) {
+std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node,
+                                   bool has_new_configuration) {
     std::vector<Blocker> blockers;
     if (!is_fresh(view, node.heard)) {
         blockers.push_back({.code = "NODE_SILENT",
@@ -66,7 +67,7 @@ std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node
                                                    "still starting, even if the start is slow",
                                                    node.name, node.state),
                             .node = node.name});
-    } else if (!node.next_start_held.empty() && node.state == "SERVING") {
+    } else if (!node.next_start_held.empty() && node.state == "SERVING" && !has_new_configuration) {
         blockers.push_back(
             {.code = kCannotStartAgain,
              .message = fmt::format("{} is running, but its next start would be blocked: {}",

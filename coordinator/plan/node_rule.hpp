@@ -13,11 +13,12 @@
 
 namespace ballast::coordinator {
 
-// It runs, and by its agent's word would not start again. No policy allows to stop it.
+// It runs, and by its agent's word would not start again. Only a new configuration may stop it.
 inline constexpr const char* kCannotStartAgain = "CANNOT_START_AGAIN";
 
 // Its agent is not heard, a person holds it, it still starts, or would not start again.
-std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node);
+std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node,
+                                   bool has_new_configuration = false);
 
 // Why no broker at all may be stopped: something is not known, the ensemble is not whole, or nobody
 // would move the leaders.

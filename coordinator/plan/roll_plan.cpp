@@ -149,7 +149,7 @@ class Roll {
                           [&](const auto* node) { return std::pair(leads(node), node->id); });
         for (const auto* node : servers_) {
             auto stop = may_stop_server(view_, *node, of_brokers, policy());
-            auto blockers = node_blockers(view_, *node);
+            auto blockers = node_blockers(view_, *node, options_.has_new_configuration);
             std::ranges::move(stop.blockers, std::back_inserter(blockers));
             if (refuse(*node, std::move(blockers))) {
                 continue;
@@ -185,7 +185,7 @@ class Roll {
         const auto& table = view_.kafka.partitions;
         Ready ready;
         for (const auto* node : brokers_) {
-            auto blockers = node_blockers(view_, *node);
+            auto blockers = node_blockers(view_, *node, options_.has_new_configuration);
             std::ranges::copy_if(common, std::back_inserter(blockers), [&](const Blocker& blocker) {
                 return blocker.node != node->name;  // its own restart may mend that
             });

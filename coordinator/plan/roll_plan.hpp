@@ -17,10 +17,11 @@ bool is_of(Role role, RollRole wanted);
 
 struct RollOptions {
     RollRole role = RollRole::all;
-    std::vector<std::string> nodes;   // empty: all of the role
-    std::optional<int> max_parallel;  // brokers at once; empty: as many as is safe
-    int spare = 0;                    // further failures that every partition must survive
-    bool allow_unavailable = false;   // as in StopPolicy
+    std::vector<std::string> nodes;      // empty: all of the role
+    std::optional<int> max_parallel;     // brokers at once; empty: as many as is safe
+    int spare = 0;                       // further failures that every partition must survive
+    bool allow_unavailable = false;      // as in StopPolicy
+    bool has_new_configuration = false;  // As in StopPolicy. It is not journaled.
 
     bool operator==(const RollOptions&) const = default;
 };

@@ -11,6 +11,7 @@
 #include "common/document/protocol_version.hpp"
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -61,7 +62,8 @@ std::vector<StrayNode> running_strays(const ClusterView& view) {
     auto strays = view.strays.nodes;
     std::erase_if(strays, [&](const StrayNode& stray) {
         const auto* const node = find_node(view, stray.name);
-        return node == nullptr || !is_fresh(view, node->heard) || node->incarnation.empty() ||
+        return node == nullptr || !is_fresh(view, node->heard) ||
+               (node->incarnation.empty() && !is_failing(view, *node)) ||
                node->config_revision != stray.revision;
     });
     return strays;

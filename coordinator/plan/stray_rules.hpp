@@ -13,7 +13,8 @@ namespace ballast::coordinator {
 inline constexpr const char* kNodeConfigDiffers = "NODE_CONFIG_DIFFERS";
 inline constexpr const char* kNodeConfigUnknown = "NODE_CONFIG_UNKNOWN";
 
-// The entries of `view.strays` whose node is heard and has a JVM with that revision.
+// The entries of `view.strays` whose node is heard and runs that revision, or fails to start with
+// it.
 std::vector<StrayNode> running_strays(const ClusterView& view);
 
 // The canary's replicas do not count.

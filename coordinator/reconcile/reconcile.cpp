@@ -119,6 +119,9 @@ void repeat_from(Operation& operation, const Decision& decision, WallTime at) {
 void finish_stage(Operation& operation, StageRecord& stage, Decision decision, WallTime at) {
     stage.state = decision.is_done() ? StageState::done : StageState::skipped;
     stage.items = std::move(decision.items);
+    if (decision.reorder) {
+        operation.handover.reordered.push_back(*std::move(decision.reorder));
+    }
     if (!decision.message.empty()) {
         operation.tell(at, std::move(decision.message));
     }

@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "coordinator/plan/ensemble.hpp"
+#include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
@@ -13,6 +15,7 @@ namespace ballast::coordinator {
 namespace {
 
 constexpr std::string_view kGiveUpStage = "give-up";
+constexpr std::string_view kLeaveStage = "leave-voters";
 
 // As perform(), but the code of a halt says what kind of error caused it.
 Decision perform_replacement(const StageInput& input, std::string_view action, std::string doing) {
@@ -35,6 +38,45 @@ Decision give_up_lost_partitions(const StageInput& input) {
                : decision;
 }
 
+Decision elect_abandoned_partitions(const StageInput& input) {
+    return perform_replacement(input, kElectAbandoned, "electing the empty replicas");
+}
+
+// The operation in the way may be halted, or may itself wait for this vote, so waiting for it might
+// never end. Only another change of the voters is sure to end soon.
+template <OperationKind kind>
+Decision change_own_vote(const StageInput& input) {
+    const auto* const other = input.seen.book.worker();
+    if (input.child == nullptr && other != nullptr &&
+        (other->work.kind != OperationKind::add_votes || !acts(other->state))) {
+        return Decision::fail(
+            "OPERATION_ACTIVE",
+            fmt::format("{0} {3} while {1} is {2}; let that "
+                        "operation finish or run `ballast operations cancel {1}`, then run "
+                        "`ballast node replace {0}` again",
+                        join(input.goal.nodes, ", "), other->id, to_lower(to_string(other->state)),
+                        kind == OperationKind::add_votes
+                            ? "is serving, but it cannot become a voter"
+                            : "cannot leave the voters"));
+    }
+    return change_votes(input, kind, input.goal.nodes);
+}
+
+// A voter with an empty log would give its vote to a candidate that lacks committed records.
+Decision set_metadata_aside(const StageInput& input) {
+    const auto& view = input.seen.view;
+    const auto* const node = find_node(view, input.goal.nodes.front());
+    if (node == nullptr || !can_copy_metadata(view, input.goal.step == kReplaceVoterMetadata)) {
+        return Decision::wait("CONTROLLERS_SILENT", "the controller quorum has no known leader");
+    }
+    if (find_voter(view, node->id) != nullptr) {
+        return Decision::wait("VOTE_CHANGES", node->name + " is still a voter");
+    }
+    return perform_replacement(input, kSetMetadataAside, "setting the metadata log aside");
+}
+
+}  // namespace
+
 // The command is sent once, because each one resets the node's restart limit.
 Decision start_replaced_broker(const StageInput& input) {
     const auto name = join(input.goal.nodes, ", ");
@@ -45,28 +87,9 @@ Decision start_replaced_broker(const StageInput& input) {
     return decision.is_done() ? Decision::done(name + " is serving") : decision;
 }
 
-Decision elect_abandoned_partitions(const StageInput& input) {
-    return perform_replacement(input, kElectAbandoned, "electing the empty replicas");
+bool can_copy_metadata(const ClusterView& view, bool is_voter) {
+    return has_fresh_quorum(view) || (!is_voter && leading_controller(view) != nullptr);
 }
-
-// The operation in the way may be halted, or may itself wait for this vote, so waiting for it might
-// never end. Only another change of the voters is sure to end soon.
-Decision restore_vote(const StageInput& input) {
-    const auto* const other = input.seen.book.worker();
-    if (input.child == nullptr && other != nullptr &&
-        (other->work.kind != OperationKind::add_votes || !acts(other->state))) {
-        return Decision::fail(
-            "OPERATION_ACTIVE",
-            fmt::format("{0} is serving, but it cannot become a voter while {1} is {2}; let that "
-                        "operation finish or run `ballast operations cancel {1}`, then run "
-                        "`ballast node replace {0}` again",
-                        join(input.goal.nodes, ", "), other->id,
-                        to_lower(to_string(other->state))));
-    }
-    return change_votes(input, OperationKind::add_votes, input.goal.nodes);
-}
-
-}  // namespace
 
 std::vector<Stage> replace_stages(const Goal& goal) {
     std::vector<Stage> stages;
@@ -74,8 +97,17 @@ std::vector<Stage> replace_stages(const Goal& goal) {
     if (loses_records) {
         stages.push_back({kGiveUpStage, "give up the lost records", give_up_lost_partitions});
     }
+    if (goal.step == kReplaceVoterMetadata) {
+        stages.push_back({kLeaveStage, "remove the controller from the voters",
+                          change_own_vote<OperationKind::remove_votes>});
+    }
+    if (goal.step == kReplaceMetadata || goal.step == kReplaceVoterMetadata) {
+        stages.push_back({"set-aside", "set the damaged metadata log aside", set_metadata_aside});
+    }
     if (goal.step != kReplaceVote) {
-        stages.push_back({"start", "start the broker", start_replaced_broker});
+        stages.push_back({"start",
+                          goal.role == Role::kafka ? "start the broker" : "start the controller",
+                          start_replaced_broker});
     }
     // KRaft may unfence the broker before it knows the new directory of a replica, and then does
     // not elect even a partition's only replica.
@@ -83,14 +115,21 @@ std::vector<Stage> replace_stages(const Goal& goal) {
         stages.push_back({"elect", "elect leaders for the partitions that lost all replicas",
                           elect_abandoned_partitions});
     }
-    if (goal.step != kReplaceBroker) {
-        stages.push_back({"vote", "make the controller a voter again", restore_vote});
+    if (goal.step != kReplaceBroker && goal.step != kReplaceMetadata) {
+        stages.push_back({"vote", "make the controller a voter again",
+                          change_own_vote<OperationKind::add_votes>});
     }
     return stages;
 }
 
 // A replacement stops no node, and an election cannot be undone.
 Decision cancel_replace(const StageInput& input) {
+    if (const auto* const left = input.operation.staged->find(kLeaveStage);
+        left != nullptr && !left->operation.empty()) {
+        return Decision::done(fmt::format(
+            "{0} may no longer be a voter; `ballast node replace {0}` completes its replacement",
+            input.goal.nodes.front()));
+    }
     const auto* const given_up = input.operation.staged->find(kGiveUpStage);
     return Decision::done(given_up != nullptr && given_up->attempts > 0
                               ? "any records that were already given up stay lost"

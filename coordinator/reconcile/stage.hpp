@@ -77,6 +77,9 @@ struct Decision {
     bool is_patient = false;              // this `wait` has no deadline
     std::string_view stage = {};          // of `repeat`
     std::vector<std::string> items = {};  // of `done`; they are journaled
+    // With `done`, a later stage may change this replica order. It returns when the operation
+    // rests.
+    std::optional<PartitionMove> reorder = {};
 
     bool is_done() const { return verb == Verb::done; }
 

@@ -19,9 +19,12 @@
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/pool_change.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/failing_nodes.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/plan/rack_coverage.hpp"
 #include "coordinator/store/kept_inventories.hpp"
+#include "coordinator/upkeep/settings_repair.hpp"
+#include "coordinator/upkeep/stored_settings.hpp"
 
 namespace ballast::coordinator {
 
@@ -238,6 +241,23 @@ net::awaitable<SettingsKeeper::Reading> SettingsKeeper::read_brokers(
     co_return reading;
 }
 
+// An agent replays its metadata log for the answer, so it is asked once for each crash.
+net::awaitable<void> SettingsKeeper::look_at_crashes(document::Document present) {
+    std::string crashes;
+    for (const auto* const broker : brokers_killed_by_settings(parts_.views.view())) {
+        crashes += fmt::format("{} {} {}\n", broker->name, broker->restarts, operation_state());
+    }
+    if (!crashes.empty() && crashes != stored_for_) {
+        const auto stored = co_await ask_stored_settings(
+            parts_.views.view(),
+            [this](const std::string& name) { return parts_.views.agent(name); });
+        stored_ = stored.value_or(agent_api::DynamicSettings());
+        stored_for_ = stored ? crashes : "";
+    }
+    suspicion_ = suspect_settings(stored_, present, parts_.views.view());
+    publish(notices_);
+}
+
 net::awaitable<Result<bool>> SettingsKeeper::look() {
     if (!record_) {
         CO_TRY_VOID(co_await load_record());
@@ -247,16 +267,31 @@ net::awaitable<Result<bool>> SettingsKeeper::look() {
     const bool has_change = has_operation && !active->work.document.revision.empty();
     if (is_changing_document()) {
         parts_.views.set_strays({.has_operation = true});
+        suspicion_.reset();
+        publish(notices_);
         co_return true;  // until it ends, brokers are meant to differ from the document
     }
     const auto operation = operation_state();
     CO_TRY(const auto document, co_await run_blocking(parts_.disk, [&platform = parts_.platform] {
                return platform.document();
            }));
+    co_await look_at_crashes(document);
     const auto reading = co_await read_brokers(settings_to_read(document, own()));
     co_await learn_configurations(document);
     const auto& view = parts_.views.view();
     if (reading.brokers.empty()) {
+        // Running nodes may have dynamic values that no broker can report now.
+        auto strays = find_stray_nodes({.document = document,
+                                        .revision = document::revision(document),
+                                        .view = view,
+                                        .has_operation = has_operation},
+                                       {}, known_);
+        std::erase_if(strays.nodes, [&](const StrayNode& stray) {
+            return !is_crashing(view, *find_node(view, stray.name));
+        });
+        parts_.views.set_strays({.nodes = std::move(strays.nodes),
+                                 .settings = view.strays.settings,
+                                 .has_operation = has_operation});
         co_return true;
     }
     if (!view.kafka.taken || operation != operation_state()) {
@@ -343,6 +378,9 @@ void SettingsKeeper::publish(std::vector<Notice> notices) {
         }
     }
     notices_ = notices;
+    if (suspicion_) {
+        notices.push_back(*suspicion_);
+    }
     parts_.set_notices(std::move(notices));
 }
 

@@ -44,6 +44,9 @@ class SettingsKeeper {
     std::uint64_t asked_ = 0;  // calls of catch_up()
     std::uint64_t answered_ = 0;
     std::vector<Notice> notices_;
+    std::optional<Notice> suspicion_;
+    agent_api::DynamicSettings stored_;  // They are read only while brokers are down after a crash.
+    std::string stored_for_;
     std::string failure_;        // the last one that was reported
     KnownConfigurations known_;  // those that nodes run
     std::string searched_;       // what `known_` was last completed for
@@ -63,6 +66,7 @@ class SettingsKeeper {
     boost::asio::awaitable<void> learn_configurations(document::Document present);
     boost::asio::awaitable<Result<void>> load_record();
     boost::asio::awaitable<Reading> read_brokers(std::vector<std::string> names);
+    boost::asio::awaitable<void> look_at_crashes(document::Document present);
     // True if nothing had to change and all brokers agree.
     boost::asio::awaitable<Result<bool>> look();
     boost::asio::awaitable<Result<void>> send(NodeView broker, BrokerSettings changes,

@@ -11,9 +11,7 @@
 #include "coordinator/upkeep/outdated_defaults.hpp"
 
 namespace ballast::coordinator {
-namespace {
 
-// Under the names that Kafka changes them by. log.retention.ms overrides log.retention.hours.
 BrokerSettings documented_settings(const document::Document& document) {
     BrokerSettings settings;
     for (const auto& [name, value] : document.kafka.config) {
@@ -24,8 +22,6 @@ BrokerSettings documented_settings(const document::Document& document) {
     }
     return settings;
 }
-
-}  // namespace
 
 std::vector<std::string> settings_to_read(const document::Document& document,
                                           const BrokerSettings& own) {

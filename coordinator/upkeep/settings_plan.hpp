@@ -8,6 +8,9 @@
 
 namespace ballast::coordinator {
 
+// Under the names that Kafka changes them by. log.retention.ms overrides log.retention.hours.
+BrokerSettings documented_settings(const document::Document& document);
+
 // The broker settings that plan_settings() needs in SettingsFacts. `own`: recorded and recent ones.
 std::vector<std::string> settings_to_read(const document::Document& document,
                                           const BrokerSettings& own);

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Three combined nodes recover a lost majority, and then move to dedicated controllers while clients work.
+# Three combined nodes are repaired by Helm, recover a lost majority, and then move to dedicated controllers
+# while clients work.
 # Exit code 77, "skipped", where tests/k8s/build was not run.
 #
 # quorum_test.sh [STEP...]: only these steps, on the node and images that are there.
@@ -14,12 +15,27 @@ source "$here/release.sh"
 source "$here/quorum_recovery.sh"
 newest=4.4.0
 values=(--values "$here/cluster_test.yaml" --set kafka.version="$newest" --set authorization.allowEveryoneIfNoAclFound=true)
-steps=(combined recover_quorum dedicated no_way_back)
+steps=(combined repair recover_quorum dedicated no_way_back)
 pods=4
 
 combined() {
   check "three combined nodes are installed" helm_waits install
   check "and are healthy" settled
+}
+
+# Two nodes are down, so there is no quorum. The third still runs, but could not start again.
+repair() {
+  local id plugins=/tmp/plugins
+  for id in 0 1 2; do
+    kube exec "demo-kafka-$id" -- sh -c "mkdir -p $plugins && cp \$(find /opt -name 'jopt-simple*.jar' | head -n 1) $plugins/plugin.jar"
+  done
+  check "the brokers get a plugin" helm_waits upgrade --set "kafka.plugins={$plugins}"
+  for id in 0 1 2; do
+    kube exec "demo-kafka-$id" -- sh -c "rm -r $plugins && { [ $id = 0 ] || kill -KILL \$(pidof java); }"
+  done
+  check "without it, their start is blocked" says 'kafka-2 .*HELD.*PLUGINS_MISSING' ballast status
+  check "helm upgrade repairs the cluster" helm_waits upgrade
+  check "which is healthy" settled
 }
 
 check_role() { # BROKER

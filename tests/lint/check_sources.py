@@ -59,7 +59,7 @@ CALLS = [
           ("canary", "agent/canary/canary_topic|coordinator/(platform/attached/direct_canary|admin/topics/topic_client)"),
           ("log_level", "coordinator/admin/support/broker_loggers"),
           ("certificate_reload", "agent/watch/listener_renewal"),
-          ("journaled", "coordinator/agents/(broker_settings|replica_moves)"),
+          ("journaled", "coordinator/agents/(broker_settings|replica_moves)|agent/relay/quorum_settings"),
       ]),
 ]
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")

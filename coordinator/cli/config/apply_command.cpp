@@ -113,14 +113,13 @@ std::string diff_page(const Json::Value& diff, const Terminal& terminal) {
     for (Json::ArrayIndex i = 0; i < diff["steps"].size(); ++i) {
         page += fmt::format("  {}. {}\n", i + 1, diff["steps"][i].asString());
     }
-    for (const auto& note : diff["notes"]) {
-        page += fmt::format("note: {}\n", note.asString());
-    }
-    for (const auto& missing : diff["not_installed"]) {
-        page += fmt::format("not installed: {}\n", missing.asString());
-    }
-    for (const auto& refused : diff["refused"]) {
-        page += fmt::format("refused: {}\n", refused.asString());
+    for (const auto& [member, label] : {std::pair{"notes", "note"},
+                                        {"warnings", "warning"},
+                                        {"not_installed", "not installed"},
+                                        {"refused", "refused"}}) {
+        for (const auto& line : diff[member]) {
+            page += fmt::format("{}: {}\n", label, line.asString());
+        }
     }
     return page + planned;
 }
@@ -355,7 +354,10 @@ CommandSpec apply_spec() {
         .summary = "Apply a configuration to a running cluster",
         .text =
             "Shows the changes and applies them. Settings that Kafka can change dynamically need "
-            "no restart. For other changes, one broker restarts first, and the other affected "
+            "no restart. One broker tries them first, and they are taken back if it crashes. Nodes "
+            "that are down get the new configuration at once, so this command also repairs a "
+            "cluster. "
+            "For other changes, one broker restarts first, and the other affected "
             "nodes follow as in `ballast roll`. If a node fails to start with the new "
             "configuration, it returns to the previous one, the operation ends with Kafka's error "
             "message, and the other nodes are left as they are. `ballast operations rollback` "
@@ -374,7 +376,8 @@ CommandSpec apply_spec() {
                     operation_reason(),
                     {.name = "allow-unavailable",
                      .value = flag(),
-                     .help = "Also restart brokers with partitions that can never spare a replica"},
+                     .help = "Also restart brokers with partitions that can never spare a replica, "
+                             "or raise min.insync.replicas above the replicas in sync"},
                     {.name = "supersede",
                      .value = flag(),
                      .help = "Replace an operation that has no restart in progress"},

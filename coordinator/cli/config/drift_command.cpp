@@ -1,8 +1,14 @@
 // `ballast drift`: dynamic broker configuration that overrides the cluster configuration.
 #include <json/value.h>
 
+#include "common/base/json.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/node/node_order_command.hpp"
+#include "coordinator/cli/operations/confirmed_rollback.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
+#include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/table.hpp"
@@ -48,10 +54,51 @@ CommandSpec drift_spec() {
             .exit_codes = {{0, "there is no drift"}, {1, "there is drift"}, {3, kNoCoordinator}}};
 }
 
+int run_drift_reset(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto coordinator = coordinator_of(choice);
+    if (!coordinator) {
+        return report_error(terminal, coordinator.error());
+    }
+    const auto post = [&](Json::Value request) {
+        request["kind"] = "reset-dynamic";
+        request["keys"] = text_array(read.all_arguments());
+        request["reason"] = read.text("reason").value_or("");
+        return begin_operation(*coordinator, request, terminal);
+    };
+    const auto operation = start_rollback(post, read_confirm_flags(read), terminal);
+    return operation ? follow_operation(*coordinator, *operation, true, OutputFormat::text,
+                                        read_deadline(read), terminal)
+                     : report_not_begun(operation.error(), terminal);
+}
+
+CommandSpec drift_reset_spec() {
+    return with_confirm_options(
+        {.path = "drift reset",
+         .run = run_drift_reset,
+         .summary = "Remove dynamic configs that were set by hand",
+         .text =
+             "Removes the dynamic values of these settings from all brokers, so that the cluster "
+             "configuration applies again, and starts the brokers that have crashed. It works "
+             "while no broker can start. If the KRaft quorum has died with them, the nodes first "
+             "run with only their controller role.",
+         .arguments = {{.value = value(ValueKind::text, "KEY"),
+                        .help = "A setting that `ballast drift` lists",
+                        .required = true,
+                        .many = true}},
+         .options = {operation_reason(), wait_by_default(), wait_timeout(), result_output()},
+         .examples = {{"ballast drift reset log.cleaner.dedupe.buffer.size",
+                       "Take back a value that crashes the brokers"}},
+         .exit_codes = {{0, "the values were removed"},
+                        {1, "the operation failed or was cancelled"},
+                        {3, kNoCoordinator},
+                        {4, "there is no such value, or its removal was not confirmed"},
+                        {5, kOperationTimedOut}}});
+}
+
 }  // namespace
 
 std::vector<CommandSpec> drift_rows() {
-    return {drift_spec()};
+    return {drift_spec(), drift_reset_spec()};
 }
 
 }  // namespace ballast::cli

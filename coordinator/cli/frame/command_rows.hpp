@@ -44,6 +44,7 @@ std::vector<CommandSpec> log_level_rows();
 std::vector<CommandSpec> node_show_rows();
 std::vector<CommandSpec> node_order_rows();
 std::vector<CommandSpec> node_replace_rows();
+std::vector<CommandSpec> replace_replica_rows();
 std::vector<CommandSpec> node_drain_rows();
 std::vector<CommandSpec> doctor_rows();
 std::vector<CommandSpec> attach_rows();
@@ -103,6 +104,7 @@ inline constexpr std::array kCommandRows{up_rows,
                                          node_order_rows,
                                          node_drain_rows,
                                          node_replace_rows,
+                                         replace_replica_rows,
                                          node_rows,
                                          machine_rows,
                                          uninstall_rows,

@@ -163,6 +163,12 @@ std::string facts(const NodeIdentity& node, const NodeStatus& status, const Node
 
 std::string warnings(const NodeReport& report, const Terminal& terminal, WallTime now) {
     std::string out;
+    if (const auto& held = report.next_start) {
+        out += fmt::format("  {}  the next start would be blocked: {}\n",
+                           terminal.paint(Colour::yellow, printable(held->code)),
+                           printable(held->reason));
+        out += held->next_step.empty() ? "" : "    next: " + printable(held->next_step) + '\n';
+    }
     for (const auto& [finding, since] : report.conditions) {
         const std::string age = age_in_words(since, now);
         out += fmt::format("  {}  {}{}\n", terminal.paint(Colour::yellow, printable(finding.code)),

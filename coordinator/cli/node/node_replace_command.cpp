@@ -262,7 +262,7 @@ CommandSpec node_replace_spec() {
     return {
         .path = "node replace",
         .run = run_node_replace,
-        .summary = "Start a broker that lost its disks",
+        .summary = "Rebuild a node that lost its disks or metadata log",
         .text =
             "Starts the broker with empty log directories and its existing broker ID. It then "
             "replicates its partitions from the other brokers.\nIf the broker was the last in-sync "
@@ -270,7 +270,10 @@ CommandSpec node_replace_spec() {
             "the affected partitions and changes nothing. With --accept-loss, an out-of-sync "
             "replica becomes the leader (unclean leader election), and partitions without another "
             "replica start empty. This is refused while another replica is offline, because that "
-            "replica may have newer records.\nThe coordinator runs the replacement as an "
+            "replica may have newer records.\nIf only the KRaft metadata log of a broker or "
+            "controller is damaged, the command sets that log aside and keeps the partitions. The "
+            "quorum must have a leader. A voter leaves the voters until it has copied the metadata "
+            "again.\nThe coordinator runs the replacement as an "
             "operation, "
             "which continues after Ctrl-C or --timeout. If no coordinator responds, this command "
             "performs the same steps itself.\nIn Kubernetes, --lost-host replaces a broker, "

@@ -162,7 +162,12 @@ class Orders {
 
     // A person's order is obeyed all the same; better now than when the node stays down.
     void warn_of_next_start(const NodeReport& report) const {
-        if ((request_.verb == Verb::stop || request_.verb == Verb::restart) && report.next_start) {
+        // A restart that the agent itself suggests gets the disk reserve.
+        const bool is_suggested = request_.verb == Verb::restart && report.next_start &&
+                                  report.next_start->code == "DISK_FULL" &&
+                                  report.next_start->next_step.contains("ballast node restart");
+        if ((request_.verb == Verb::stop || request_.verb == Verb::restart) && report.next_start &&
+            !is_suggested) {
             print_warning(ports_.terminal, held_next_start(report));
         }
     }

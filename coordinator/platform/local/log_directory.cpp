@@ -38,16 +38,16 @@ constexpr std::array<std::string_view, 11> kPartitionFiles = {".log",
                                                               ".tmp",
                                                               "partition.metadata",
                                                               "leader-epoch-checkpoint"};
-// The metadata log also has snapshots, and its node's vote.
-constexpr std::array<std::string_view, 3> kMetadataLogFiles = {".checkpoint", ".checkpoint.part",
-                                                               "quorum-state"};
+// The metadata log also has snapshots, its node's vote, and the agent's record of a recovery.
+constexpr std::array<std::string_view, 4> kMetadataLogFiles = {
+    ".checkpoint", ".checkpoint.part", "quorum-state", "quorum-recovery.json"};
 
 bool is_kafkas_file(std::string_view name) {
     constexpr std::string_view kTemporary = ".tmp";
     if (name.ends_with(kTemporary)) {
         name.remove_suffix(kTemporary.size());
     }
-    return std::ranges::find(kFiles, name) != kFiles.end();
+    return name == kLogDirReserve || std::ranges::find(kFiles, name) != kFiles.end();
 }
 
 // What Kafka puts into each since 2.7 and before; also into "orders-3.UUID-delete".

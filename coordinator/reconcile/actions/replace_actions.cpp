@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/agent_api/damaged_copies.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -184,7 +185,8 @@ Result<ActionReport> start_broker(const ActionContext& context, const Operation&
     if (report.ready && report.run_wanted()) {
         return ActionReport{};
     }
-    auto command = agent_api::make_command(agent_api::Verb::start, "its disks were replaced");
+    auto command = agent_api::make_command(agent_api::Verb::start,
+                                           "its lost or damaged data is being replaced");
     // An agent lets only an operator start a node that an operator has stopped.
     auto as_operator = agents_of(context.cluster.folder);
     if (!as_operator && !report.run_wanted()) {
@@ -234,6 +236,44 @@ Result<ActionReport> elect_abandoned(const ActionContext& context, const Operati
     }
     TRY_VOID(elect_unclean(context.cluster, abandoned));
     return ActionReport{.notes = {"Partitions that lost all replicas have a leader again."}};
+}
+
+Result<std::string> ask_metadata_damage(const ActionContext& context, const NodeIdentity& node,
+                                        bool sets_aside) {
+    constexpr std::chrono::seconds kChecksLog{20};
+    const auto answers = agent_api::ask_all(context.cluster.agents, {node},
+                                            {.method = sets_aside ? "POST" : "GET",
+                                             .target = agent_api::kMetadataDamagePath,
+                                             .body = sets_aside ? "{}" : ""},
+                                            kChecksLog);
+    TRY(const auto body, answers.front());
+    TRY(const auto root, parse_json(body));
+    return JsonView(root).string_or("file", "");
+}
+
+Result<ActionReport> move_damaged_metadata(const ActionContext& context, const Operation& operation,
+                                           const Action& /*action*/) {
+    TRY(const auto node, replaced_node(context, operation.staged->goal));
+    TRY_VOID(ask_metadata_damage(context, node, true));
+    return ActionReport{
+        .notes = {"The damaged log is kept in quorum-recovery/ on the node's volume."}};
+}
+
+Result<void> check_metadata_can_be_copied(const ClusterView& view, const std::string& file,
+                                          bool votes) {
+    if (can_copy_metadata(view, votes)) {
+        return {};
+    }
+    return fail(
+        ErrorKind::refused,
+        file + " is damaged, but " +
+            (view.nodes.empty()
+                 ? "only the coordinator can replace a metadata log; start it, and repeat this "
+                   "command"
+                 : "no leader of the controller quorum is known from which to copy the metadata; "
+                   "start the other "
+                   "nodes, or run `ballast quorum recover` if most voters are lost or damaged"),
+        "NOT_SAFE");
 }
 
 // In combined mode, the configuration does not say which brokers are controllers.
@@ -356,6 +396,7 @@ Result<void> settle_loss(const ActionContext& context, const LostReplicas& lost,
 
 std::vector<ActionRow> replace_actions() {
     return {{kGiveUpPartitions, give_up_partitions},
+            {kSetMetadataAside, move_damaged_metadata},
             {kStartNewBroker, start_broker},
             {kAwaitBroker, await_broker},
             {kElectAbandoned, elect_abandoned}};
@@ -387,6 +428,15 @@ Result<PreparedGoal> prepare_replace(const ActionContext& context, const Json::V
     if (votes && report && report->ready) {
         goal.step = kReplaceVote;
         return prepared;
+    }
+    if (report && report->pid == 0 && !report->on_hold && !has_zookeeper(context.document)) {
+        // An older agent cannot tell.
+        if (const auto file = ask_metadata_damage(context, node, false).value_or("");
+            !file.empty()) {
+            TRY_VOID(check_metadata_can_be_copied(context.view, file, votes));
+            goal.step = votes ? kReplaceVoterMetadata : kReplaceMetadata;
+            return prepared;
+        }
     }
     goal.step = votes ? kReplaceCombined : kReplaceBroker;
     TRY_VOID(check_replaceable(node, report));

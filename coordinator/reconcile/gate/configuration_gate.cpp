@@ -15,15 +15,26 @@
 #include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
 #include "coordinator/reconcile/gate/version_change.hpp"
+#include "coordinator/upkeep/settings_repair.hpp"
+#include "coordinator/upkeep/stored_settings.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
-bool restarts_nothing(const DocumentChange& change) {
-    return !change.differences.empty() &&
-           std::ranges::all_of(change.differences, [](const auto& difference) {
-               return difference.restarts == "none";
-           });
+Gated<void> check_consent(const DocumentChange& change, const Work& work) {
+    auto confirmed = check_confirmed(change, {.loss = work.document.accepts_loss,
+                                              .less_security = work.document.accepts_less_security,
+                                              .blocked_writes = work.options.allow_unavailable});
+    if (confirmed) {
+        return {};
+    }
+    auto error = std::move(confirmed).error();
+    if (error.code != kBlocksWrites) {
+        error.message += error.code == kMayLoseRecords
+                             ? "; set /accept_loss to true to confirm it"
+                             : "; set /accept_less_security to true to confirm it";
+    }
+    return refused(error);
 }
 
 namespace net = boost::asio;
@@ -75,8 +86,10 @@ net::awaitable<DocumentChange> change_to(GateParts& parts, Document from, Docume
             judge_change(change, *verdicts, *parts.view());
         }
     }
+    plan_settings_repair(change, from, to, parts.view() ? *parts.view() : *view,
+                         parts.operations.book());
     // The nodes only store such a change, but an operation needs at least one node.
-    if (change.nodes.empty() && restarts_nothing(change)) {
+    if (change.nodes.empty() && change.restarts_nothing()) {
         for (const auto* const broker : nodes_of(*view, Role::kafka)) {
             if (is_fresh(*view, broker->heard)) {
                 change.nodes.push_back(broker->name);
@@ -245,27 +258,30 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
         co_return refused(
             {ErrorKind::refused, "the cluster already uses this configuration", "NOTHING_TO_DO"});
     }
-    if (auto confirmed =
-            check_confirmed(change, {.loss = work.document.accepts_loss,
-                                     .less_security = work.document.accepts_less_security});
-        !confirmed) {
-        auto error = std::move(confirmed).error();
-        error.message += error.code == kMayLoseRecords
-                             ? "; set /accept_loss to true to confirm it"
-                             : "; set /accept_less_security to true to confirm it";
-        co_return refused(error);
-    }
-    if (!change.settings.empty() || restarts_nothing(change)) {
-        constexpr std::chrono::seconds kTaken{30};
-        work.kind = OperationKind::settings;
-        work.document.settings = change.settings;
-        request.progress_deadline = kTaken;
-    }
+    CO_TRY_VOID(check_consent(change, work));
+    take_settings(change, request);
     auto steps = plan_documents(present, wanted, *parts.view(), parts.operations.book());
     if (steps.size() == 1) {
         steps.front().nodes = change.nodes;
     }
     set_steps(work, present, std::move(steps));
+    co_return request;
+}
+
+net::awaitable<Gated<OperationRequest>> settle_reset(GateParts& parts, OperationRequest request) {
+    const auto present = co_await parts.document();
+    if (!present) {
+        co_return refused(present.error());
+    }
+    const auto stored = co_await ask_stored_settings(*parts.view(), parts.agent);
+    const auto change = stored ? plan_reset(request.reset_keys, *stored, *present, *parts.view())
+                               : std::unexpected(stored.error());
+    if (!change) {
+        co_return refused(change.error());
+    }
+    CO_TRY_VOID(check_consent(*change, request.work));
+    take_settings(*change, request);
+    request.work.options.nodes = change->nodes;
     co_return request;
 }
 

@@ -36,4 +36,8 @@ boost::asio::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts
                                                                 OperationRequest request,
                                                                 Asker asker);
 
+// Plans the reset of dynamic broker settings, and checks its consent.
+boost::asio::awaitable<Gated<OperationRequest>> settle_reset(GateParts& parts,
+                                                             OperationRequest request);
+
 }  // namespace ballast::coordinator

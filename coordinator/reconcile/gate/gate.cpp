@@ -79,6 +79,8 @@ net::awaitable<Gated<Operation>> settle_and_begin(GateParts& parts, OperationReq
         CO_TRY(wanted, co_await settle_staged(parts, std::move(wanted), std::move(body)));
     } else if (kind == OperationKind::apply) {
         CO_TRY(wanted, co_await settle_document(parts, std::move(wanted), asker));
+    } else if (kind == OperationKind::reset_dynamic) {
+        CO_TRY(wanted, co_await settle_reset(parts, std::move(wanted)));
     } else if (kind == OperationKind::migrate) {
         CO_TRY(wanted, co_await settle_migration(parts, std::move(wanted)));
     } else if (kind == OperationKind::rebalance) {

@@ -2,12 +2,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
+#include <sstream>
 #include <string_view>
 
 #include "common/kafka/broker_fence.hpp"
 #include "common/kafka/end_quorum_epoch.hpp"
 #include "common/kafka/metadata_copy.hpp"
 #include "common/kafka/partition_epochs.hpp"
+#include "common/kafka/segment_check.hpp"
 #include "common/kafka/stored_metadata.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -17,6 +19,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     static_cast<void>(ballast::kafka::find_registration(batch, 0));
     static_cast<void>(ballast::kafka::decode_end_quorum_epoch(batch));
     static_cast<void>(ballast::kafka::decode_fence_broker(batch));
+    std::istringstream segment{std::string(batch)};
+    if (ballast::kafka::check_segment(segment, {}, std::ssize(batch)).position >
+        std::ssize(batch)) {
+        std::abort();
+    }
     ballast::kafka::MetadataCopy copy;
     static_cast<void>(copy.apply(batch));
     static_cast<void>(copy.partitions.without({0, 1}));

@@ -1,6 +1,6 @@
 ballast_executable(operator_simulation
   SOURCES action_model.cpp cluster_model.cpp coordinator_model.cpp history.cpp main.cpp
-    drain_model.cpp recovery_model.cpp split_model.cpp state_model.cpp view_model.cpp
+    drain_model.cpp recovery_model.cpp settings_model.cpp split_model.cpp state_model.cpp view_model.cpp
   DEPS ballast_coordinator_reconcile ballast_zookeeper CLI11::CLI11)
 
 ballast_simulation(operator_simulation 1000)
@@ -9,6 +9,8 @@ if(NOT BALLAST_SANITIZE)
   set_tests_properties(operator_simulation.split PROPERTIES LABELS "sim;slow" TIMEOUT 600)
   add_test(NAME operator_simulation.recovery COMMAND operator_simulation --recovery)
   set_tests_properties(operator_simulation.recovery PROPERTIES LABELS "sim" TIMEOUT 300)
+  add_test(NAME operator_simulation.settings COMMAND operator_simulation --settings --histories 300)
+  set_tests_properties(operator_simulation.settings PROPERTIES LABELS "sim" TIMEOUT 300)
   add_test(NAME operator_simulation.long COMMAND operator_simulation --histories 10000)
   set_tests_properties(operator_simulation.long PROPERTIES LABELS "sim;slow" TIMEOUT 3000)
 endif()

@@ -149,6 +149,9 @@ void ClusterModel::pass_second() {
             node.runs = false;
         }
     }
+    if (has_bad_settings) {
+        suffer_settings();
+    }
     if (!has_majority()) {
         return;
     }
@@ -407,7 +410,13 @@ Result<OrderState> ClusterModel::obey(const Order& order, std::uint64_t epoch) {
         node.epoch = epoch;
     } else if (order.kind == OrderKind::offer) {
         offer(order.node, order.document);
+    } else if (order.kind == OrderKind::set || order.kind == OrderKind::try_settings ||
+               order.kind == OrderKind::store_settings) {
+        return change_settings(node, order);
     } else if (order.kind == OrderKind::restart) {
+        if (order.incarnation.empty()) {
+            return start_crashed(node, order);
+        }
         if (order.incarnation != std::to_string(node.incarnation)) {
             return fail(ErrorKind::refused, "another JVM is running", "WRONG_INCARNATION");
         }
@@ -420,6 +429,8 @@ Result<OrderState> ClusterModel::obey(const Order& order, std::uint64_t epoch) {
         if (!order.document.empty()) {
             offer(order.node, order.document);
         }
+        store_settings(order.dynamic);
+        node.crash = {.proven = node.crash.proven};
         start_jvm(node);
         return OrderState::accepted;
     } else if (order.kind != OrderKind::canary) {
@@ -445,8 +456,7 @@ void ClusterModel::check_settled() {
             const auto is_current = [&](const std::string& revision) {
                 const auto& other = configurations_.at(revision);
                 return other.logging.level == files_.document.logging.level &&
-                       (role != Role::kafka ||
-                        other.kafka.config == files_.document.kafka.config) &&
+                       (role != Role::kafka || has_current_settings(found->second, other)) &&
                        (role != Role::zookeeper ||
                         other.zookeeper.config == files_.document.zookeeper.config);
             };

@@ -23,6 +23,21 @@ namespace ballast::sim::operators {
 
 class ClusterModel {
   public:
+    struct Crashes {
+        std::optional<WallTime> at = {};
+        int exits = 0;
+        int backoff = 0;  // These are the seconds until its agent starts the next JVM.
+        bool is_held = false;
+        int exposed = 0;          // It has had a value that kills later for so many seconds.
+        std::string proven = {};  // It has served with this revision.
+        bool has_refused = false;
+        std::string command = {};
+        agent_api::DynamicSettings repair = {};
+        SteadyTime repair_asked = {};
+
+        bool has_no_jvm() const { return is_held || backoff > 0; }
+    };
+
     struct Node {
         Role role = Role::kafka;
         int id = 0;
@@ -44,8 +59,11 @@ class ClusterModel {
         agent_api::LogPosition log = {};  // where its metadata log ends
         std::int64_t joined_epoch = 0;
         bool is_stopped = false;  // Its agent runs, but keeps the JVM down.
+        Crashes crash = {};
 
-        bool is_up() const { return runs && !is_stopped && starts_in == 0 && stops_in == 0; }
+        bool is_up() const {
+            return runs && !is_stopped && starts_in == 0 && stops_in == 0 && !crash.has_no_jvm();
+        }
     };
 
     // What a coordinator has on its disk, apart from the journal.
@@ -114,6 +132,13 @@ class ClusterModel {
     void install_log(const coordinator::RecoveryGoal& recovery);
     void reset_log(const std::string& name);
 
+    // Dynamic settings, and the values that crash brokers, are in settings_model.cpp.
+    bool has_bad_settings = false;
+    std::vector<kafka::ConfigEntry> settings_of(const Node& node) const;
+    std::vector<coordinator::BrokerConfigs> broker_settings() const;
+    void drop_redundant_setting();
+    void check_settings(const coordinator::Operation& ended);
+
     // A rotation writes several files, and it must not end between them.
     void set_certificates_complete(bool are_complete) { has_all_certificates_ = are_complete; }
 
@@ -174,6 +199,8 @@ class ClusterModel {
     bool has_all_certificates_ = true;
     agent_api::LogPosition log_end_{.epoch = 1};
     std::map<int, agent_api::LogPosition> lost_logs_;  // of the voters whose disks are gone
+    std::map<std::string, std::string> dynamic_;  // These are the values of one key, by broker.
+    bool has_fatal_load_ = false;
     std::string violation_;
     std::string violation_detail_;
 
@@ -188,6 +215,13 @@ class ClusterModel {
     void read_controllers(Node& node);
     void check_quorum_is_found();
     void check_split_ended();
+    void store_settings(const agent_api::DynamicSettings& changes);
+    Result<coordinator::OrderState> change_settings(const Node& node,
+                                                    const coordinator::Order& order);
+    Result<coordinator::OrderState> start_crashed(Node& node, const coordinator::Order& order);
+    void crash_if_due(Node& node);
+    void suffer_settings();
+    bool has_current_settings(const Node& node, const document::Document& runs) const;
     void replicate_metadata();
     const std::string& revision_of(const std::string& text);
     void start_jvm(Node& node);

@@ -19,6 +19,7 @@
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
+#include "coordinator/upkeep/settings_repair.hpp"
 
 namespace ballast::sim::operators {
 
@@ -142,6 +143,9 @@ void CoordinatorModel::keep_if_changed(const Operation& before) {
         return;
     }
     count_changes(before, after, counts_);
+    if (cluster_.has_bad_settings && is_over(after.state) && !is_over(before.state)) {
+        cluster_.check_settings(after);
+    }
     for (auto i = before.history.size(); setting_.traces && i < after.history.size(); ++i) {
         fmt::print("        {}: {}\n", after.id, after.history[i].text);
     }
@@ -152,9 +156,11 @@ ClusterView CoordinatorModel::view_with_strays() const {
     auto view = current_view();
     if (setting_.plant != Plant::strays_unseen) {
         const auto revision = document::revision(cluster_.document());
-        view.strays =
-            find_stray_nodes({.document = cluster_.document(), .revision = revision, .view = view},
-                             {}, cluster_.configurations());
+        view.strays = find_stray_nodes({.document = cluster_.document(),
+                                        .revision = revision,
+                                        .view = view,
+                                        .brokers = cluster_.broker_settings()},
+                                       {}, cluster_.configurations());
     }
     return view;
 }
@@ -180,9 +186,13 @@ Result<void> CoordinatorModel::begin(OperationRequest request) {
             std::make_shared<const std::vector<PartitionMove>>(std::move(plan.moves));
     }
     request.by = "alice";
+    const auto* const superseded = book().obstacle_to(request);
     const auto begun = process_.book.begin(request, current_view(), cluster_.wall());
     if (!begun) {
         return std::unexpected(begun.error().error);
+    }
+    if (superseded != nullptr && begun->fresh) {
+        keep(*superseded);
     }
     keep(*begun->operation);
     return {};
@@ -198,6 +208,9 @@ Result<void> CoordinatorModel::apply(const std::string& text) {
     const auto view = view_with_strays();
     auto change = compare_documents(present, wanted, view);
     add_strays(change, wanted, view);
+    if (cluster_.has_bad_settings) {
+        judge_settings(change, wanted, view);
+    }
     if (!change.refused.empty()) {
         return refused_by(change.refused);
     }
@@ -209,6 +222,7 @@ Result<void> CoordinatorModel::apply(const std::string& text) {
         steps.front().nodes = change.nodes;
     }
     OperationRequest request{.work = {.kind = OperationKind::apply}};
+    take_settings(change, request);
     set_steps(request.work, present, std::move(steps));
     return begin(std::move(request));
 }
@@ -216,7 +230,7 @@ Result<void> CoordinatorModel::apply(const std::string& text) {
 Result<void> CoordinatorModel::roll_back() {
     const auto& all = book().all();
     const auto last = std::find_if(all.rbegin(), all.rend(), [](const Operation& operation) {
-        return operation.work.kind == OperationKind::apply;
+        return !operation.work.document.before.empty();
     });
     if (last == all.rend()) {
         return nothing_to_do();
@@ -367,6 +381,7 @@ void CoordinatorModel::step() {
         process_.attention.rest();
         if (worker == nullptr) {
             lift_throttles_left();
+            tend_settings();
         }
     }
     lift_cordons();

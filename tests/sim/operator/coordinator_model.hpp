@@ -10,6 +10,7 @@
 
 #include "coordinator/operations/drain_copies.hpp"
 #include "coordinator/operations/draining.hpp"
+#include "coordinator/plan/document_change.hpp"
 #include "coordinator/reconcile/stage.hpp"
 #include "tests/sim/operator/cluster_model.hpp"
 #include "tests/sim/operator/history.hpp"
@@ -35,6 +36,8 @@ class CoordinatorModel {
 
     // Errors: the refusals of the API.
     Result<void> apply(const std::string& text);
+    Result<void> apply_setting(std::uint64_t choice);
+    Result<void> apply_last_good();
     Result<void> roll_back();
     Result<void> recover_quorum();
     // As `ballast node replace` does for the controllers that are not voters.
@@ -72,6 +75,7 @@ class CoordinatorModel {
     std::uint64_t stored_epoch_ = 0;
     Process process_{.book = coordinator::OperationBook()};
     int dies_in_ = 0;
+    std::map<std::string, std::string> good_settings_;
     SteadyTime platform_fails_until_{};
 
     void crash_point();
@@ -87,6 +91,12 @@ class CoordinatorModel {
     void lift_cordons();
     void step_staged(const std::string& id);
     void run_due_action();
+
+    // These are in settings_model.cpp.
+    void judge_settings(coordinator::DocumentChange& change, const document::Document& wanted,
+                        const coordinator::ClusterView& view) const;
+    void tend_settings();
+    void remember_good_settings();
 
     // These are in drain_model.cpp.
     coordinator::ClusterView current_view() const;

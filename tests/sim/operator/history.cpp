@@ -41,6 +41,7 @@ class History {
     }
 
     Result<void> roll_back(std::uint64_t /*choice*/) { return coordinator_.roll_back(); }
+    Result<void> apply_setting(std::uint64_t choice) { return coordinator_.apply_setting(choice); }
 
     // It names either the child or its parent.
     template <OperationEvent event>
@@ -340,7 +341,7 @@ class History {
         if (role != Role::kafka && (members == 1 || members != std::ssize(cluster_.voters()))) {
             return coordinator_.scale({.role = role, .replicas = std::max(members, 3)});
         }
-        return coordinator_.apply(document::to_yaml(cluster_.document()));
+        return coordinator_.apply_last_good();
     }
 
     // A restart rightly waits for as long as an interrupted recovery leaves no voter to spare.
@@ -374,6 +375,8 @@ class History {
                     trace(resume ? "resume" : "cancel");
                     (void)coordinator_.steer(
                         active->id, resume ? OperationEvent::resume : OperationEvent::cancel);
+                } else if (cluster_.has_bad_settings && second_ % kQuiet == 0) {
+                    (void)coordinator_.apply_last_good();  // It supersedes a roll that is stuck.
                 }
             } else if (has_lost_work_) {
                 ++counts_["ended without the final checks, because a restore dropped an operation"];
@@ -400,7 +403,7 @@ struct EventKind {
     bool needs_coordinator = true;
 };
 
-constexpr std::array<EventKind, 31> kEventKinds{{
+constexpr std::array<EventKind, 32> kEventKinds{{
     {"apply", &History::apply, 3},
     {"rollback", &History::roll_back, 1},
     {"pause", &History::steer<OperationEvent::pause>, 1},
@@ -432,6 +435,7 @@ constexpr std::array<EventKind, 31> kEventKinds{{
     {"quorum recover", &History::recover_quorum, 1},
     {"kill a broker", &History::kill_broker, 2, false},
     {"kill the coordinator", &History::kill_coordinator, 4, false},
+    {"apply a setting", &History::apply_setting, 0},
 }};
 
 void History::happen(const Event& event) {

@@ -23,6 +23,8 @@ enum class Plant : std::uint8_t {
     drain_records_unread,
     controllers_not_introduced,
     old_logs_kept,
+    no_trial,
+    dynamic_value_stays,
 };
 
 struct Setting {

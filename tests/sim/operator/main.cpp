@@ -4,19 +4,43 @@
 #include <CLI/CLI.hpp>
 #include <array>
 
+#include "tests/sim/agent/random.hpp"
 #include "tests/sim/operator/history.hpp"
 #include "tests/sim/shrink.hpp"
 
 namespace ballast::sim::operators {
 namespace {
 
+using MakeEvents = std::vector<Event> (*)(std::uint64_t seed);
+
+// The pauses are longer than in other histories, so that values which kill later get their time.
+std::vector<Event> make_setting_events(std::uint64_t seed) {
+    constexpr std::array kOthers{"apply",          "rollback",      "pause",
+                                 "resume",         "cancel",        "roll",
+                                 "create a topic", "kill a broker", "kill the coordinator"};
+    Random random(seed);
+    std::vector<Event> events(static_cast<std::size_t>(random.between(2, 14)));
+    for (auto& event : events) {
+        event.after = static_cast<int>(random.below(random.chance(60) ? 12 : 150));
+        event.kind = event_kind(random.chance(45) ? "apply a setting"
+                                                  : kOthers.at(random.below(kOthers.size())));
+        event.choice = random.next();
+    }
+    return events;
+}
+
 struct PlantedBug {
     Plant plant;
     const char* name;
     const char* invariant;
+    MakeEvents events = make_events;
 };
 
-constexpr std::array<PlantedBug, 12> kPlantedBugs{{
+constexpr std::array<PlantedBug, 14> kPlantedBugs{{
+    {Plant::no_trial, "all brokers get a dynamic value at once", "one_broker_first",
+     make_setting_events},
+    {Plant::dynamic_value_stays, "a repair changes only the brokers' files", "operations_end",
+     make_setting_events},
     {Plant::late_replicas_unseen, "replicas that arrive after the drain are not seen",
      "removed_empty"},
     {Plant::cancel_starts_nothing, "a cancel does not start the stopped nodes", "members_run"},
@@ -39,10 +63,10 @@ int find_planted_bugs() {
     constexpr std::uint64_t kMostSeeds = 3000;
     Counts counts;
     int missed = 0;
-    for (const auto& [plant, name, invariant] : kPlantedBugs) {
+    for (const auto& [plant, name, invariant, events] : kPlantedBugs) {
         Setting setting{.seed = 1, .plant = plant};
         while (setting.seed < kMostSeeds &&
-               run_history(setting, make_events(setting.seed), counts).invariant != invariant) {
+               run_history(setting, events(setting.seed), counts).invariant != invariant) {
             ++setting.seed;
         }
         const bool is_found = setting.seed < kMostSeeds;
@@ -54,9 +78,8 @@ int find_planted_bugs() {
 }
 
 // Prints the history, or the shortest part of it that still fails.
-int trace_history(std::uint64_t seed) {
+int trace_history(std::uint64_t seed, std::vector<Event> events) {
     Counts counts;
-    auto events = make_events(seed);
     const auto invariant = run_history({.seed = seed}, events, counts).invariant;
     if (!invariant.empty()) {
         events = shrink(events, [&](const std::vector<Event>& fewer) {
@@ -71,11 +94,11 @@ int trace_history(std::uint64_t seed) {
     return 1;
 }
 
-int run_histories(std::uint64_t from, std::uint64_t histories) {
+int run_histories(std::uint64_t from, std::uint64_t histories, MakeEvents events) {
     Counts counts;
     int failures = 0;
     for (auto seed = from; seed < from + histories; ++seed) {
-        const auto violation = run_history({.seed = seed}, make_events(seed), counts);
+        const auto violation = run_history({.seed = seed}, events(seed), counts);
         if (!violation.invariant.empty()) {
             ++failures;
             fmt::print("seed {}: '{}' is broken: {}\n", seed, violation.invariant,
@@ -174,6 +197,8 @@ int main(int argc, char** argv) {
         "interrupt a move to dedicated controllers in each second");
     const auto* const recovery =
         app.add_flag("--recovery")->description("interrupt a quorum recovery in each second");
+    const auto* const settings =
+        app.add_flag("--settings")->description("apply settings that crash the brokers");
     CLI11_PARSE(app, argc, argv);
     if (*recovery) {
         return interrupt_recoveries();
@@ -184,5 +209,6 @@ int main(int argc, char** argv) {
     if (*planted) {
         return find_planted_bugs();
     }
-    return *one ? trace_history(from) : run_histories(from, histories);
+    const auto events = *settings ? make_setting_events : make_events;
+    return *one ? trace_history(from, events(from)) : run_histories(from, histories, events);
 }

@@ -94,6 +94,13 @@ ClusterView ClusterModel::view() const {
         seen.state = seen.ready ? "SERVING" : node.stops_in > 0 ? "DRAINING" : "STARTING";
         seen.intent = "running";
         seen.incarnation = std::to_string(node.incarnation);
+        seen.crashed = node.crash.at;
+        seen.crash = node.crash.at ? "OUT_OF_MEMORY" : "";
+        seen.document_refused = node.crash.has_refused ? "OUT_OF_MEMORY" : "";
+        if (node.crash.has_no_jvm()) {
+            seen.state = node.crash.is_held ? "HELD" : "BACKOFF";
+            seen.incarnation.clear();
+        }
         if (node.is_stopped) {
             seen.state = "STOPPED";
             seen.intent = "stopped";

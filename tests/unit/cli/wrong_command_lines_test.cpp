@@ -118,6 +118,7 @@ const WrongLine kWrongLines[] = {
     {{"topic", "delete", "a", "b"}, "unexpected argument 'b'"},
     {{"node"},
      "available commands: show, stop, start, restart, hold, release, drain, undrain, replace, "
+     "replace-replica, "
      "unit"},
     {{"node", "kill", "kafka-0"}, "unknown command 'node kill'"},
     {{"node", "restrat", "kafka-0"}, "did you mean restart?"},

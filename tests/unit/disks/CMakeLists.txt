@@ -1,3 +1,3 @@
 ballast_test(disks_unit_test
-  SOURCES log_dir_record_test.cpp lost_disks_test.cpp stop_order_test.cpp
-  DEPS ballast_agent_preparation ballast_cli ballast_coordinator_plan)
+  SOURCES log_dir_record_test.cpp lost_disks_test.cpp replica_copy_test.cpp stop_order_test.cpp
+  DEPS ballast_agent_facts_zookeeper ballast_agent_preparation ballast_cli ballast_coordinator_plan)

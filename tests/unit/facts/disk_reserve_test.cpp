@@ -99,8 +99,8 @@ TEST_F(DiskReserveTest, ThereIsNoneWhereTheDiskHasNoRoomToSpare) {
 
 TEST_F(DiskReserveTest, IsEnoughForAStartOnAFullDiskAndTheJournal) {
     facts_.floor_bytes = 5 * kMebi;
-    EXPECT_EQ(make(), 23 * kMebi);
-    EXPECT_EQ(give_back_reserve(volume_, 16 * kMebi), 7 * kMebi);
+    EXPECT_EQ(make(), 28 * kMebi);
+    EXPECT_EQ(give_back_reserve(volume_, 16 * kMebi), 12 * kMebi);
     EXPECT_EQ(reserve_bytes(volume_), 16 * kMebi);
     EXPECT_EQ(give_back_reserve(volume_, 16 * kMebi), 0) << "again";
     EXPECT_EQ(give_back_reserve(volume_), 16 * kMebi);
@@ -190,6 +190,29 @@ TEST_F(DiskReserveTest, SaysWhatCannotBeGivenBack) {
     ASSERT_FALSE(given);
     EXPECT_THAT(given.error().message, ::testing::HasSubstr("cannot remove"));
     EXPECT_EQ(reserve_bytes(volume_), 20 * kMebi);
+}
+
+TEST_F(DiskReserveTest, AnotherFileSystemHasOneInItsFirstFormattedLogDirectory) {
+    const auto look = [&] { find_log_dir_reserves("/proc", facts_.dirs); };
+    facts_.dirs.resize(3, facts_.dirs[0]);
+    for (std::size_t i = 1; i < 3; ++i) {
+        facts_.dirs[i].path = volume_ / std::to_string(i);
+        facts_.dirs[i].meta.emplace();
+        ASSERT_TRUE(make_folders(facts_.dirs[i].path));
+    }
+    look();
+    facts_.dirs[1].free_bytes = 819 * kMebi;
+    ASSERT_TRUE(make_log_dir_reserves(facts_));
+    EXPECT_TRUE(std::filesystem::is_empty(volume_ / "1")) << "there is no ample room";
+    facts_.dirs[1].free_bytes = 820 * kMebi;
+    ASSERT_TRUE(make_log_dir_reserves(facts_));
+    look();
+    for (const auto& dir : facts_.dirs) {
+        EXPECT_EQ(dir.reserve_holder, volume_ / "1");
+        EXPECT_EQ(dir.own_reserve_bytes, 20 * kMebi);
+    }
+    EXPECT_TRUE(std::filesystem::is_empty(volume_ / "2"));
+    EXPECT_EQ(give_back_log_dir_reserve(volume_ / "1", 16 * kMebi), 4 * kMebi);
 }
 
 }  // namespace

@@ -89,5 +89,101 @@ TEST_F(NewSettings, AreKnownUntilAnotherValueIsGiven) {
     EXPECT_THAT(settings_given(book), ElementsAre(BrokerSetting{"a", "2"}));
 }
 
+class SettingsTrial : public NewSettings {
+  protected:
+    const BrokerSettings earlier{{"num.io.threads", "8"}};
+    SmallCluster::Node& first = cluster.nodes.at("kafka-1");
+    SmallCluster::Node& other = cluster.nodes.at("kafka-2");
+
+    void SetUp() override {
+        begin_settings();
+        book.worker()->work.document.rollout = {
+            .trial_node = "kafka-1", .tried = kThreads, .previous = earlier};
+        ASSERT_FALSE(run(6));
+        ASSERT_EQ(first.overrides, kThreads);
+        ASSERT_THAT(other.settings, IsEmpty());
+    }
+    void TearDown() override { EXPECT_THAT(first.overrides, IsEmpty()); }
+
+    static void crash(SmallCluster::Node& node, int seconds_down) {
+        ++node.life;
+        node.has_crashed = true;
+        node.starts_in = seconds_down;
+    }
+    void restart_coordinator() {
+        const auto kept = read_operation(to_json(to_json_value(last()))).value();
+        EXPECT_EQ(kept, last());
+        attention = {};
+        ++epoch;
+    }
+};
+
+TEST_F(SettingsTrial, ReachesAllBrokersWithinSeconds) {
+    ASSERT_TRUE(run(15));
+    EXPECT_EQ(last().state, OperationState::done);
+    EXPECT_EQ(first.settings, kThreads);
+    EXPECT_EQ(other.settings, kThreads);
+}
+
+TEST_F(SettingsTrial, IsTakenBackEvenIfTheBrokerNeverReturns) {
+    crash(first, 10'000);
+    restart_coordinator();
+    ASSERT_FALSE(run(2));
+    restart_coordinator();
+    ASSERT_TRUE(run());
+    EXPECT_EQ(last().code, "NODE_FAILED");
+    EXPECT_THAT(last().message, HasSubstr("no other broker got them"));
+    EXPECT_THAT(other.settings, IsEmpty());
+}
+
+TEST_F(SettingsTrial, RestoresTheEarlierValueIfAnotherBrokerCrashes) {
+    while (other.settings.empty()) {
+        ASSERT_FALSE(run(1));
+    }
+    crash(other, 5);
+    ASSERT_TRUE(run());
+    EXPECT_EQ(last().code, "NODE_FAILED");
+    EXPECT_EQ(first.settings, earlier);
+    EXPECT_EQ(other.settings, earlier);
+}
+
+TEST_F(SettingsTrial, IsTakenBackByACancel) {
+    ASSERT_TRUE(book.steer(last().id, OperationEvent::cancel, "operator", {}));
+    ASSERT_TRUE(run());
+    EXPECT_EQ(last().state, OperationState::cancelled);
+    EXPECT_THAT(other.settings, IsEmpty());
+}
+
+TEST_F(SettingsTrial, StartsOverAfterAPause) {
+    ASSERT_TRUE(book.steer(last().id, OperationEvent::pause, "operator", {}));
+    run(10);
+    EXPECT_EQ(last().state, OperationState::paused);
+    EXPECT_THAT(first.overrides, IsEmpty());
+    ASSERT_TRUE(book.steer(last().id, OperationEvent::resume, "operator", {}));
+    ASSERT_FALSE(run(6));
+    EXPECT_THAT(other.settings, IsEmpty());
+    ASSERT_TRUE(run());
+    EXPECT_EQ(other.settings, kThreads);
+}
+
+TEST_F(SettingsTrial, IsNotDoneIfABrokerStopsServingWithoutAReportedExit) {
+    while (other.settings.empty()) {
+        ASSERT_FALSE(run(1));
+    }
+    other.starts_in = 60;
+    ASSERT_TRUE(run());
+    EXPECT_EQ(last().code, "NO_PROGRESS");
+    EXPECT_EQ(first.settings, earlier);
+}
+
+TEST_F(SettingsTrial, IsNotResumedOnABrokerThatCanNoLongerBeSpared) {
+    ASSERT_TRUE(book.steer(last().id, OperationEvent::pause, "operator", {}));
+    run(10);
+    cluster.nodes.at("kafka-0").stopped = true;
+    ASSERT_TRUE(book.steer(last().id, OperationEvent::resume, "operator", {}));
+    ASSERT_TRUE(run());
+    EXPECT_THAT(last().message, HasSubstr("nothing was changed"));
+}
+
 }  // namespace
 }  // namespace ballast::coordinator::test

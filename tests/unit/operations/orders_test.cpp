@@ -22,6 +22,8 @@ bool is_command(OrderKind kind) {
         case OrderKind::canary:
         case OrderKind::hand_back:
         case OrderKind::set:  // to Kafka, as all below
+        case OrderKind::try_settings:
+        case OrderKind::store_settings:
         case OrderKind::move:
         case OrderKind::reorder:
         case OrderKind::limit:

@@ -46,7 +46,9 @@ class SmallCluster {
         std::string offered;                          // for its next start
         bool refuses_document = false;                // and goes back to the one of before
         BrokerSettings settings;                      // taken while it ran
-        int settings_in = 0;                          // questions until they are in force
+        BrokerSettings overrides;                     // These are set for this broker alone.
+        bool has_crashed = false;
+        int settings_in = 0;  // questions until they are in force
         std::string silence;  // to the last question; the one before had an answer
     };
     std::map<std::string, Node> nodes;
@@ -88,6 +90,10 @@ class SmallCluster {
                 seen.clients_wait = clients_wait;
             }
             seen.silence = one.silence;
+            if (one.has_crashed) {
+                seen.crashed = view.wall;
+                seen.crash = "OUT_OF_MEMORY";
+            }
             seen.next_start_held = one.next_start_held;
             seen.topics_known = one.topics_known;
             if (one.starts_in > 0) {
@@ -134,6 +140,18 @@ class SmallCluster {
         }
         if (!one.refuses.empty()) {
             return fail(ErrorKind::refused, one.refuses, one.refusal_code);
+        }
+        for (const auto& change : order.dynamic) {
+            if (!change.broker.empty() && order.kind != OrderKind::try_settings) {
+                nodes.at("kafka-" + change.broker).overrides.clear();
+            }
+        }
+        if (order.kind == OrderKind::try_settings) {
+            one.overrides = order.settings;
+            return OrderState::done;
+        }
+        if (order.kind == OrderKind::store_settings) {
+            return OrderState::done;
         }
         if (order.kind == OrderKind::set) {
             one.settings = order.settings;

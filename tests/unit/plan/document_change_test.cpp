@@ -192,7 +192,7 @@ TEST(DocumentChange, RestartsNobodyWhereKafkaTakesAllOfIt) {
     judge_change(live, {threads}, view);
     EXPECT_EQ(live.differences.front().restarts, "none");
     EXPECT_THAT(live.settings, ElementsAre(threads.setting));
-    EXPECT_THAT(live.nodes, ElementsAre("kafka-0")) << "the other reads its file";
+    EXPECT_THAT(live.nodes, ElementsAre("kafka-0", "kafka-1")) << "it may be what repairs kafka-1";
 
     for (const auto* to : {"kafka: {config: {num.io.threads: 9, queued.max.requests: 9}}",
                            "kafka: {config: {num.io.threads: 9}}\nlogging: {level: DEBUG}"}) {

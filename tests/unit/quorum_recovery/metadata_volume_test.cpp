@@ -8,6 +8,7 @@
 #include "common/kafka/first_snapshot.hpp"
 #include "common/kafka/metadata_copy.hpp"
 #include "tests/unit/base/crashing_calls.hpp"
+#include "tests/unit/base/mounted_calls.hpp"
 #include "tests/unit/config/support.hpp"
 
 namespace ballast::agent {
@@ -15,6 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 using agent_api::LogPosition;
+using test::MountedCalls;
 using testing::ElementsAre;
 using testing::Pair;
 using Ids = std::vector<std::int32_t>;
@@ -95,23 +97,25 @@ struct Disk {
     }
 };
 
-class MountedCalls final : public FileCalls {
-  public:
-    MountedCalls(FileCalls& calls, bool is_own_disk) : calls_(calls), is_own_disk_(is_own_disk) {}
-
-    int fsync(int fd) override { return calls_.fsync(fd); }
-    int rename(const fs::path& from, const fs::path& to) override {
-        if (is_own_disk_ && from.string().contains("/mount/") != to.string().contains("/mount/")) {
-            errno = EXDEV;
-            return -1;
-        }
-        return calls_.rename(from, to);
+TEST(MetadataVolume, NamesADamagedFileAndSetsTheLogAside) {
+    auto changed = full_segment();
+    ++changed.back();
+    for (const auto& [file, bytes] : std::map<std::string, std::string>{
+             {kFirstSegment, changed},
+             {"00000000000000000006-0000000005.checkpoint", std::string(200, '\0')},
+             {"leader-epoch-checkpoint", std::string(9, '\0')},
+             {"quorum-state", ""}}) {
+        const Disk disk(0, full_segment());
+        disk.put("00000000000000000006.log", segment_of(1, 6));
+        EXPECT_EQ(disk.volume().damaged_file(), "");
+        disk.put(file, bytes);
+        EXPECT_EQ(disk.volume().damaged_file(), disk.log() / file);
+        ASSERT_TRUE(disk.volume().set_aside()) << file;
+        EXPECT_EQ(disk.volume().damaged_file(), "");
+        EXPECT_EQ(disk.volume().is_empty(), true);
+        EXPECT_EQ(read_file(disk.work() / "replaced-1" / file), bytes);
     }
-
-  private:
-    FileCalls& calls_;
-    bool is_own_disk_;
-};
+}
 
 TEST(MetadataVolume, ReportsItsEndAndThePartitionsThatStayOffline) {
     const auto report = Disk(0, full_segment()).volume().report({1, 2}).value();

@@ -28,7 +28,7 @@ TEST(ConfigRefused, IsHeldWithTheSentenceOfKafka) {
         EXPECT_EQ(verdict.after, AfterExit::hold) << fixture;
         EXPECT_EQ(verdict.finding.code, "CONFIG_REFUSED");
         EXPECT_THAT(verdict.finding.reason, StartsWith(words));
-        EXPECT_THAT(verdict.finding.next_step, HasSubstr("ballast up --file FILE"));
+        EXPECT_THAT(verdict.finding.next_step, HasSubstr("ballast apply FILE"));
     }
 }
 

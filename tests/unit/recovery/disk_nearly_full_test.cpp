@@ -61,7 +61,7 @@ TEST(DiskNearlyFull, GivesOneStartOnAFullDisk) {
     const auto* action = given_back(verdict);
     ASSERT_TRUE(action);
     EXPECT_TRUE(action->try_full_disk);
-    EXPECT_EQ(action->keep_bytes, 16 * kMebi) << "for the agent's journal";
+    EXPECT_EQ(action->keep_bytes, 136 * kMebi) << "for the agent's journal and a second start";
     EXPECT_THAT(verdict->finding.reason, HasSubstr("0 MiB free"));
 
     // As the machine is after that.
@@ -171,6 +171,35 @@ TEST(DiskNearlyFull, IsTheReasonOfRealBrokersEnds) {
 TEST(DiskNearlyFull, IsNotTheReasonOfAnEndThatOnlyFollowedIt) {
     auto facts = test::ended(Role::kafka, 1, "broker_one_dir_full.log");
     EXPECT_FALSE(kDiskNearlyFull.after_exit(facts));
+}
+
+TEST(DiskNearlyFull, KeepsTheSecondStartForTheOperator) {
+    auto facts = ended_with_free(16, 120);
+    facts.full_disk = FullDisk::failed;
+    EXPECT_THAT(decide_start(facts)->finding.next_step, HasSubstr("`ballast node restart kafka-"));
+    facts.is_requested = true;
+    const auto verdict = decide_start(facts);
+    ASSERT_TRUE(given_back(verdict));
+    EXPECT_TRUE(given_back(verdict)->try_full_disk);
+    EXPECT_EQ(given_back(verdict)->keep_bytes, 16 * kMebi);
+
+    facts.reserve_bytes = 16 * kMebi;
+    EXPECT_EQ(decide_start(facts)->step, StartStep::hold);
+    EXPECT_THAT(decide_start(facts)->finding.next_step, ::testing::Not(HasSubstr("node restart")));
+}
+
+TEST(DiskNearlyFull, ReleasesOnlyTheReserveOfTheFullDisk) {
+    auto facts = ended_with_free(5000, 256);
+    facts.last_end_code = "STOPPED_UNCLEAN";
+    facts.is_requested = true;
+    auto full = with_free(0).dirs.front();
+    full.path = full.reserve_holder = "/second";
+    full.own_reserve_bytes = 216 * kMebi;
+    facts.dirs.push_back(full);
+    const auto verdict = decide_start(facts);
+    ASSERT_TRUE(given_back(verdict));
+    EXPECT_EQ(given_back(verdict)->keep_bytes, 256 * kMebi);
+    EXPECT_EQ(given_back(verdict)->keep_in_log_dirs.at("/second"), 116 * kMebi);
 }
 
 }  // namespace

@@ -1,3 +1,3 @@
 ballast_test(replace_test
-  SOURCES replace_test.cpp ../coordinator_agents/fake_cluster.cpp
+  SOURCES damaged_copies_test.cpp replace_test.cpp ../coordinator_agents/fake_cluster.cpp
   DEPS ballast_coordinator_stage_actions)

@@ -26,8 +26,8 @@ constexpr std::int16_t kUpdateFeaturesKey = 57;
 
 // Brokers 0 and 1 serve. Broker 2 is stopped and has lost its disk.
 struct DamagedCluster final : NodePlatform {
-    test::FakeKafka kafka{.racks = {{0, "a"}, {1, "a"}}};
-    test::FakeAgent broker{kafka, 0};
+    ballast::test::FakeKafka kafka{.racks = {{0, "a"}, {1, "a"}}};
+    ballast::test::FakeAgent broker{kafka, 0};
     Instances instances{.running = {"kafka-0", "kafka-1", "kafka-2"}};
     std::string state = "STOPPED";  // of broker 2
     std::string state_after_start = "SERVING";

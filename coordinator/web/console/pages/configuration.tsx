@@ -19,7 +19,8 @@ const edit = ({ text, number: against }: ClusterDocument): Change => ({
   label: "Change configuration",
   fields: [{ name: "document", label: "cluster.yaml", rows: 16, initial: text, required: true }, REASON],
   preview: async ({ document = "", reason }) => {
-    const { changes, refused, nodes, notes = [], steps = [] } = await post<Diff>("/v1/diff", { document, against });
+    const diff = await post<Diff>("/v1/diff", { document, against });
+    const { changes, refused, nodes, notes = [], steps = [], warnings = [] } = diff;
     const loses = changes.some((change) => change.may_lose_records);
     const restarts = changes.some((change) => change.restarts && change.restarts !== "none");
     return {
@@ -37,6 +38,7 @@ const edit = ({ text, number: against }: ClusterDocument): Change => ({
         </>
       ),
       warnings: [
+        ...warnings,
         loses && "This change can cause records to be lost.",
         ...changes.flatMap(({ cuts_off = [] }) =>
           cuts_off.map((listener) => `Clients of ${listener} will be disconnected until they are reconfigured.`),

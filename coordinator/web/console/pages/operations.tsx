@@ -42,6 +42,8 @@ const TITLES: Record<OperationKind, string> = {
   "rotate-ca": "CA rotation",
   "rotate-password": "Password rotation",
   "recover-quorum": "Quorum recovery",
+  "replace-replica": "Replica replacement",
+  "reset-dynamic": "Reset of dynamic settings",
   "empty-log-dir": "Log directory evacuation",
 };
 const TONES: Partial<Record<OperationState, Tone>> = {

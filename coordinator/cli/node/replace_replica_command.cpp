@@ -1,0 +1,85 @@
+// `ballast node replace-replica`: a broker replicates one partition again.
+#include <json/value.h>
+
+#include "common/base/display_width.hpp"
+#include "coordinator/cli/frame/command.hpp"
+#include "coordinator/cli/operations/operation_exit_codes.hpp"
+#include "coordinator/cli/operations/operation_show.hpp"
+#include "coordinator/cli/operations/operation_watch.hpp"
+#include "coordinator/cli/operations/staged_operation.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/reconcile/replica_stages.hpp"
+
+namespace ballast::cli {
+namespace {
+
+int run_replace_replica(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const bool is_preview = read.flag("dry-run");
+    start_operation_result(is_preview, terminal);
+    Json::Value request;
+    request["kind"] = "replace-replica";
+    request["node"] = read.all_arguments().front();
+    request["partition"] = read.all_arguments().back();
+    request["allow_unavailable"] = read.flag("allow-unavailable");
+    request["reason"] = read.text("reason").value_or("");
+    const auto plan = plan_or_continue(request, choice, is_preview);
+    if (!plan) {
+        return report_error(terminal, plan.error());
+    }
+    const auto checked = check_staged_plan(*plan);
+    const auto& copies = (*plan)["details"]["copies"];
+    terminal.result()["copies"] = copies;
+    if (is_preview || !checked) {  // Otherwise the operation reports them.
+        for (const auto& copy : copies) {
+            terminal.write(printable(copy.asString()) + "\n");
+        }
+        return checked ? kExitDone : report_error(terminal, checked.error());
+    }
+    const int code = run_staged(request, choice, read_deadline(read), terminal);
+    return code == kExitNo && terminal.failure().code == coordinator::kNoSoundCopy ? kExitRefused
+                                                                                   : code;
+}
+
+}  // namespace
+
+std::vector<CommandSpec> replace_replica_rows() {
+    return {
+        {.path = "node replace-replica",
+         .run = run_replace_replica,
+         .summary = "Replace a broker's damaged copy of one partition",
+         .text =
+             "Verifies the checksums of all copies, moves the leadership to a sound one, and "
+             "restarts the broker when `ballast may-stop` allows it. While the broker is down, "
+             "its copy moves out of the log directory, so that it replicates the partition again. "
+             "The old copy is never deleted.\nThe command refuses unless another replica is in "
+             "sync and was read without an error, and then says what each copy has. "
+             "--dry-run shows the same, but reads each copy for only three seconds.",
+         .arguments = {{.value = value(ValueKind::node, "NODE"),
+                        .help = "The broker with the damaged copy",
+                        .required = true},
+                       {.value = value(ValueKind::text, "PARTITION"),
+                        .help = "The topic and the partition number, such as orders-3",
+                        .required = true}},
+         .options = {{.name = "allow-unavailable",
+                      .value = flag(),
+                      .help =
+                          "Also restart a broker with partitions that can never spare a replica"},
+                     operation_reason(),
+                     dry_run(),
+                     wait_by_default(),
+                     wait_timeout(),
+                     result_output()},
+         .examples = {{"ballast node replace-replica kafka-1 orders-3 --dry-run",
+                       "Show which copies are damaged"},
+                      {"ballast node replace-replica kafka-1 orders-3",
+                       "Replicate orders-3 to kafka-1 again"}},
+         .exit_codes = {
+             {0, "the new copy is in sync"},
+             {1, "there is no such replica, or the operation has halted or was cancelled"},
+             {3, kNoCoordinator},
+             {4, "refused: no other copy is sound, or the broker cannot be stopped"},
+             {5, kOperationTimedOut}}}};
+}
+
+}  // namespace ballast::cli

@@ -1,0 +1,46 @@
+// The dynamic settings that operations have left in the metadata quorum, and how to change them
+// there.
+#include <algorithm>
+#include <ranges>
+
+#include "coordinator/operations/new_settings.hpp"
+#include "coordinator/operations/operation_book.hpp"
+#include "coordinator/plan/evidence.hpp"
+
+namespace ballast::coordinator {
+
+bool has_left_overrides(const Operation& operation) {
+    const auto& rollout = operation.work.document.rollout;
+    return is_over(operation.state) && !rollout.is_repair && !rollout.overrides.empty();
+}
+
+std::optional<Order> order_to_store(agent_api::DynamicSettings changes,
+                                    Attention::StoredSettings& attention, const Situation& now) {
+    auto brokers = nodes_of(now.view, Role::kafka);
+    std::erase_if(brokers, [&](const NodeView* node) { return !is_fresh(now.view, node->heard); });
+    if (brokers.empty() || now.now - attention.ordered < std::chrono::seconds{1}) {
+        return std::nullopt;
+    }
+    attention.ordered = now.now;
+    return Order{.kind = OrderKind::store_settings,
+                 .node = brokers[attention.tries++ % brokers.size()]->name,
+                 .dynamic = std::move(changes)};
+}
+
+BrokerSettings settings_given(const OperationBook& book, std::string_view after) {
+    BrokerSettings given;
+    for (const auto& operation : book.all() | std::views::reverse) {
+        if (operation.id == after) {
+            break;
+        }
+        for (const auto& setting : operation.work.document.settings) {
+            if (std::ranges::find(given, setting.name, &BrokerSetting::name) == given.end()) {
+                given.push_back(setting);
+            }
+        }
+    }
+    std::erase_if(given, [](const BrokerSetting& setting) { return !setting.value; });
+    return given;
+}
+
+}  // namespace ballast::coordinator
