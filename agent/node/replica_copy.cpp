@@ -221,7 +221,7 @@ Result<fs::path> ReplicaCopy::set_aside(const std::string& tag) const {
     }
     TRY(const auto copy, folder());
     TRY(const auto place, choose_place(copy));
-    const auto target = place.folder / tag / partition_;
+    auto target = place.folder / tag / partition_;
     TRY_VOID(make_folders(target.parent_path(), kPrivateFolder));
     TRY_VOID(sync_folder(place.folder.parent_path(), *calls_));
     TRY_VOID(sync_folder(place.folder, *calls_));
