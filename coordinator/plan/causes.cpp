@@ -16,8 +16,9 @@ namespace {
 using CauseIndex = std::optional<std::size_t>;
 
 // If a node has several of these findings, the earliest in this list is the cause.
-constexpr std::array<std::string_view, 5> kNodeFailures{
-    "NODE_HELD", "NODE_NOT_READY", "NODE_SILENT", "BROKER_NOT_REGISTERED", "PLANNED_RESTART"};
+constexpr std::array<std::string_view, 6> kNodeFailures{"NODE_HELD",       "NODE_NOT_READY",
+                                                        "NODE_SILENT",     "BROKER_NOT_REGISTERED",
+                                                        "PLANNED_RESTART", "LOG_DIR_OFFLINE"};
 
 constexpr std::array<std::pair<std::string_view, Trouble>, 4> kReplicaShortages{{
     {"OFFLINE_PARTITIONS", Trouble::offline},
@@ -79,6 +80,12 @@ class CauseFinder {
         return found == failed_.end() ? CauseIndex() : found->second;
     }
 
+    // A failed disk explains missing replicas, but its broker still answers and votes.
+    bool is_down(std::string_view name) const {
+        const auto cause = of_node(name);
+        return cause && findings_[*cause].code != "LOG_DIR_OFFLINE";
+    }
+
     bool is_unplanned(CauseIndex cause) const {
         return cause && findings_[*cause].code != "PLANNED_RESTART";
     }
@@ -87,7 +94,7 @@ class CauseFinder {
     CauseIndex of_any(const std::vector<std::string>& nodes) const {
         CauseIndex cause;
         for (const auto& name : nodes) {
-            if (!is_unplanned(cause) && failed_.contains(name)) {
+            if (!is_unplanned(cause) && is_down(name)) {
                 cause = of_node(name);
             }
         }
@@ -95,7 +102,7 @@ class CauseFinder {
     }
 
     CauseIndex of_all(const std::vector<std::string>& nodes) const {
-        const auto has_failed = [this](const std::string& name) { return failed_.contains(name); };
+        const auto has_failed = [this](const std::string& name) { return is_down(name); };
         return std::ranges::all_of(nodes, has_failed) ? of_any(nodes) : std::nullopt;
     }
 
@@ -139,7 +146,8 @@ class CauseFinder {
             bool is_explained = false;
             for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
                 const auto broker = partition.replicas[i];
-                const bool is_in_sync = registered[broker] && ((partition.isr >> i) & 1U) != 0;
+                const bool is_in_sync =
+                    partition.leader >= 0 && registered[broker] && ((partition.isr >> i) & 1U) != 0;
                 if (causes[broker] && !is_in_sync) {
                     ++missing[broker];
                     is_explained = true;

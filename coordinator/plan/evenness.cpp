@@ -97,7 +97,11 @@ std::vector<Finding> find_unevenness(const ClusterView& view) {
     }
     std::vector<std::string> short_of;
     const auto small = small_brokers(view);
-    const auto mean = all / view.kafka.brokers.size();
+    auto brokers = view.kafka.brokers.size();
+    for (std::size_t i = 0; i < has.size(); ++i) {  // Brokers that are down keep their replicas.
+        brokers += has[i] > 0 && !is_registered(view.kafka, table.brokers()[i]) ? 1U : 0U;
+    }
+    const auto mean = all / brokers;
     for (const auto& broker : view.kafka.brokers) {
         const auto at = table.find_broker(broker.id);
         const auto count = at ? has[*at] : 0;

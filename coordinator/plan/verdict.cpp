@@ -98,6 +98,34 @@ std::string under_min_isr_message(const TroubleRow& row, const NamedPartitions& 
                                       others));
 }
 
+// The brokers whose replicas the partitions of one finding lack.
+struct MissingBrokers {
+    bool is_any_down = false;
+    std::optional<std::size_t> running;
+
+    void add(const PartitionView& partition, const BrokerSet& alive) {
+        for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
+            const auto broker = partition.replicas[i];
+            is_any_down = is_any_down || !alive[broker];
+            if (!running && (partition.leader < 0 || ((partition.isr >> i) & 1U) == 0)) {
+                running = broker;
+            }
+        }
+    }
+
+    std::string next_step(const ClusterView& view, const TroubleRow& row) const {
+        if (is_any_down || !running || row.severity == Severity::info ||
+            row.severity == Severity::unknown) {
+            return std::string(row.next_step);
+        }
+        const auto id = view.kafka.partitions.brokers()[*running];
+        return "the brokers of these partitions are running; if this persists, look for disk or "
+               "replication errors " +
+               (view.agentless ? fmt::format("in the log of broker {}", id)
+                               : fmt::format("with `ballast logs kafka-{} --level WARN`", id));
+    }
+};
+
 void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
     const auto alive = registered_brokers(view.kafka);
     const auto& table = view.kafka.partitions;
@@ -106,6 +134,7 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
     std::bitset<kTroubles.size()> by_brokers;  // some get their min.insync.replicas from leaders
     std::bitset<kTroubles.size()>
         with_leaving;  // some have an in-sync replica that is being removed
+    std::array<MissingBrokers, kTroubles.size()> missing;
     NamedPartitions failing;
     bool lacks_replicas = false;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
@@ -114,6 +143,7 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
         for (std::size_t i = 0; i < troubles.size(); ++i) {
             if (troubles.test(i)) {
                 found.at(i).add(table.name(place));
+                missing.at(i).add(partition, alive);
             }
         }
         if (has(troubles, Trouble::under_min_isr) &&
@@ -149,7 +179,7 @@ void add_partitions(const ClusterView& view, std::vector<Finding>& findings) {
                  .next_step =
                      (lacks_replicas && row.trouble == Trouble::under_min_isr ? kLacksReplicas
                                                                               : "") +
-                     std::string(row.next_step),
+                     missing.at(kind).next_step(view, row),
                  .blocks_restart = row.blocks_restart,
                  .nodes = {},
                  .partitions = std::move(partitions)});
@@ -200,6 +230,17 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
                         node.reason),
             node.next_step.empty() ? fmt::format("ballast node show {}", node.name)
                                    : node.next_step);
+    }
+    if (node.state == "SERVING" && node.offline_log_dirs > 0) {
+        add("LOG_DIR_OFFLINE", Severity::warning, false,
+            fmt::format("{} has taken {} of its log directories offline, and does not serve the "
+                        "replicas there",
+                        node.name, node.offline_log_dirs),
+            view.agentless
+                ? "repair the disk that the broker's log names, then restart the broker"
+                : fmt::format(
+                      "repair the disk that `ballast node show {}` names, then restart the node",
+                      node.name));
     }
     const bool registered = is_registered(view.kafka, node.id);
     if (node.role == Role::kafka && has_fresh_metadata(view) && node.ready && !registered) {

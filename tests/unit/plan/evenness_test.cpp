@@ -39,5 +39,12 @@ TEST(Evenness, TellsOfReplicasInOneRack) {
     EXPECT_THAT(find_unevenness(cluster_of(2, 1, twenty({0, 1}), {"a", "b"})), IsEmpty());
 }
 
+TEST(Evenness, CountsTheBrokersThatAreDown) {
+    auto view = cluster_of(3, 1, twenty({0, 1, 2}));
+    take_down(view, "kafka-1");
+    take_down(view, "kafka-2");
+    EXPECT_THAT(find_unevenness(view), IsEmpty());
+}
+
 }  // namespace
 }  // namespace ballast::coordinator::test

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "coordinator/plan/causes.hpp"
 #include "tests/unit/plan/clusters.hpp"
 
 namespace ballast::coordinator {
@@ -258,6 +259,27 @@ TEST(CountPartitions, OfTheClusterAndOfEachBroker) {
     EXPECT_EQ(each[0].leaders, 1U);
     EXPECT_EQ(each[2].replicas.total, 2U);
     EXPECT_EQ(each[2].replicas.under_replicated, 1U);
+}
+
+TEST(Judge, AdvisesAStartOnlyIfABrokerOfThePartitionIsDown) {
+    auto view = cluster_of(4, 3, {{"orders", 1, {{{0, 1, 2}, {0, 1}}}}});
+    const auto advice = [&] {
+        const auto found = judge(view).findings;
+        return std::ranges::find(found, "UNDER_REPLICATED", &Finding::code)->next_step;
+    };
+    take_down(view, "kafka-3");
+    EXPECT_THAT(advice(), AllOf(HasSubstr("`ballast logs kafka-2 "), Not(HasSubstr("start the"))));
+    take_down(view, "kafka-2");
+    EXPECT_THAT(advice(), HasSubstr("start the brokers"));
+}
+
+TEST(Judge, AnOfflineLogDirectoryIsTheCauseOfItsMissingReplicas) {
+    auto view = cluster_of(3, 3, {{"orders", 1, {{{0, 1, 2}, {0, 1}}}}});
+    test::node(view, "kafka-2").offline_log_dirs = 1;
+    const auto health = judge(view);
+    ASSERT_THAT(codes(health.findings), ElementsAre("UNDER_REPLICATED", "LOG_DIR_OFFLINE"));
+    EXPECT_THAT(find_causes(view, health.findings), ElementsAre(1U, std::nullopt));
+    EXPECT_FALSE(health.findings.back().blocks_restart);
 }
 
 }  // namespace
