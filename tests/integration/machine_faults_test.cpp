@@ -30,7 +30,7 @@ using ::testing::IsEmpty;
 using ::testing::IsSupersetOf;
 using ::testing::Not;
 
-// Needs a tenth of it free, starts once with 25 MiB, and has a reserve of 42 MiB.
+// Needs a tenth of it free, starts once with 25 MiB, and has a reserve for two such starts.
 constexpr int kDiskMebi = 1024;
 
 constexpr std::string_view kDocument = R"(apiVersion: ballast/v1
@@ -175,8 +175,9 @@ TEST_F(MachineFaults, ADiskThatFillsUpIsToldThenGetsItsReserveThenHoldsTheNode) 
     EXPECT_TRUE(faults().ready("kafka-1"));
     EXPECT_TRUE(fs::exists(reserve()));
 
-    // It is not any more.
-    ASSERT_TRUE(volume_->leave_free(40));
+    // Without it, there is too little even for a requested start.
+    fs::remove(reserve());
+    ASSERT_TRUE(volume_->leave_free(20));
     ASSERT_TRUE(restart("kafka-1"));
     EXPECT_THAT(faults().see("kafka-1", "DISK_FULL"),
                 AllOf(HasSubstr("MiB free of 1024 MiB"), HasSubstr("102 MiB are needed")));
