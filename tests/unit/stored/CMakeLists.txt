@@ -1,5 +1,5 @@
 ballast_test(stored_test SOURCES drained_test.cpp healing_test.cpp migrating_test.cpp owned_test.cpp
-    records_test.cpp stored_test.cpp
+    records_test.cpp repairing_test.cpp stored_test.cpp
   DEPS ballast_agent_preparation ballast_cli ballast_coordinator_identity
     ballast_coordinator_store ballast_coordinator_upkeep_rules)
 target_compile_definitions(stored_test
@@ -8,4 +8,5 @@ target_compile_definitions(stored_test
     BALLAST_DRAINED="${CMAKE_CURRENT_SOURCE_DIR}/drained"
     BALLAST_HEALING="${CMAKE_CURRENT_SOURCE_DIR}/healing"
     BALLAST_OWNED="${CMAKE_CURRENT_SOURCE_DIR}/owned"
+    BALLAST_REPAIRING="${CMAKE_CURRENT_SOURCE_DIR}/repairing"
     BALLAST_RECORDS="${CMAKE_CURRENT_SOURCE_DIR}/records")
