@@ -47,7 +47,9 @@ RollPlan plan_apply(const ClusterView& view, const RollOptions& options) {
         if (const auto* const node = find_node(view, name)) {
             (is_failing(view, *node) ? failing : others).nodes.push_back(name);
             // Between two crashes a node may serve, while its replicas are still out of sync.
-            is_repair = is_repair || is_failing(view, *node) || is_crashing(view, *node);
+            // One that only waits, for example for a lost quorum, would never get its turn.
+            is_repair =
+                is_repair || is_crashing(view, *node) || (node->crashed && is_failing(view, *node));
         }
     }
     // A missing --allow-unavailable has nothing to do with a crash.
