@@ -258,6 +258,56 @@ net::awaitable<void> SettingsKeeper::look_at_crashes(document::Document present)
     publish(notices_);
 }
 
+// A Kafka 4 broker that starts from a snapshot taken during its trial keeps that override in
+// memory, although the log has deleted it. An override that is stored was set by hand, and stays.
+net::awaitable<Result<void>> SettingsKeeper::remove_revived_overrides(NodeView broker) {
+    constexpr int kMostSteps = 20;
+    const auto operation = operation_state();
+    std::set<std::string> tried;
+    for (const auto& each : book_.all()) {
+        for (const auto& setting : each.work.document.rollout.tried) {
+            if (each.work.document.rollout.trial_node == broker.name) {
+                tried.insert(setting.name);
+            }
+        }
+    }
+    auto* const agent = parts_.views.agent(broker.name);
+    if (tried.empty() || agent == nullptr || book_.worker() != nullptr ||
+        checked_jvms_[broker.name] == broker.incarnation) {
+        co_return Result<void>{};
+    }
+    const AskedAgent asked{.agent = *agent, .broker = broker.id, .limit = kSettingsAnswer};
+    const std::vector names(tried.begin(), tried.end());
+    CO_TRY(const auto told, co_await describe_settings(asked, names));
+    std::erase_if(tried, [&](const auto& name) { return !has_override(told.entries, name); });
+    BrokerSettings revived;
+    if (!tried.empty()) {
+        // Its own copy of the log is at least as new as what it has just reported.
+        CO_TRY(const auto answer,
+               co_await agent->ask({.target = agent_api::kDynamicSettingsPath}, kSettingsAnswer));
+        CO_TRY(const auto root, parse_json(answer));
+        CO_TRY(const auto stored, agent_api::read_dynamic_settings(root));
+        for (const auto& name : tried) {
+            if (std::ranges::none_of(stored, [&](const auto& one) {
+                    return one.name == name && one.broker == std::to_string(broker.id);
+                })) {
+                revived.push_back({.name = name});
+            }
+        }
+    }
+    bool is_clean = revived.empty();
+    for (int step = 0; !is_clean && step < kMostSteps && operation == operation_state(); ++step) {
+        CO_TRY(is_clean, co_await set_live(asked, {}, revived));
+        co_await pause_one_tick();
+    }
+    checked_jvms_[broker.name] = is_clean ? broker.incarnation : "";
+    if (is_clean && !revived.empty()) {
+        parts_.tell("removed a trial override that " + broker.name +
+                    " had read from an old metadata snapshot");
+    }
+    co_return Result<void>{};
+}
+
 net::awaitable<Result<bool>> SettingsKeeper::look() {
     if (!record_) {
         CO_TRY_VOID(co_await load_record());
@@ -340,6 +390,9 @@ net::awaitable<Result<bool>> SettingsKeeper::look() {
         record_ = std::move(plan.record);
     }
     CO_TRY_VOID(co_await send(reading.asked.front(), plan.changes, operation));
+    for (const auto& broker : reading.asked) {
+        CO_TRY_VOID(co_await remove_revived_overrides(broker));
+    }
     co_return plan.changes.empty() && std::ranges::all_of(reading.brokers, [&](const auto& broker) {
         return cluster_value(broker.entries, kMinIsrKey) == min_isr;
     });

@@ -14,6 +14,7 @@
 #include "coordinator/upkeep/settings_plan.hpp"
 #include "coordinator/upkeep/stray_nodes.hpp"
 #include "coordinator/upkeep/upkeep_parts.hpp"
+#include "map"
 
 namespace ballast::coordinator {
 
@@ -46,6 +47,7 @@ class SettingsKeeper {
     std::vector<Notice> notices_;
     std::optional<Notice> suspicion_;
     agent_api::DynamicSettings stored_;  // They are read only while brokers are down after a crash.
+    std::map<std::string, std::string> checked_jvms_;  // These have no revived trial override.
     std::string stored_for_;
     std::string failure_;        // the last one that was reported
     KnownConfigurations known_;  // those that nodes run
@@ -66,6 +68,7 @@ class SettingsKeeper {
     boost::asio::awaitable<void> learn_configurations(document::Document present);
     boost::asio::awaitable<Result<void>> load_record();
     boost::asio::awaitable<Reading> read_brokers(std::vector<std::string> names);
+    boost::asio::awaitable<Result<void>> remove_revived_overrides(NodeView broker);
     boost::asio::awaitable<void> look_at_crashes(document::Document present);
     // True if nothing had to change and all brokers agree.
     boost::asio::awaitable<Result<bool>> look();
