@@ -1,5 +1,5 @@
 // GET /v1/dynamic-settings lists the stored dynamic broker settings. POST changes them now, or with
-// `before_start`, before the JVM's next start.
+// `command`, during the restart with that ID.
 #pragma once
 
 #include "agent/api/routes.hpp"

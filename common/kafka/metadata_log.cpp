@@ -2,12 +2,12 @@
 #include "common/kafka/metadata_log.hpp"
 
 #include <algorithm>
-#include <boost/crc.hpp>
 #include <fstream>
 #include <string>
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "common/kafka/batch_checksum.hpp"
 
 namespace ballast::kafka {
 namespace {
@@ -118,7 +118,7 @@ std::optional<BatchStart> BatchStart::read(std::string_view bytes) {
 }
 
 std::uint32_t crc32c(std::string_view bytes) {
-    boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc;
+    BatchChecksum crc;
     crc.process_bytes(bytes.data(), bytes.size());
     return crc.checksum();
 }

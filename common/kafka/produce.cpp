@@ -1,7 +1,7 @@
 #include "common/kafka/produce.hpp"
 
-#include <boost/crc.hpp>
 #include "common/kafka/api.hpp"
+#include "common/kafka/batch_checksum.hpp"
 #include "common/kafka/wire.hpp"
 
 namespace ballast::kafka {
@@ -19,7 +19,7 @@ std::string empty_record_batch(std::int64_t timestamp) {
     checked.int32(-1);                       // sequence
     checked.int32(1);                        // records
     checked.raw({"\x0c\0\0\0\x01\0\0", 7});  // six bytes: no deltas, a null key, an empty value
-    boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc32c;
+    BatchChecksum crc32c;
     crc32c.process_bytes(checked.bytes().data(), checked.bytes().size());
     Writer batch;
     batch.int64(0);  // base offset

@@ -7,13 +7,13 @@
 #include <limits>
 #include <string>
 
+#include "common/kafka/batch_checksum.hpp"
 #include "common/kafka/metadata_log.hpp"
 
 namespace ballast::kafka {
 namespace {
 
 using Stop = SegmentCheck::Stop;
-using BatchChecksum = boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true>;
 
 // `first` has been read already, and `left` bytes follow it.
 template <class Checksum>

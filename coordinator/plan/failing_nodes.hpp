@@ -19,7 +19,7 @@ bool has_crashing_broker(const ClusterView& view);
 // Returns a text such as "HELD CRASH_LOOP: the restart limit is reached".
 std::string state_in_words(const NodeView& node);
 
-// Plans the restarts for a new configuration. If a node is failing, it goes first, and nothing is
+// Plans the restarts for a new configuration. If a node is crashing, it goes first, and nothing is
 // refused: the others are judged when their turn comes.
 RollPlan plan_apply(const ClusterView& view, const RollOptions& options);
 

@@ -262,6 +262,11 @@ net::awaitable<void> SettingsKeeper::look_at_crashes(document::Document present)
 // memory, although the log has deleted it. An override that is stored was set by hand, and stays.
 net::awaitable<Result<void>> SettingsKeeper::remove_revived_overrides(NodeView broker) {
     constexpr int kMostSteps = 20;
+    auto* const agent = parts_.views.agent(broker.name);
+    if (agent == nullptr || book_.worker() != nullptr ||
+        checked_jvms_[broker.name] == broker.incarnation) {
+        co_return Result<void>{};
+    }
     const auto operation = operation_state();
     std::set<std::string> tried;
     for (const auto& each : book_.all()) {
@@ -271,9 +276,7 @@ net::awaitable<Result<void>> SettingsKeeper::remove_revived_overrides(NodeView b
             }
         }
     }
-    auto* const agent = parts_.views.agent(broker.name);
-    if (tried.empty() || agent == nullptr || book_.worker() != nullptr ||
-        checked_jvms_[broker.name] == broker.incarnation) {
+    if (tried.empty()) {
         co_return Result<void>{};
     }
     const AskedAgent asked{.agent = *agent, .broker = broker.id, .limit = kSettingsAnswer};

@@ -163,17 +163,17 @@ std::string facts(const NodeIdentity& node, const NodeStatus& status, const Node
 
 std::string warnings(const NodeReport& report, const Terminal& terminal, WallTime now) {
     std::string out;
+    const auto add = [&](const auto& finding, const std::string& text) {
+        out += fmt::format("  {}  {}\n", terminal.paint(Colour::yellow, printable(finding.code)),
+                           text);
+        out += finding.next_step.empty() ? "" : "    next: " + printable(finding.next_step) + '\n';
+    };
     if (const auto& held = report.next_start) {
-        out += fmt::format("  {}  the next start would be blocked: {}\n",
-                           terminal.paint(Colour::yellow, printable(held->code)),
-                           printable(held->reason));
-        out += held->next_step.empty() ? "" : "    next: " + printable(held->next_step) + '\n';
+        add(*held, "the next start would be blocked: " + printable(held->reason));
     }
     for (const auto& [finding, since] : report.conditions) {
         const std::string age = age_in_words(since, now);
-        out += fmt::format("  {}  {}{}\n", terminal.paint(Colour::yellow, printable(finding.code)),
-                           printable(finding.reason), age.empty() ? "" : " (" + age + ")");
-        out += finding.next_step.empty() ? "" : "    next: " + printable(finding.next_step) + '\n';
+        add(finding, printable(finding.reason) + (age.empty() ? "" : " (" + age + ")"));
     }
     return out;
 }
