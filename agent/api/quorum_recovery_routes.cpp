@@ -5,10 +5,12 @@
 #include <utility>
 
 #include "agent/node/metadata_volume.hpp"
+#include "agent/recovery/metadata_log_damaged.hpp"
 #include "common/agent_api/damaged_copies.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/cluster_nodes.hpp"
+#include "common/cluster/partition_name.hpp"
 #include "common/http/envelope.hpp"
 #include "common/net/blocking.hpp"
 
@@ -19,6 +21,7 @@ struct VolumeCall {
     http::Request request;
     bool is_stopped = false;
     bool is_held = false;
+    bool is_outdated = false;  // Kafka has just refused its metadata log for that reason.
     WallTime now;
 
     std::int64_t position() { return parse_integer(request.query["at"]).value_or(-1); }
@@ -89,15 +92,20 @@ Result<http::Response> post_recovery(const MetadataVolume& volume, VolumeCall& c
     return get_known_recovery(volume, call);
 }
 
-Result<http::Response> get_metadata_damage(const MetadataVolume& volume, VolumeCall& /*call*/) {
+std::string unusable_metadata(const MetadataVolume& volume, const VolumeCall& call) {
+    return call.is_outdated && !volume.is_empty().value_or(true) ? std::string(kMetadataLog)
+                                                                 : volume.damaged_file().string();
+}
+
+Result<http::Response> get_metadata_damage(const MetadataVolume& volume, VolumeCall& call) {
     Json::Value out;
-    out["file"] = volume.damaged_file().string();
+    out["file"] = unusable_metadata(volume, call);
     return http::json_response(out);
 }
 
 // A sound log always stays, so a repeated request cannot take the new copy.
 Result<http::Response> set_damaged_log_aside(const MetadataVolume& volume, VolumeCall& call) {
-    if (!volume.damaged_file().empty()) {
+    if (!unusable_metadata(volume, call).empty()) {
         if (!call.is_stopped && !call.is_held) {
             return fail(ErrorKind::refused, "the node is not stopped", "NODE_RUNNING");
         }
@@ -113,6 +121,7 @@ boost::asio::awaitable<http::Response> serve_from_volume(ApiParts& parts, Volume
     VolumeCall call{.request = std::move(request),
                     .is_stopped = parts.node.state() == State::stopped && !node.run_wanted(),
                     .is_held = parts.node.state() == State::held,
+                    .is_outdated = node.code == kMetadataOutdatedCode,
                     .now = parts.clock.wall()};
     auto response =
         co_await run_blocking(parts.disk,

@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/protocol_version.hpp"
@@ -166,25 +167,31 @@ void add_brokers_login(const Document& document, const NodePaths& paths,
 }
 
 void add_controllers_login(const Document& document, const NodePaths& paths, Properties& out) {
-    const bool has_tls = document.security.replication_tls;
-    out["listener.security.protocol.map"] +=
-        has_tls ? ",CONTROLLER:SASL_SSL" : ",CONTROLLER:SASL_PLAINTEXT";
     out["sasl.mechanism.controller.protocol"] = "PLAIN";
-    ListenerKeys keys("controller", out);
-    keys.set_inter_broker_login(paths);
-    if (has_tls) {
-        keys.set_stores(document, paths, kOwnStore);
-    }
-    if (controllers_reload_themselves(document)) {
-        keys.set("ssl.engine.factory.class", "ballast.ReloadingSslEngineFactory");
+    for (const auto& listener : controller_listeners(document.security)) {
+        out["listener.security.protocol.map"] +=
+            fmt::format(",{}:SASL_{}", listener.name, listener.tls ? "SSL" : "PLAINTEXT");
+        const auto name = to_lower(listener.name);
+        ListenerKeys keys(name, out);
+        keys.set_inter_broker_login(paths);
+        if (listener.tls) {
+            keys.set_stores(document, paths, kOwnStore);
+        }
+        if (listener.tls && controllers_reload_themselves(document)) {
+            keys.set("ssl.engine.factory.class", "ballast.ReloadingSslEngineFactory");
+        }
     }
 }
 
 bool controllers_reload_themselves(const Document& document) {
     const auto minor = document::minor_version(document.kafka.version);
-    return document.security.replication_tls && document.controllers.replicas > 0 &&
+    const auto needs_factory = [&](const document::BrokersListener& listener) {
+        return listener.tls && !listener_setting(document.kafka, to_lower(listener.name),
+                                                 "ssl.engine.factory.class");
+    };
+    return document.controllers.replicas > 0 &&
            (minor.starts_with("3.") || minor == "4.0" || minor == "4.1" || minor == "4.2") &&
-           !listener_setting(document.kafka, "controller", "ssl.engine.factory.class");
+           std::ranges::any_of(controller_listeners(document.security), needs_factory);
 }
 
 bool needs_extensions(const Document& document, Role role) {

@@ -14,6 +14,7 @@
 #include "common/document/broker_defaults.hpp"
 #include "common/document/broker_ids.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
@@ -79,26 +80,37 @@ void add_zookeeper(const document::Document& document, const NodeIdentity& ident
     }
 }
 
-void add_controllers(const NodeIdentity& identity, Properties& out) {
+void add_controllers(const document::Security& security, const NodeIdentity& identity,
+                     Properties& out) {
+    const auto open = controller_listeners(security);
     std::vector<std::string> controllers;
     for (const auto& controller : identity.quorum.controllers) {
-        controllers.push_back(with_port(controller.address, ports::kController));
+        controllers.push_back(with_port(controller.address, open.front().port));
     }
     out["controller.quorum.bootstrap.servers"] = join(controllers, ",");
-    out["controller.listener.names"] = kControllerListener;
+    auto& names = out["controller.listener.names"];
+    for (const auto& listener : open) {
+        names += fmt::format("{}{}", names.empty() ? "" : ",", listener.name);
+    }
 }
 
-void add_roles(const NodeIdentity& identity, Properties& out) {
+std::string controller_endpoints(const document::Security& security, const std::string& address) {
+    std::vector<std::string> endpoints;
+    for (const auto& listener : controller_listeners(security)) {
+        endpoints.push_back(
+            fmt::format("{}://{}", listener.name, with_port(address, listener.port)));
+    }
+    return join(endpoints, ",");
+}
+
+void add_roles(const document::Security& security, const NodeIdentity& identity, Properties& out) {
     const bool is_controller = identity.quorum.has_controller(identity.id);
     out["node.id"] = std::to_string(identity.id);
     out["process.roles"] = identity.role == Role::controller ? "controller"
                            : is_controller                   ? "broker,controller"
                                                              : "broker";
-    const auto listener =
-        fmt::format("{}://{}", kControllerListener,
-                    with_port(listen_address(identity.address), ports::kController));
-    const auto advertised = fmt::format("{}://{}", kControllerListener,
-                                        with_port(identity.address, ports::kController));
+    const auto listener = controller_endpoints(security, listen_address(identity.address));
+    const auto advertised = controller_endpoints(security, identity.address);
     if (identity.role == Role::controller) {
         out["listeners"] = listener;
         out["advertised.listeners"] = advertised;
@@ -119,7 +131,7 @@ void add_metadata(const document::Document& document, const NodeIdentity& identi
     const bool is_broker_of_zookeeper =
         identity.role == Role::kafka && !identity.has_left_zookeeper();
     if (identity.quorum.is_used()) {
-        add_controllers(identity, out);
+        add_controllers(document.security, identity, out);
         add_controllers_login(document, paths, out);
     }
     if (is_broker_of_zookeeper) {
@@ -130,7 +142,7 @@ void add_metadata(const document::Document& document, const NodeIdentity& identi
             out["reserved.broker.max.id"] = std::to_string(document::kHighestBrokerId);
         }
     } else {
-        add_roles(identity, out);
+        add_roles(document.security, identity, out);
     }
     if (identity.quorum.is_used() && !identity.zookeepers.empty()) {
         out["zookeeper.metadata.migration.enable"] = "true";

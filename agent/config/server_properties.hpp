@@ -16,9 +16,6 @@ namespace ballast::agent {
 // The user of the AGENT listener, a super user.
 constexpr const char* kAgentUser = "ballast-agent";
 
-// Where controllers meet, and brokers them, without ZooKeeper.
-constexpr const char* kControllerListener = "CONTROLLER";
-
 // How brokers meet on their REPLICATION listener: all in the same way, or none reaches another.
 enum class ReplicationSecurity : std::uint8_t { plaintext, sasl };
 

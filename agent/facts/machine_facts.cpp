@@ -20,6 +20,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/role_settings.hpp"
 
@@ -98,14 +99,20 @@ std::vector<TakenPort> taken_ports(const MachineInputs& inputs) {
     const std::span<const ListenPort> ports =
         has_tls ? ports::kOfZooKeeperTls : jvm_ports(identity);
     auto taken = find_taken_ports(identity.address, ports, inputs.paths.config);
-    if (identity.role != Role::kafka) {
-        return taken;
-    }
     const auto look_at = [&](const std::string& host, std::uint16_t port, std::string_view name) {
         std::ranges::move(
             find_taken_ports(host, std::array{ListenPort{port, name}}, inputs.paths.config),
             std::back_inserter(taken));
     };
+    for (const auto& listener : controller_listeners(inputs.document.security)) {
+        if (listener.port != ports::kController && runs_kafka(identity.role) &&
+            identity.quorum.has_controller(identity.id)) {
+            look_at(identity.address, listener.port, "controllers");
+        }
+    }
+    if (identity.role != Role::kafka) {
+        return taken;
+    }
     for (const auto& listener : brokers_listeners(inputs.document.security)) {
         if (listener.port != ports::kReplication) {
             look_at(identity.address, listener.port, "replication");

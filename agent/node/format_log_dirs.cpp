@@ -5,11 +5,10 @@
 #include <algorithm>
 #include <string_view>
 
-#include "agent/config/server_properties.hpp"
 #include "agent/facts/log_dir.hpp"
 #include "common/base/bytes.hpp"
 #include "common/cluster/partition_name.hpp"
-#include "common/cluster/ports.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/kafka/first_snapshot.hpp"
 
@@ -35,21 +34,23 @@ Result<void> write(const fs::path& file, std::string_view content, FileCalls& ca
 
 // What is there of a start that was broken off is written again.
 Result<void> begin_metadata(const fs::path& dir, const NodeIdentity& identity,
-                            const std::string& kafka_version, WallTime now, FileCalls& calls) {
+                            const document::Document& document, WallTime now, FileCalls& calls) {
+    const auto listener = controller_listeners(document.security).front();
     std::vector<kafka::FirstVoter> voters;
     for (const auto& controller : identity.quorum.controllers) {
         voters.push_back({.id = controller.id,
                           .directory = first_directory(identity.quorum, controller.id),
                           .host = controller.address,
-                          .port = ports::kController});
+                          .port = listener.port});
     }
     const auto log = dir / kMetadataLog;
     TRY_VOID(make_folders(log, 0700));
-    TRY_VOID(write(log / kVoters, kafka::first_voters(voters, kControllerListener, now), calls));
-    return write(
-        dir / "bootstrap.checkpoint",
-        kafka::first_features(kafka::release_levels(document::minor_version(kafka_version)), now),
-        calls);
+    TRY_VOID(
+        write(log / kVoters, kafka::first_voters(voters, std::string(listener.name), now), calls));
+    return write(dir / "bootstrap.checkpoint",
+                 kafka::first_features(
+                     kafka::release_levels(document::minor_version(document.kafka.version)), now),
+                 calls);
 }
 
 // A word of whose they are has gone, or never was there.
@@ -71,7 +72,7 @@ Result<void> format_dir(const fs::path& dir, const NodeIdentity& identity, kafka
 }  // namespace
 
 Result<void> format_log_dirs(const std::vector<fs::path>& dirs, const NodeIdentity& identity,
-                             const std::string& kafka_version, WallTime now, FileCalls& calls) {
+                             const document::Document& document, WallTime now, FileCalls& calls) {
     const bool begins = identity.birth && identity.quorum.has_controller(identity.id);
     Result<void> formatted;
     std::size_t failed = 0;
@@ -90,8 +91,7 @@ Result<void> format_log_dirs(const std::vector<fs::path>& dirs, const NodeIdenti
                 "NOT_FORMATTED");
         }
         const bool is_first = dir == dirs.front() && begins;
-        auto one =
-            is_first ? begin_metadata(dir, identity, kafka_version, now, calls) : Result<void>{};
+        auto one = is_first ? begin_metadata(dir, identity, document, now, calls) : Result<void>{};
         if (one) {
             one = format_dir(
                 dir, identity,

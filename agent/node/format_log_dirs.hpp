@@ -10,6 +10,7 @@
 #include "common/base/files.hpp"
 #include "common/base/result.hpp"
 #include "common/cluster/node_identity.hpp"
+#include "common/document/document.hpp"
 
 namespace ballast::agent {
 
@@ -19,7 +20,7 @@ namespace ballast::agent {
 // (code NOT_FORMATTED: there are records, and no word of whose); io where no directory can be
 // written.
 Result<void> format_log_dirs(const std::vector<std::filesystem::path>& dirs,
-                             const NodeIdentity& identity, const std::string& kafka_version,
+                             const NodeIdentity& identity, const document::Document& document,
                              WallTime now, FileCalls& calls = system_files());
 
 }  // namespace ballast::agent

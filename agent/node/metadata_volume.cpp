@@ -168,9 +168,11 @@ Result<MetadataVolume> MetadataVolume::of(const NodeFolder& folders, const NodeI
         return fail(ErrorKind::refused, identity.name + " does not run in KRaft mode",
                     "WRONG_ROLE");
     }
-    return MetadataVolume(
+    MetadataVolume volume(
         folders, identity,
         metadata_log_dir(folders, data_dirs(document, identity.role, paths_of(folders, identity))));
+    volume.listener_ = controller_listeners(document.security).front();
+    return volume;
 }
 
 Result<bool> MetadataVolume::is_empty() const {
@@ -286,8 +288,8 @@ Result<void> MetadataVolume::lead(LogPosition recovery, std::int64_t last_epoch,
     const auto segment = kafka::sole_voter_segment({.id = identity_.id,
                                                     .directory = directory,
                                                     .host = identity_.address,
-                                                    .port = ports::kController},
-                                                   kControllerListener, recovery.offset,
+                                                    .port = listener_.port},
+                                                   std::string(listener_.name), recovery.offset,
                                                    static_cast<std::int32_t>(recovery.epoch),
                                                    copy->partitions.without(lost).records, now);
     TRY_VOID(write_file_durably(folder / fmt::format("{:020}.log", recovery.offset), segment,

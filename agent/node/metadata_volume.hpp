@@ -18,6 +18,7 @@
 #include "common/base/files.hpp"
 #include "common/cluster/node_folder.hpp"
 #include "common/cluster/node_identity.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/kafka/describe_quorum.hpp"
 
 namespace ballast::agent {
@@ -77,6 +78,7 @@ class MetadataVolume {
     std::filesystem::path work_;
     std::filesystem::path log_;
     FileCalls* calls_;
+    document::BrokersListener listener_ = document::original_controller_listener();
 
     Result<std::string> directory_id() const;
     Result<void> remember(LogPosition recovery) const;

@@ -48,9 +48,10 @@ Result<void> prepare_volume(const document::Document& document, const Preparatio
             }
             return prepare_kafka_volume(document, identity, inputs.folders);
         case Role::controller:
-            TRY_VOID(make_controller_credentials(paths.secrets,
-                                                 replication_password(inputs.folders),
-                                                 document.security.replication_tls));
+            TRY_VOID(make_controller_credentials(
+                paths.secrets, replication_password(inputs.folders),
+                document.security.replication_tls,
+                document.security.controller_port == ports::kControllerMoved));
             return prepare_kafka_volume(document, identity, inputs.folders);
         case Role::zookeeper:
             if (!keep_super_password(paths.secrets)) {

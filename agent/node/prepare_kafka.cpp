@@ -10,6 +10,7 @@
 #include "common/base/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/replication_password.hpp"
+#include "common/document/controller_listeners.hpp"
 
 namespace ballast::agent {
 
@@ -33,7 +34,7 @@ Result<void> prepare_kafka_volume(const document::Document& document, const Node
     if (identity.has_left_zookeeper() || identity.role == Role::controller) {
         // A new cluster's metadata log is created in the first one.
         std::ranges::rotate(dirs, std::ranges::find(dirs, metadata_dir));
-        TRY_VOID(format_log_dirs(dirs, identity, document.kafka.version, SystemClock().wall()));
+        TRY_VOID(format_log_dirs(dirs, identity, document, SystemClock().wall()));
     }
     return record_log_dirs(folders, document, metadata_dir);
 }
@@ -60,11 +61,15 @@ Result<std::vector<std::string>> controller_overrides(const NodeFolder& folders)
     }
     std::vector<std::string> words{"--override", "process.roles=controller"};
     for (const char* key : {"listeners", "advertised.listeners"}) {
+        std::vector<std::string> kept;
         for (const auto listener : split(properties[key], ',')) {
-            if (listener.starts_with(fmt::format("{}://", kControllerListener))) {
-                words.insert(words.end(), {"--override", fmt::format("{}={}", key, listener)});
+            for (const auto& own : document::controller_listeners_in(text)) {
+                if (listener.starts_with(fmt::format("{}://", own.name))) {
+                    kept.emplace_back(listener);
+                }
             }
         }
+        words.insert(words.end(), {"--override", fmt::format("{}={}", key, join(kept, ","))});
     }
     return words;
 }

@@ -33,6 +33,7 @@ ballast_library(agent_recovery
     log_text.cpp
     meta_unreadable.cpp
     metadata_log_damaged.cpp
+    metadata_log_outdated.cpp
     mixed_dirs.cpp
     myid_mismatch.cpp
     next_start.cpp

@@ -10,6 +10,7 @@ extern const Condition kOrphanJvm;
 extern const Condition kLogDirLocked;
 extern const Condition kMetaUnreadable;
 extern const Condition kMetadataLogDamaged;
+extern const Condition kMetadataLogOutdated;
 extern const Condition kLogDirsDiffer;
 extern const Condition kBrokerIdMismatch;
 extern const Condition kClusterIdMismatch;

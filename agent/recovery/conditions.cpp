@@ -45,6 +45,7 @@ constexpr std::array kConditions{
     &kOutOfMemory,
     &kJvmCrashed,
     &kMetadataLogDamaged,
+    &kMetadataLogOutdated,
     &kCheckpointDamaged,
     &kAllLogDirsFailed,
     &kLogDirOffline,

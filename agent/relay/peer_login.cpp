@@ -6,10 +6,10 @@
 #include "agent/secrets/agent_credentials.hpp"
 #include "common/base/clock.hpp"
 #include "common/base/files.hpp"
-#include "common/base/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/base/time_left.hpp"
 #include "common/cluster/replication_password.hpp"
+#include "common/document/controller_listeners.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -36,16 +36,18 @@ Result<PeerLogin> PeerLogin::for_brokers(const NodeFolder& folders,
 
 Result<PeerLogin> PeerLogin::for_quorum(const NodeFolder& folders) {
     TRY(const auto properties, read_file(folders.config() / "server.properties"));
-    const auto protocols = parse_properties(properties)["listener.security.protocol.map"];
-    return for_brokers(
-        folders, {.port = ports::kController, .tls = protocols.contains("CONTROLLER:SASL_SSL")});
+    const auto open = document::controller_listeners_in(properties);
+    return for_brokers(folders,
+                       open.empty() ? document::original_controller_listener() : open.front());
 }
 
 Result<PeerLogin> PeerLogin::for_controllers(const NodeIdentity& controller) {
     const auto& secrets = controller.secrets_dir;
     std::error_code error;
     const bool has_tls = std::filesystem::exists(secrets / kControllerTls, error);
-    return read_peer_login(ports::kController, secrets / kControllerPassword,
+    const bool has_moved = std::filesystem::exists(secrets / kControllerMoved, error);
+    return read_peer_login(has_moved ? ports::kControllerMoved : ports::kController,
+                           secrets / kControllerPassword,
                            has_tls ? secrets / kOwnStore.authority : "");
 }
 

@@ -171,13 +171,17 @@ Result<void> make_broker_credentials(const std::filesystem::path& folder,
 }
 
 Result<void> make_controller_credentials(const std::filesystem::path& folder,
-                                         const std::filesystem::path& password_file, bool has_tls) {
+                                         const std::filesystem::path& password_file, bool has_tls,
+                                         bool has_moved) {
     TRY_VOID(make_broker_credentials(folder, password_file));
     TRY_VOID(write_extensions(folder / kExtensions));
-    std::error_code ignored;  // it is not there, as a rule
-    std::filesystem::remove(folder / kControllerTls, ignored);
-    if (has_tls) {
-        TRY_VOID(write_file_durably(folder / kControllerTls, "", kReadable));
+    for (const auto& [mark, is_set] :
+         {std::pair(kControllerTls, has_tls), std::pair(kControllerMoved, has_moved)}) {
+        std::error_code ignored;  // it is not there, as a rule
+        std::filesystem::remove(folder / mark, ignored);
+        if (is_set) {
+            TRY_VOID(write_file_durably(folder / mark, "", kReadable));
+        }
     }
     TRY(const auto passwords, read_shared_password(password_file));
     auto written = update_file_durably(folder / kControllerPassword, passwords.current, kReadable);

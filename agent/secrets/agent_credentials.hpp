@@ -25,9 +25,11 @@ Result<void> make_broker_credentials(const std::filesystem::path& folder,
 // Of a controller on a node of its own, whose agent has no other way in: also as
 // kControllerPassword. The classes of agent/extensions are written, too.
 constexpr const char* kControllerPassword = "controller.password";
-constexpr const char* kControllerTls = "controller.tls";  // is there where its listener has TLS
+constexpr const char* kControllerTls = "controller.tls";      // is there where its listener has TLS
+constexpr const char* kControllerMoved = "controller.moved";  // It exists if the port is 9087.
 Result<void> make_controller_credentials(const std::filesystem::path& folder,
-                                         const std::filesystem::path& password_file, bool has_tls);
+                                         const std::filesystem::path& password_file, bool has_tls,
+                                         bool has_moved);
 
 // For a node of an ensemble with TLS: the password that servers and their clients log in with, made
 // of the one of `password_file`, and as the JVM's JAAS file (0400 both). Errors: as above.

@@ -10,6 +10,7 @@
 #include "common/cluster/ports.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/tls/authority.hpp"
 #include "common/tls/pem_facts.hpp"
@@ -47,8 +48,10 @@ std::vector<TlsPort> tls_ports(const document::Document& document, const NodeFol
         add_own("quorum", ports::kElection);
         return found;
     }
-    if (identity.quorum.has_controller(identity.id) && document.security.replication_tls) {
-        add_own("controller", ports::kController);
+    for (const auto& listener : controller_listeners(document.security)) {
+        if (listener.tls && identity.quorum.has_controller(identity.id)) {
+            add_own(to_lower(listener.name), listener.port);
+        }
     }
     if (identity.role == Role::controller) {
         return found;

@@ -12,7 +12,6 @@
 #include "agent/process/short_process.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
-#include "common/cluster/ports.hpp"
 #include "common/document/broker_ids.hpp"
 #include "common/net/blocking.hpp"
 #include "common/net/connect.hpp"
@@ -26,15 +25,16 @@ constexpr std::chrono::seconds kControllerConnectLimit{2};
 constexpr std::chrono::seconds kJcmdLimit{60};
 
 // While the cluster leaves combined mode, either kind of controller alone may form the quorum.
-boost::asio::awaitable<bool> is_majority_reachable(KafkaQuorum quorum, bool of_dedicated) {
+boost::asio::awaitable<bool> is_majority_reachable(KafkaQuorum quorum, std::uint16_t port,
+                                                   bool of_dedicated) {
     std::erase_if(quorum.controllers, [&](const NodeAddress& controller) {
         return document::is_controller_id(controller.id) != of_dedicated;
     });
     std::size_t reachable = 0;
     for (const auto& controller : quorum.controllers) {
         boost::asio::ip::tcp::socket socket(co_await boost::asio::this_coro::executor);
-        const auto refusal = co_await connect_to(socket, controller.address, ports::kController,
-                                                 kControllerConnectLimit);
+        const auto refusal =
+            co_await connect_to(socket, controller.address, port, kControllerConnectLimit);
         if (refusal && !*refusal) {
             ++reachable;
         }
@@ -44,8 +44,8 @@ boost::asio::awaitable<bool> is_majority_reachable(KafkaQuorum quorum, bool of_d
 
 }  // namespace
 
-boost::asio::awaitable<bool> wait_for_lost_quorum(KafkaQuorum quorum, ProcessIdentity jvm,
-                                                  const Clock& clock) {
+boost::asio::awaitable<bool> wait_for_lost_quorum(KafkaQuorum quorum, std::uint16_t port,
+                                                  ProcessIdentity jvm, const Clock& clock) {
     boost::asio::steady_timer timer(co_await boost::asio::this_coro::executor);
     auto last_reachable = clock.steady();
     while (identify_process(jvm.pid) == jvm) {
@@ -54,8 +54,8 @@ boost::asio::awaitable<bool> wait_for_lost_quorum(KafkaQuorum quorum, ProcessIde
         }
         timer.expires_after(kQuorumProbeInterval);
         co_await timer.async_wait(boost::asio::use_awaitable);
-        if (co_await is_majority_reachable(quorum, true) ||
-            co_await is_majority_reachable(quorum, false)) {
+        if (co_await is_majority_reachable(quorum, port, true) ||
+            co_await is_majority_reachable(quorum, port, false)) {
             last_reachable = clock.steady();
         }
     }

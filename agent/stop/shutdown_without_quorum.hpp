@@ -15,8 +15,8 @@ namespace ballast::agent {
 
 // Returns true once a majority of the controllers has been unreachable for 10 s, and false once
 // the JVM has exited. The clock outlives the call.
-boost::asio::awaitable<bool> wait_for_lost_quorum(KafkaQuorum quorum, ProcessIdentity jvm,
-                                                  const Clock& clock);
+boost::asio::awaitable<bool> wait_for_lost_quorum(KafkaQuorum quorum, std::uint16_t port,
+                                                  ProcessIdentity jvm, const Clock& clock);
 
 // Loads agent/extensions/ShutdownWithoutQuorum.java into the JVM with jcmd. Errors: io, timed_out,
 // refused (this Java has no jcmd, or the JVM does not allow attaching).

@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <set>
 
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
 #include "agent/relay/broker_login.hpp"
+#include "agent/relay/controller_ports.hpp"
 #include "agent/symptoms/connections.hpp"
 #include "agent/symptoms/disk_probes.hpp"
 #include "common/base/files.hpp"
@@ -28,6 +30,7 @@ constexpr std::chrono::seconds kSymptomPeriod{1};
 constexpr std::chrono::seconds kConnectionsPeriod{10};
 constexpr std::chrono::seconds kLimitsPeriod{30};
 constexpr std::chrono::seconds kGaugesMissed{90};
+constexpr std::chrono::seconds kOpenPortsPeriod{10};
 
 struct JvmSetup {
     std::vector<std::filesystem::path> directories;
@@ -92,6 +95,8 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         std::vector<agent_api::Symptom> of_connections = {};
         SteadyTime next_check{};
         SteadyTime next_limits{};
+        agent_api::ControllerPorts controller_ports = {};
+        SteadyTime next_port_test{};
     };
     Parts parts;
     net::steady_timer timer;
@@ -140,7 +145,23 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
             });
     }
 
+    // A failure is tested again at once, because a controller that restarts causes one too.
+    static net::awaitable<void> test_ports(std::shared_ptr<State> self, std::shared_ptr<Jvm> jvm) {
+        const auto ports = co_await test_controller_ports(self->parts.folders, self->parts.reader);
+        if (ports && ports->tested == 0) {
+            jvm->controller_ports = *ports;
+            co_return;  // It has only one listener for as long as this JVM runs.
+        }
+        jvm->controller_ports = ports.value_or(agent_api::ControllerPorts{});
+        jvm->next_port_test = self->parts.clock.steady() +
+                              (ports && !ports->failed.empty() ? kSymptomPeriod : kOpenPortsPeriod);
+    }
+
     void gather_from_jvm(agent_api::Symptoms& next, SteadyTime now) {
+        if (now >= jvm->next_port_test && parts.node.identity().role != Role::zookeeper) {
+            jvm->next_port_test = SteadyTime::max();
+            net::co_spawn(parts.loop, test_ports(shared_from_this(), jvm), net::detached);
+        }
         if (!is_checking && now >= jvm->next_check) {
             is_checking = true;
             jvm->next_check = now + kConnectionsPeriod;
@@ -178,6 +199,7 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         next->disks =
             disks.update(jvm ? jvm->setup.directories : std::vector<std::filesystem::path>(), now);
         next->found = find_hung_disks(next->disks);
+        next->controller_ports = jvm ? jvm->controller_ports : agent_api::ControllerPorts{};
         if (jvm) {
             gather_from_jvm(*next, now);
         }

@@ -146,11 +146,23 @@ void members(auto& json, DiskTiming& disk) {
     json("busy", disk.is_busy);
 }
 
+void members(auto& json, FailedLogin& login) {
+    json("controller", login.controller);
+    json("reason", login.reason);
+}
+
+void members(auto& json, ControllerPorts& ports) {
+    json("used", ports.used);
+    json("tested", ports.tested);
+    json("failed", ports.failed);
+}
+
 void members(auto& json, Symptoms& symptoms) {
     json("found", symptoms.found);
     json("disks", symptoms.disks);
     json("produce_ms", symptoms.produce_ms);
     json.if_any("jvm_started", symptoms.jvm_started);
+    json.if_any("controller_ports", symptoms.controller_ports);
 }
 
 void members(auto& json, VersionsOf& of) {

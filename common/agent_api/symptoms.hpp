@@ -47,12 +47,25 @@ struct DiskTiming {
     bool is_busy = false;  // While that write waits, its device completes others.
 };
 
+struct FailedLogin {
+    std::int32_t controller = 0;
+    std::string reason;
+};
+
+// The controller listeners of a node's JVM. It has two while the cluster switches TLS on or off.
+struct ControllerPorts {
+    std::int32_t used = 0;  // It sends requests to this port. 0 if there is none or it is unknown.
+    std::int32_t tested = 0;  // The agent has tried this other port of every controller.
+    std::vector<FailedLogin> failed = {};
+};
+
 struct Symptoms {
     std::vector<Symptom> found;
     std::vector<DiskTiming> disks;
     // How long the broker itself has recently taken for a Produce request, without replication.
     std::optional<double> produce_ms = {};
     std::optional<WallTime> jvm_started = {};
+    std::optional<ControllerPorts> controller_ports = {};  // An older agent has none.
 };
 
 }  // namespace ballast::agent_api

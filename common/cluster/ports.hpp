@@ -20,6 +20,7 @@ inline constexpr std::uint16_t kReplication = 9091;
 inline constexpr std::uint16_t kReplicationMoved = 9089;  // once a running cluster has moved there
 inline constexpr std::uint16_t kBrokerAgent = 9090;       // the agent's own way to its broker
 inline constexpr std::uint16_t kController = 9088;        // where controllers meet
+inline constexpr std::uint16_t kControllerMoved = 9087;   // likewise, after a switch of TLS
 inline constexpr std::uint16_t kZooKeeper = 2181;
 inline constexpr std::uint16_t kZooKeeperTls = 2281;
 inline constexpr std::uint16_t kQuorum = 2888;

@@ -50,6 +50,7 @@ Document with_meetings_kept(const Document& present, Document wanted) {
     const auto& before = present.security;
     auto& after = wanted.security;
     after.replication_port = before.replication_port;
+    after.controller_port = before.controller_port;
     after.replication_moves =
         before.replication_moves && before.replication_tls == after.replication_tls;
     after.zookeeper_moves = before.zookeeper_moves && before.zookeeper_tls == after.zookeeper_tls;

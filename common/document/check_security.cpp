@@ -148,17 +148,27 @@ void check_replication(const Document& document, Findings& out) {
                 "remove it; Ballast sets it when it switches a running cluster to or from "
                 "inter-broker TLS");
     }
+    if (security.controller_port != ports::kController &&
+        security.controller_port != ports::kControllerMoved) {
+        out.add("tls.controllerPort",
+                fmt::format("{} is not a valid controller port", security.controller_port),
+                "remove it; Ballast sets it when it switches a running cluster to or from "
+                "inter-broker TLS");
+    }
 }
 
 }  // namespace
 
-std::array<std::pair<std::string_view, std::string>, 12> settings_of(const Security& security) {
+std::array<std::pair<std::string_view, std::string>, 13> settings_of(const Security& security) {
     return {{{"tls.certificates", security.certificates},
              {"tls.replication", security.replication_tls ? "true" : ""},
              {"tls.replicationPort", security.replication_port == ports::kReplication
                                          ? ""
                                          : std::to_string(security.replication_port)},
              {"tls.replicationMoves", security.replication_moves ? "true" : ""},
+             {"tls.controllerPort", security.controller_port == ports::kController
+                                        ? ""
+                                        : std::to_string(security.controller_port)},
              {"tls.zookeeper", security.zookeeper_tls ? "true" : ""},
              {"tls.zookeeperMoves", security.zookeeper_moves ? "true" : ""},
              {"kerberos.realm", security.realm},

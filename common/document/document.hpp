@@ -120,6 +120,7 @@ struct Security {
     bool replication_tls = false;  // brokers meet over TLS
     int replication_port = 9091;   // and there; Ballast writes these two (brokers_listeners.hpp)
     bool replication_moves = false;
+    int controller_port = 9088;     // Ballast writes it (controller_listeners.hpp).
     bool zookeeper_tls = false;     // so do ZooKeeper's servers and their clients, with a login
     bool zookeeper_moves = false;   // servers still take who comes in clear; Ballast writes it
     std::string realm;              // of Kerberos
@@ -136,7 +137,7 @@ std::array<std::pair<std::string, std::string>, 3> metrics_files(const Metrics& 
 
 // Each by its key, as text; empty where it is not set.
 constexpr std::string_view kKdcKey = "kerberos.kdc";
-std::array<std::pair<std::string_view, std::string>, 12> settings_of(const Security& security);
+std::array<std::pair<std::string_view, std::string>, 13> settings_of(const Security& security);
 // Behind "secrets.vault.".
 std::array<std::pair<std::string_view, std::string>, 7> settings_of(const Vault& vault);
 

@@ -226,19 +226,22 @@ constexpr std::array kSchema{
         "A directory with `tls.crt`, `tls.key` and `ca.crt`, or with a JKS or PKCS#12 "
         "keystore and truststore, for the client listeners. `{node}` stands for the node's name.",
         kBrokers, into<read_string, BALLAST_MEMBER(security.certificates)>},
-    SchemaKey{
-        "tls.replication", "boolean", "`false`", kBooleans,
-        "Whether inter-broker traffic is encrypted with TLS.",
-        "With ZooKeeper, rolling restarts of the brokers. In KRaft mode, a full cluster restart.",
-        into<read_boolean, BALLAST_MEMBER(security.replication_tls)>},
+    SchemaKey{"tls.replication", "boolean", "`false`", kBooleans,
+              "Whether inter-broker traffic is encrypted with TLS.",
+              "Three rolling restarts. In KRaft mode before Kafka 4.1, a full cluster restart.",
+              into<read_boolean, BALLAST_MEMBER(security.replication_tls)>},
     SchemaKey{
         "tls.replicationPort", "integer", "`9091`", "9091, 9089",
         "The inter-broker port. It changes when a running cluster switches `tls.replication`.",
         kManaged, into<read_integer, BALLAST_MEMBER(security.replication_port)>},
     SchemaKey{"tls.replicationMoves", "boolean", "`false`", kBooleans,
-              "Whether both inter-broker ports are open because a switch of `tls.replication` is "
-              "in progress.",
+              "Whether both inter-broker ports, and both controller ports, are open because a "
+              "switch of `tls.replication` is in progress.",
               kManaged, into<read_boolean, BALLAST_MEMBER(security.replication_moves)>},
+    SchemaKey{"tls.controllerPort", "integer", "`9088`", "9088, 9087",
+              "The port of the KRaft controllers. It changes when a running cluster switches "
+              "`tls.replication`.",
+              kManaged, into<read_integer, BALLAST_MEMBER(security.controller_port)>},
     SchemaKey{"tls.zookeeper", "boolean", "`false`", kBooleans,
               "Whether ZooKeeper servers, brokers and agents connect to ZooKeeper with TLS and "
               "authentication. It requires `zookeeper.version` 3.8.5 or later.",

@@ -7,6 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/tls_settings.hpp"
@@ -39,8 +40,10 @@ class SecurityReview {
                 check_tls(to_lower(listener.name), KeyAlgorithm::ec);
             }
         }
-        if (security.replication_tls && (!has_zookeeper(document) || is_migrating(document))) {
-            check_tls("controller", KeyAlgorithm::ec);
+        for (const auto& listener : controller_listeners(security)) {
+            if (listener.tls && (!has_zookeeper(document) || is_migrating(document))) {
+                check_tls(to_lower(listener.name), KeyAlgorithm::ec);
+            }
         }
         check_super_users();
     }

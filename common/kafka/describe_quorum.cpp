@@ -49,14 +49,15 @@ void read_partition(Reader& reader, std::int16_t version, QuorumDescription& quo
     reader.skip_tags();
 }
 
-void skip_node(Reader& reader) {
+void read_node(Reader& reader, QuorumDescription& quorum) {
     constexpr std::size_t kLeastListener = 5;
-    reader.int32();  // its id
+    auto& known = quorum.listeners[reader.int32()];
     const auto listeners = reader.compact_array(kLeastListener);
     for (std::size_t i = 0; i < listeners && !reader.failed(); ++i) {
-        reader.compact_string();  // name
+        auto& listener = known.emplace_back();
+        listener.name = reader.compact_string();
         reader.compact_string();  // host
-        reader.int16();           // port
+        listener.port = static_cast<std::uint16_t>(reader.int16());
         reader.skip_tags();
     }
     reader.skip_tags();
@@ -115,7 +116,7 @@ Result<QuorumDescription> decode_any_describe_quorum(std::int16_t version, std::
     }
     const auto nodes = version < 2 ? 0 : reader.compact_array(6);
     for (std::size_t i = 0; i < nodes && !reader.failed(); ++i) {
-        skip_node(reader);
+        read_node(reader, quorum);
     }
     reader.skip_tags();
     TRY_VOID(reader.finish("DescribeQuorum"));

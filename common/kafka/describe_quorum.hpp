@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,6 +21,11 @@ struct QuorumReplica {
     std::int64_t caught_up = -1;
 };
 
+struct VoterListener {
+    std::string name;
+    std::uint16_t port = 0;
+};
+
 struct QuorumDescription {
     std::int16_t error = 0;
     std::string message;       // empty: none
@@ -27,7 +33,8 @@ struct QuorumDescription {
     std::int32_t leader_epoch = -1;
     std::int64_t high_watermark = -1;
     std::vector<QuorumReplica> voters;
-    std::vector<QuorumReplica> observers;  // all other nodes
+    std::vector<QuorumReplica> observers;                               // all other nodes
+    std::map<std::int32_t, std::vector<VoterListener>> listeners = {};  // by voter
 };
 
 // What the node follows by now: with a new disk it is told by that of before, too, for a while.

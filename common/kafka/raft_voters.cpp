@@ -11,11 +11,13 @@ std::string encode_add_raft_voter(const NewRaftVoter& request) {
     body.timeout(request.timeout);
     body.int32(request.voter.id);
     body.uuid(request.voter.directory);
-    body.compact_array(1);
-    body.compact_string(request.listener);
-    body.compact_string(request.host);
-    body.int16(static_cast<std::int16_t>(request.port));
-    body.no_tags();
+    body.compact_array(request.listeners.size());
+    for (const auto& listener : request.listeners) {
+        body.compact_string(listener.name);
+        body.compact_string(request.host);
+        body.int16(static_cast<std::int16_t>(listener.port));
+        body.no_tags();
+    }
     body.no_tags();
     return body.take();
 }

@@ -6,8 +6,10 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/kafka/api.hpp"
+#include "common/kafka/describe_quorum.hpp"
 
 namespace ballast::kafka {
 
@@ -18,9 +20,8 @@ struct RaftVoter {
 
 struct NewRaftVoter {
     RaftVoter voter;
-    std::string listener;  // the first of controller.listener.names
     std::string host;
-    std::uint16_t port = 0;
+    std::vector<VoterListener> listeners;  // They must include the one on which the leader sends.
     std::chrono::milliseconds timeout{0};
 };
 

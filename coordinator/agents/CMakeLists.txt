@@ -3,4 +3,4 @@ ballast_library(coordinator_agents IO
     controller_links.cpp controller_vote.cpp replica_moves.cpp setting_rules.cpp
     view_keeper.cpp topic_traffic.cpp version_facts.cpp
   FAST metadata_reader.cpp min_isr_cache.cpp partition_visitors.cpp
-  DEPS ballast_agent_client ballast_coordinator_model ballast_kafka)
+  DEPS ballast_agent_client ballast_coordinator_model ballast_document ballast_kafka)

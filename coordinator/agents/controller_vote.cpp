@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "common/cluster/ports.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/kafka/raft_voters.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 
@@ -19,6 +19,42 @@ VoteChange next_vote_change(const kafka::QuorumDescription& quorum, int id, bool
     const bool follows =
         present != nullptr && leader != quorum.voters.end() && kafka::follows(*present, *leader);
     return {.joins = shall_vote && follows ? present : nullptr};
+}
+
+std::vector<kafka::VoterListener> listeners_of_new_voter(const kafka::QuorumDescription& quorum) {
+    if (const auto leader = quorum.listeners.find(quorum.leader);
+        leader != quorum.listeners.end()) {
+        return leader->second;
+    }
+    const auto original = document::original_controller_listener();
+    return {{std::string(original.name), original.port}};
+}
+
+void note_voter_ports(const kafka::QuorumDescription& quorum, VoterPorts& known) {
+    std::map<std::int32_t, std::set<int>> ports;
+    for (const auto& [id, listeners] : quorum.listeners) {
+        for (const auto& listener : listeners) {
+            ports[id].insert(listener.port);
+        }
+    }
+    const auto* const leader = kafka::present_replica(quorum, quorum.leader);
+    if (leader == nullptr) {
+        return;
+    }
+    // A new leader may have a shorter log.
+    if (ports != known.of_voters || leader->log_end < known.offset) {
+        known.of_voters = std::move(ports);
+        known.offset = leader->log_end;
+    }
+    known.fetched_by.clear();
+    for (const auto* const replicas : {&quorum.voters, &quorum.observers}) {
+        for (const auto& replica : *replicas) {
+            if (quorum.high_watermark >= known.offset && replica.log_end >= known.offset &&
+                &replica == kafka::present_replica(quorum, replica.id)) {
+                known.fetched_by.insert(replica.id);
+            }
+        }
+    }
 }
 
 boost::asio::awaitable<Result<void>> change_vote(agent_api::Agent& broker, NodeAddress controller,
@@ -40,9 +76,8 @@ boost::asio::awaitable<Result<void>> change_vote(agent_api::Agent& broker, NodeA
             ? kafka::encode_remove_raft_voter({.id = controller.id, .directory = leaves->directory})
             : kafka::encode_add_raft_voter(
                   {.voter = {.id = controller.id, .directory = joins->directory},
-                   .listener = "CONTROLLER",
                    .host = controller.address,
-                   .port = ports::kController,
+                   .listeners = listeners_of_new_voter(quorum),
                    .timeout = limit});
     CO_TRY(const auto answer,
            co_await exchange.exchange(

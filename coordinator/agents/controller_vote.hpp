@@ -6,6 +6,7 @@
 
 #include "common/agent_api/agent.hpp"
 #include "common/kafka/describe_quorum.hpp"
+#include "coordinator/model/cluster_view.hpp"
 
 namespace ballast::coordinator {
 
@@ -16,6 +17,12 @@ struct VoteChange {
 };
 // Only one that follows closely joins: Kafka would take one that did an hour ago. Pure.
 VoteChange next_vote_change(const kafka::QuorumDescription& quorum, int id, bool shall_vote);
+
+// These are the leader's listeners. A voter that has others corrects its entry by itself. Pure.
+std::vector<kafka::VoterListener> listeners_of_new_voter(const kafka::QuorumDescription& quorum);
+
+// Updates `known` from the leader's answer. Pure.
+void note_voter_ports(const kafka::QuorumDescription& quorum, VoterPorts& known);
 
 // Makes the next change, if there is one. Errors: as Exchange::ask(); refused, with Kafka's words.
 boost::asio::awaitable<Result<void>> change_vote(agent_api::Agent& broker, NodeAddress controller,

@@ -8,6 +8,7 @@
 #include "common/kafka/describe_quorum.hpp"
 #include "coordinator/agents/broker_channel.hpp"
 #include "coordinator/agents/controller_links.hpp"
+#include "coordinator/agents/controller_vote.hpp"
 #include "coordinator/agents/partition_visitors.hpp"
 #include "coordinator/model/node_symptoms.hpp"
 
@@ -314,7 +315,8 @@ net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t br
         co_return true;
     }
     has_probed_links_ = false;
-    view = {.taken = asked, .failure = {}, .leader = {}, .voters = {}};
+    view = {.taken = asked, .failure = {}, .leader = {}, .voters = {}, .ports = view.ports};
+    note_voter_ports(*told, view.ports);
     const auto leader = std::ranges::find(told->voters, told->leader, &kafka::QuorumReplica::id);
     if (leader == told->voters.end()) {
         view.failure = "the controller quorum has no leader";

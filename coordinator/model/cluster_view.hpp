@@ -106,6 +106,13 @@ struct NodeView {
     std::shared_ptr<const agent_api::Symptoms> symptoms = {};  // An older agent has none.
 };
 
+// The ports that the voters have announced in the metadata log.
+struct VoterPorts {
+    std::map<std::int32_t, std::set<int>> of_voters;
+    std::int64_t offset = 0;            // The leader's log ended here when they were first seen.
+    std::set<std::int32_t> fetched_by;  // the nodes that have this much, once it is committed
+};
+
 // Who keeps the metadata where there is no ZooKeeper, as the leader of them tells it.
 struct QuorumView {
     std::optional<SteadyTime> taken;  // empty: it never told
@@ -117,6 +124,7 @@ struct QuorumView {
         bool has_left = false;  // its node has another disk now, which does not vote
     };
     std::vector<Voter> voters;  // ascending by id
+    VoterPorts ports = {};
 };
 
 // What Kafka says: one Metadata answer of one broker with its reassignments.

@@ -201,6 +201,8 @@ struct Attention {
     std::map<std::string, std::string, std::less<>> claims_refused;
     // All nodes that are left could not start again, as their agents tell; since then.
     std::optional<SteadyTime> none_would_start;
+    // Since when the nodes may not switch to the other controller listener.
+    std::optional<SteadyTime> switch_refused;
     std::optional<SteadyTime> offered;  // the last offers of a document that all have by now
     // Agents that disobey one order after the other: since when, and the last one.
     std::map<std::string, std::pair<SteadyTime, SteadyTime>, std::less<>> disobeying;

@@ -9,6 +9,7 @@
 #include "coordinator/operations/canaries.hpp"
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/repair_starts.hpp"
+#include "coordinator/plan/controller_switch.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/may_stop.hpp"
 #include "coordinator/plan/node_rule.hpp"
@@ -64,6 +65,36 @@ void halt_where_none_would_start(Operation& operation, Attention& attention, con
     }
 }
 
+// The operation ends if this lasts, so that it does not hold up repairs and certificate renewals.
+bool waits_for_controller_port(Operation& operation, const Batch& batch, Attention& attention,
+                               const Situation& now, Step& step) {
+    constexpr std::chrono::seconds kBlockedPortPatience{60};
+    constexpr std::chrono::minutes kAnnouncementPatience{5};
+    const auto since = std::exchange(attention.switch_refused, std::nullopt).value_or(now.now);
+    if (operation.work.kind != OperationKind::apply) {
+        return false;
+    }
+    const auto next = document::read_accepted(operation.work.document.text, "");
+    auto blockers =
+        next ? controller_switch_blockers(now.view, *next, batch.nodes) : std::vector<Blocker>();
+    if (blockers.empty()) {
+        return false;
+    }
+    attention.switch_refused = since;
+    const auto& first = blockers.front();
+    const bool is_blocked = first.code == kControllerPortBlocked;
+    if (now.now - since >= (is_blocked ? kBlockedPortPatience : kAnnouncementPatience)) {
+        give_up(operation, now.wall, first.code,
+                fmt::format("{}, so no further node is switched to that port. {}, and apply the "
+                            "configuration again",
+                            first.message,
+                            is_blocked ? "Allow the port between all nodes"
+                                       : "Check the controllers with `ballast health`"));
+    }
+    step.waits = std::move(blockers);
+    return true;
+}
+
 }  // namespace
 
 std::optional<Batch> next_restarts(Operation& operation, Attention& attention, const Situation& now,
@@ -105,6 +136,9 @@ std::optional<Batch> next_restarts(Operation& operation, Attention& attention, c
     const auto may = may_stop(now.view, batch.nodes, stop_policy(operation));
     if (may.answer != Answer::yes) {
         step.waits = may.blockers;
+        return std::nullopt;
+    }
+    if (waits_for_controller_port(operation, batch, attention, now, step)) {
         return std::nullopt;
     }
     const auto later = servers_wait ? plan_rest(operation, now.view, RollRole::kafka) : RollPlan{};

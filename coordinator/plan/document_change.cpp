@@ -14,6 +14,7 @@
 #include "common/document/protocol_version.hpp"
 #include "common/document/role_settings.hpp"
 #include "coordinator/guard/risky_settings.hpp"
+#include "coordinator/plan/controller_switch.hpp"
 #include "coordinator/plan/failing_nodes.hpp"
 #include "coordinator/plan/security_change.hpp"
 #include "coordinator/plan/settings_trial.hpp"
@@ -154,20 +155,6 @@ std::optional<Blocker> zookeeper_blocker(const document::Document& from,
         .node = {}};
 }
 
-// Voters are known by one listener, which cannot take both ways at once.
-std::optional<Blocker> controllers_blocker(const document::Document& from,
-                                           const document::Document& to, Deployment deployment) {
-    if ((has_zookeeper(from) && !is_migrating(from)) ||
-        from.security.replication_tls == to.security.replication_tls) {
-        return std::nullopt;
-    }
-    return Blocker{.code = "NOT_WHILE_IT_RUNS",
-                   .message = fmt::format(
-                       "tls.replication: all KRaft controllers must switch at the same time, so {}",
-                       remedy(deployment, Remedy::change_with_downtime)),
-                   .node = {}};
-}
-
 // Two names of one setting, of which Kafka takes but one.
 bool is_named_twice(const std::vector<SettingVerdict>& verdicts) {
     std::set<std::string_view> names;
@@ -206,7 +193,8 @@ bool keeps_min_isr(const document::Document& from, const document::Document& to)
 
 bool is_for_controllers(std::string_view key) {
     return key == "kafka.version" || key == "kafka.plugins" || key == "metrics.rules.kafka" ||
-           key.starts_with("kafka.config.") || key.starts_with("authorization.");
+           key.starts_with("kafka.config.") || key.starts_with("authorization.") ||
+           key.starts_with("tls.replication") || key == "tls.controllerPort";
 }
 
 bool DocumentChange::may_lose() const {
@@ -281,10 +269,9 @@ DocumentChange compare_documents(const document::Document& from, const document:
                              listener->name, listener->port),
              .node = {}});
     }
-    for (auto blocker :
-         {protocol_blocker(from, to), version_blocker(from, to), zookeeper_blocker(from, to),
-          controllers_blocker(from, to, view.own.deployment), old_agent_blocker(change, view),
-          buffer_blocker(from, to, view)}) {
+    for (auto blocker : {protocol_blocker(from, to), version_blocker(from, to),
+                         zookeeper_blocker(from, to), controller_switch_refusal(from, to, view),
+                         old_agent_blocker(change, view), buffer_blocker(from, to, view)}) {
         if (blocker) {
             change.refused.push_back(*std::move(blocker));
         }

@@ -8,12 +8,14 @@
 #include <utility>
 
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/document/principals.hpp"
 
 namespace ballast::coordinator {
 namespace {
 
 using document::Document;
+using document::other_controller_port;
 using document::other_replication_port;
 
 // Of a key that turns TLS on or off: all take both ways, all go the other one, the first one
@@ -39,6 +41,23 @@ void rest_replication(const Document& present, Document& wanted) {
     after.replication_port = before.replication_tls == after.replication_tls
                                  ? before.replication_port
                                  : other_replication_port(before.replication_port);
+    after.controller_port =
+        before.replication_tls == after.replication_tls || has_zookeeper(present)
+            ? before.controller_port
+            : other_controller_port(before.controller_port);
+}
+
+// The controllers' listeners take the same steps, in the same restarts.
+std::string with_controllers(const Document& from, Stage stage, std::string of_brokers) {
+    if (has_zookeeper(from)) {
+        return of_brokers;
+    }
+    const int other = other_controller_port(from.security.controller_port);
+    return fmt::format("{}, and controllers {} port {}", of_brokers,
+                       stage == Stage::opens   ? "open"
+                       : stage == Stage::moves ? "move to"
+                                               : "close",
+                       other);
 }
 
 std::string step_replication(const Document& from, Document& next) {
@@ -54,12 +73,17 @@ std::string step_replication(const Document& from, Document& next) {
         case Stage::opens:
             after.replication_tls = before.replication_tls;
             after.replication_port = before.replication_port;
-            return fmt::format("brokers open port {} for inter-broker communication", other);
+            after.controller_port = before.controller_port;
+            return with_controllers(
+                from, stage,
+                fmt::format("brokers open port {} for inter-broker communication", other));
         case Stage::moves:
-            return fmt::format("inter-broker communication moves to port {}, {}", other,
-                               after.replication_tls ? "over TLS" : "in plaintext");
+            return with_controllers(
+                from, stage,
+                fmt::format("inter-broker communication moves to port {}, {}", other,
+                            after.replication_tls ? "over TLS" : "in plaintext"));
         case Stage::closes:
-            return fmt::format("brokers close port {}", other);
+            return with_controllers(from, stage, fmt::format("brokers close port {}", other));
     }
     return {};
 }

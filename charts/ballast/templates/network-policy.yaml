@@ -39,6 +39,9 @@ spec:
         - {port: 9089} # where brokers meet once they have moved while they ran
         - {port: 9088} # of those that are controllers, too
         {{- end }}
+        {{- if ne $part "zookeeper" }}
+        - {port: 9087} # The controllers move here when tls.replication changes.
+        {{- end }}
     {{- end }}
     {{- if eq $part "kafka" }}
     - ports:

@@ -13,6 +13,7 @@
 #include "common/base/text.hpp"
 #include "common/cluster/ports.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/document/vault.hpp"
@@ -92,9 +93,11 @@ std::vector<KeptCertificate> kept_certificates(const ClusterFolder& folder,
                 own.ports.push_back({to_lower(listener.name), node.address, listener.port});
             }
         }
-        if ((node.role == Role::controller || node.quorum.has_controller(node.id)) &&
-            security.replication_tls) {
-            own.ports.push_back({"controller", node.address, ports::kController});
+        for (const auto& listener : controller_listeners(security)) {
+            if ((node.role == Role::controller || node.quorum.has_controller(node.id)) &&
+                listener.tls) {
+                own.ports.push_back({to_lower(listener.name), node.address, listener.port});
+            }
         }
         if (node.role == Role::zookeeper && has_zookeeper_tls(security, node.role)) {
             own.ports.push_back({"clients", node.address, ports::kZooKeeperTls});

@@ -158,8 +158,9 @@ class ListenerImport {
         trial.listeners = {{.name = "trial", .port = port, .type = "internal"}};
         document::Findings findings;
         document::check_listeners(trial, findings);
-        return port == ports::kBroker || (findings.size() == 0 && port != ports::kController &&
-                                          port != ports::kReplicationMoved);
+        return port == ports::kBroker ||
+               (findings.size() == 0 && port != ports::kController &&
+                port != ports::kReplicationMoved && port != ports::kControllerMoved);
     }
 
     std::string free_name(const std::string& wanted) const {

@@ -45,11 +45,11 @@ Result<ActionReport> find_unaware_brokers(const ActionContext& context,
                                           const Operation& /*operation*/,
                                           const Action& /*action*/) {
     const auto controllers = nodes_of(context.view, Role::controller);
+    const auto port = static_cast<std::uint16_t>(context.document.security.controller_port);
     return find_brokers_by_list(
         context, "controller.quorum.bootstrap.servers", [&](const auto& servers) {
             return std::ranges::any_of(controllers, [&](const NodeView* node) {
-                return std::ranges::count(servers, with_port(node->address, ports::kController)) ==
-                       0;
+                return std::ranges::count(servers, with_port(node->address, port)) == 0;
             });
         });
 }

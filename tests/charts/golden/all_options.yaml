@@ -420,6 +420,7 @@ spec:
     - port: 9091
     - port: 9089
     - port: 9088
+    - port: 9087
   - from:
     - namespaceSelector:
         matchLabels:

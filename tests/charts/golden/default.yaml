@@ -229,6 +229,7 @@ spec:
     - port: 9091
     - port: 9089
     - port: 9088
+    - port: 9087
   - ports:
     - port: 9092
   podSelector:

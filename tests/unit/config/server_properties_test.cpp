@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "common/base/properties.hpp"
+#include "common/document/controller_listeners.hpp"
 #include "common/document/owned_keys.hpp"
 #include "tests/unit/config/golden.hpp"
 #include "tests/unit/config/support.hpp"
@@ -96,6 +97,24 @@ TEST(ServerProperties, OfABrokerThatIsAControllerToo) {
                             "controlled.shutdown.max.retries"}) {
         EXPECT_FALSE(all.contains(key)) << key;
     }
+}
+
+TEST(ServerProperties, OfAControllerThatHasMovedToTlsAndStillAcceptsPlaintext) {
+    const auto text = render_server_properties(
+        test::parsed("kafka: {version: 4.4.0}\n"
+                     "tls: {replication: true, replicationMoves: true, controllerPort: 9087}\n"),
+        without_zookeeper(Role::kafka, 1, false), test::example_paths(), ReplicationSecurity::sasl);
+    const auto all = parse_properties(text);
+    EXPECT_EQ(all.at("controller.listener.names"), "CONTROLLER2,CONTROLLER");
+    EXPECT_EQ(all.at("controller.quorum.bootstrap.servers"),
+              "127.10.2.1:9087,127.10.2.2:9087,127.10.2.3:9087");
+    EXPECT_THAT(all.at("advertised.listeners"),
+                HasSubstr("CONTROLLER2://127.10.2.2:9087,CONTROLLER://127.10.2.2:9088"));
+    EXPECT_TRUE(all.contains("listener.name.controller2.ssl.keystore.location"));
+    EXPECT_FALSE(all.contains("listener.name.controller.ssl.keystore.location"));
+    EXPECT_THAT(document::controller_listeners_in(text),
+                ElementsAre(testing::FieldsAre("CONTROLLER2", 9087, true),
+                            testing::FieldsAre("CONTROLLER", 9088, false)));
 }
 
 TEST(ServerProperties, OfABrokerAndOfAControllerOfItsOwn) {

@@ -30,6 +30,8 @@ TEST(DescribeQuorum, ReadsARealAnswer) {
     }
     EXPECT_THAT(voters, ElementsAre(100, 101, 102));
     EXPECT_THAT(observers, ::testing::UnorderedElementsAre(0, 1, 2));
+    EXPECT_EQ(quorum.listeners.size(), 3U);
+    EXPECT_EQ(quorum.listeners.at(101).at(0).name, "CONTROLLER");
 }
 
 TEST(DescribeQuorum, AsksForTheMetadataLog) {

@@ -15,9 +15,8 @@ RaftVoter voter_with_disk() {
 
 TEST(RaftVoters, AddAControllerWithItsDiskAndWhereItListens) {
     const auto body = encode_add_raft_voter({.voter = voter_with_disk(),
-                                             .listener = "CONTROLLER",
                                              .host = "node-4.lan",
-                                             .port = 50000,
+                                             .listeners = {{"CONTROLLER", 50000}},
                                              .timeout = std::chrono::seconds{5}});
     EXPECT_EQ(body,
               "\0"                // no cluster id

@@ -72,7 +72,7 @@ TEST(DocumentChange, RefusesWhatAnOlderAgentWouldIgnore) {
 }
 
 TEST(DocumentChange, AdvisesOnlyWhatThePlatformCanDo) {
-    const std::string kraft = "kafka: {version: 4.4.0}\n";
+    const std::string kraft = "kafka: {version: 4.0.2}\n";
     auto view = cluster_of(2, 0, {});
     for (const auto deployment : {Deployment::local, Deployment::hosts, Deployment::kubernetes}) {
         view.own.deployment = deployment;

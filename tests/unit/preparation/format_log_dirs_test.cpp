@@ -32,7 +32,7 @@ class FormatLogDirs : public ::testing::Test {
     }
     std::vector<fs::path> dirs() const { return {folder_.path() / "a", folder_.path() / "b"}; }
     Result<void> format(FileCalls& calls = system_files()) const {
-        return format_log_dirs(dirs(), node_, "4.4.0", WallTime{}, calls);
+        return format_log_dirs(dirs(), node_, document::new_document("4.4.0"), WallTime{}, calls);
     }
     std::map<std::string, std::string> meta(const char* dir) const {
         return parse_properties(read_file(folder_.path() / dir / "meta.properties").value_or(""));

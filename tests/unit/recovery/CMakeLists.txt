@@ -26,6 +26,7 @@ ballast_test(recovery_test
     log_dir_offline_test.cpp
     log_dirs_differ_test.cpp
     meta_unreadable_test.cpp
+    metadata_log_outdated_test.cpp
     mixed_dirs_test.cpp
     myid_mismatch_test.cpp
     next_start_test.cpp

@@ -1,0 +1,153 @@
+#include "coordinator/plan/controller_switch.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "common/agent_api/symptoms.hpp"
+#include "common/document/controller_listeners.hpp"
+#include "common/document/protocol_version.hpp"
+#include "coordinator/plan/evidence.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+// In these versions, a follower never announces a new listener.
+bool announces_listeners(const document::Document& document) {
+    const auto minor = document::minor_version(document.kafka.version);
+    return !minor.starts_with("3.") && minor != "4.0";
+}
+
+agent_api::ControllerPorts controller_ports_of(const NodeView& node) {
+    return node.symptoms ? node.symptoms->controller_ports.value_or(agent_api::ControllerPorts{})
+                         : agent_api::ControllerPorts{};
+}
+
+bool is_serving_now(const ClusterView& view, const NodeView& node) {
+    return is_fresh(view, node.heard) && node.ready;
+}
+
+bool has_yet_to_switch(const ClusterView& view, const NodeView& node,
+                       const document::Security& next) {
+    const int used = controller_ports_of(node).used;
+    return is_serving_now(view, node) &&
+           (used == 0 ? next.replication_moves : used != next.controller_port);
+}
+
+void check_announced(const ClusterView& view, int port, std::vector<Blocker>& blockers) {
+    const auto& quorum = view.kafka.quorum;
+    if (quorum.voters.empty()) {
+        blockers.push_back({.code = "CONTROLLERS_SILENT",
+                            .message = "no broker reports the voters of the controller quorum"});
+    }
+    for (const auto& voter : quorum.voters) {
+        const auto known = quorum.ports.of_voters.find(voter.id);
+        if (known == quorum.ports.of_voters.end() || !known->second.contains(port)) {
+            blockers.push_back(
+                {.code = "CONTROLLER_PORT_UNKNOWN",
+                 .message = fmt::format("voter {} has not announced port {} to the quorum",
+                                        voter.id, port)});
+        }
+    }
+}
+
+// A controller that is down refuses every login, and the rules for stopping a node consider that.
+void check_logins(const ClusterView& view, const NodeView& node, int port,
+                  std::vector<Blocker>& blockers) {
+    const auto ports = controller_ports_of(node);
+    if (ports.tested != port) {
+        blockers.push_back({.code = "CONTROLLER_PORT_UNKNOWN",
+                            .message = fmt::format("{} has not tested port {} of the controllers",
+                                                   node.name, port),
+                            .node = node.name});
+        return;
+    }
+    for (const auto& [id, reason] : ports.failed) {
+        const auto controller = std::ranges::find(view.nodes, id, &NodeView::id);
+        if (controller != view.nodes.end() && is_serving_now(view, *controller)) {
+            blockers.insert(blockers.begin(),
+                            {.code = kControllerPortBlocked,
+                             .message = fmt::format("{} cannot log in to port {} of {} ({})",
+                                                    node.name, port, controller->name, reason),
+                             .node = node.name});
+        }
+    }
+}
+
+}  // namespace
+
+std::optional<Blocker> controller_switch_refusal(const document::Document& from,
+                                                 const document::Document& to,
+                                                 const ClusterView& view) {
+    const auto refusal = [](const std::string& why) {
+        return Blocker{.code = "NOT_WHILE_IT_RUNS", .message = "tls.replication: " + why};
+    };
+    const bool switches = from.security.replication_tls != to.security.replication_tls &&
+                          (!has_zookeeper(from) || is_migrating(from));
+    auto opened = to;
+    opened.security.replication_moves = to.security.replication_moves || switches;
+    if (const auto* const listener = in_controllers_way(opened)) {
+        return Blocker{
+            .code = "PORT_TAKEN",
+            .message = fmt::format("kafka.listeners: the controllers need the name controller2 and "
+                                   "port 9087; first give listener {} another name or port",
+                                   listener->name)};
+    }
+    if (!switches) {
+        return std::nullopt;
+    }
+    if (is_migrating(from)) {
+        return refusal(
+            "it cannot change during a KRaft migration; run `ballast migrate revert` first, or "
+            "finish the migration");
+    }
+    if (is_splitting(from)) {
+        return refusal(
+            "it cannot change during the move to dedicated controllers; finish that move first");
+    }
+    if (!announces_listeners(from) || !announces_listeners(to)) {
+        return refusal(fmt::format(
+            "a running KRaft cluster can switch only with Kafka 4.1 or later; upgrade Kafka first, "
+            "in a change of its own. Otherwise, {}",
+            remedy(view.own.deployment, Remedy::change_with_downtime)));
+    }
+    for (const auto& node : view.nodes) {
+        if (node.heard && !(node.symptoms && node.symptoms->controller_ports)) {
+            return refusal(fmt::format("the agent of {} is too old for this change; first {}",
+                                       node.name,
+                                       remedy(view.own.deployment, Remedy::upgrade_agents)));
+        }
+    }
+    return std::nullopt;
+}
+
+std::vector<Blocker> controller_switch_blockers(const ClusterView& view,
+                                                const document::Document& next,
+                                                const std::vector<std::string>& batch) {
+    const auto switches = [&](const std::string& name) {
+        const auto* const node = find_node(view, name);
+        return node != nullptr && has_yet_to_switch(view, *node, next.security);
+    };
+    if (has_zookeeper(next) || std::ranges::none_of(batch, switches)) {
+        return {};
+    }
+    const int port = next.security.controller_port;
+    std::vector<Blocker> blockers;
+    for (const auto& node : view.nodes) {
+        if (!has_yet_to_switch(view, node, next.security)) {
+            continue;
+        }
+        check_logins(view, node, port, blockers);
+        if (!view.kafka.quorum.ports.fetched_by.contains(node.id)) {
+            blockers.push_back(
+                {.code = "CONTROLLER_PORT_UNKNOWN",
+                 .message = node.name + " has not fetched the voters' ports from the quorum",
+                 .node = node.name});
+        }
+    }
+    check_announced(view, port, blockers);
+    return blockers;
+}
+
+}  // namespace ballast::coordinator
