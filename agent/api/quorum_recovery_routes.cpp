@@ -100,16 +100,24 @@ std::string unusable_metadata(const MetadataVolume& volume, const VolumeCall& ca
 Result<http::Response> get_metadata_damage(const MetadataVolume& volume, VolumeCall& call) {
     Json::Value out;
     out["file"] = unusable_metadata(volume, call);
+    if (const auto missed = volume.missed_recovery()) {
+        out["missed_recovery"] = to_json_value(*missed);
+    }
     return http::json_response(out);
 }
 
 // A sound log always stays, so a repeated request cannot take the new copy.
 Result<http::Response> set_damaged_log_aside(const MetadataVolume& volume, VolumeCall& call) {
-    if (!unusable_metadata(volume, call).empty()) {
+    std::optional<agent_api::LogPosition> accepted;
+    if (const auto root = parse_json(call.request.body);
+        root && JsonView(*root).has("missed_recovery") && volume.missed_recovery()) {
+        TRY(accepted, agent_api::read_log_position((*root)["missed_recovery"]));
+    }
+    if (accepted || !unusable_metadata(volume, call).empty()) {
         if (!call.is_stopped && !call.is_held) {
             return fail(ErrorKind::refused, "the node is not stopped", "NODE_RUNNING");
         }
-        TRY_VOID(volume.set_aside());
+        TRY_VOID(accepted ? volume.rejoin(*accepted) : volume.set_aside());
     }
     return http::json_response(Json::Value(Json::objectValue));
 }

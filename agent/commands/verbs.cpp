@@ -119,7 +119,9 @@ Result<Agent::Inputs> agent_inputs(const RunVerb& verb) {
     if (const auto nodes = read_file(inputs.folders.nodes())) {
         TRY(const auto cluster, parse_cluster_nodes(*nodes));
         inputs.coordinator = cluster.coordinator;
-        inputs.asks_for_birth = cluster.asks_for_birth(role);
+        // In Kubernetes, the record that the ensemble has served may be missing after a restore.
+        inputs.asks_for_birth = cluster.asks_for_birth(role) ||
+                                (role == Role::zookeeper && !cluster.coordinator.empty());
     }
     if (const auto properties = read_file(inputs.folders.config() / "server.properties")) {
         inputs.metadata_from = metadata_from(*properties);

@@ -4,12 +4,14 @@
 #include <json/value.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <fstream>
 #include <utility>
 
 #include "agent/config/server_properties.hpp"
 #include "agent/facts/checkpoint_files.hpp"
+#include "agent/facts/log_dir.hpp"
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/log_dir_record.hpp"
 #include "agent/node/preparation.hpp"
@@ -17,6 +19,7 @@
 #include "common/base/base64.hpp"
 #include "common/base/json.hpp"
 #include "common/base/properties.hpp"
+#include "common/base/text.hpp"
 #include "common/cluster/partition_name.hpp"
 #include "common/kafka/first_snapshot.hpp"
 #include "common/kafka/metadata_copy.hpp"
@@ -30,6 +33,9 @@ using agent_api::LogPosition;
 constexpr const char* kRecoveryFile = "quorum-recovery.json";
 // It keeps a log blocked although a later recovery has a higher offset.
 constexpr const char* kMissedRecoveryFile = "missed-quorum-recovery";
+// In state/, it names the recovery for which an operator has accepted the loss of newer records,
+// until the metadata log's directory is formatted and can name it.
+constexpr const char* kAcceptedRecovery = "accepted-recovery";
 constexpr const char* kReceivedLog = "received";
 // Once this directory exists, it replaces the log before anything else reads or starts that.
 constexpr const char* kReadyLog = "ready";
@@ -138,25 +144,30 @@ Result<kafka::Uuid> parse_directory_id(std::string text) {
     return id;
 }
 
-// Empty if the node may start with this log after that recovery.
-std::string_view danger_of_log(const agent_api::MetadataLogReport& log, int node,
-                               LogPosition recovery) {
-    if (!log.is_blocked && log.has_joined(recovery.epoch)) {
-        return {};
-    }
-    if (const auto voter = log.voters.find(node);
-        voter != log.voters.end() && voter->second == log.directory) {
-        return "could form a second quorum";
-    }
-    return log.is_blocked || log.end.offset > recovery.offset ? "has changes that the cluster lacks"
-                                                              : "";
+std::set<std::string> partitions_in(const fs::path& dir) {
+    return logs_in(std::array{DirFacts{.path = dir}});
+}
+
+// A recovery raises the leader epoch of every partition to at least its own epoch.
+bool was_written_since(const fs::path& partition, LogPosition recovery) {
+    const auto text = read_file(partition / "leader-epoch-checkpoint").value_or("");
+    return std::ranges::any_of(split(text, '\n'), [&](std::string_view line) {
+        const auto words = split(line, ' ');
+        return words.size() == 2 && parse_integer(words.front()).value_or(0) >= recovery.epoch;
+    });
 }
 
 }  // namespace
 
+LogPosition recorded_recovery(const NodeFolder& folders) {
+    return recovery_named_in(folders.state());
+}
+
 MetadataVolume::MetadataVolume(const NodeFolder& folders, NodeIdentity identity,
-                               const fs::path& log_dir, FileCalls& calls)
+                               const fs::path& log_dir, std::vector<fs::path> all_dirs,
+                               FileCalls& calls)
     : identity_(std::move(identity)),
+      dirs_(std::move(all_dirs)),
       state_(folders.state()),
       work_(folders.volume() / "quorum-recovery"),
       log_(log_dir / kMetadataLog),
@@ -168,9 +179,8 @@ Result<MetadataVolume> MetadataVolume::of(const NodeFolder& folders, const NodeI
         return fail(ErrorKind::refused, identity.name + " does not run in KRaft mode",
                     "WRONG_ROLE");
     }
-    MetadataVolume volume(
-        folders, identity,
-        metadata_log_dir(folders, data_dirs(document, identity.role, paths_of(folders, identity))));
+    const auto dirs = data_dirs(document, identity.role, paths_of(folders, identity));
+    MetadataVolume volume(folders, identity, metadata_log_dir(folders, dirs), dirs);
     volume.listener_ = controller_listeners(document.security).front();
     return volume;
 }
@@ -226,6 +236,8 @@ Result<agent_api::MetadataLogReport> MetadataVolume::report(
                                    JsonView(election).integer("leaderEpoch").value_or(0)}),
         .joined_epoch = recovery_named_in(log_).epoch,
         .is_blocked = is_blocked && copy.end_offset > 0,
+        .has_partitions = std::ranges::any_of(
+            dirs_, [](const fs::path& dir) { return !partitions_in(dir).empty(); }),
         .files = std::move(copy.files),
         .received = file_sizes_in(work_ / kReceivedLog),
         .out_of_sync = std::move(loss.out_of_sync),
@@ -285,13 +297,13 @@ Result<void> MetadataVolume::lead(LogPosition recovery, std::int64_t last_epoch,
         return fail(ErrorKind::io,
                     "the received metadata log is damaged or incomplete, and was discarded");
     }
-    const auto segment = kafka::sole_voter_segment({.id = identity_.id,
-                                                    .directory = directory,
-                                                    .host = identity_.address,
-                                                    .port = listener_.port},
-                                                   std::string(listener_.name), recovery.offset,
-                                                   static_cast<std::int32_t>(recovery.epoch),
-                                                   copy->partitions.without(lost).records, now);
+    const auto segment = kafka::sole_voter_segment(
+        {.id = identity_.id,
+         .directory = directory,
+         .host = identity_.address,
+         .port = listener_.port},
+        std::string(listener_.name), recovery.offset, static_cast<std::int32_t>(recovery.epoch),
+        copy->partitions.recovery_records(lost, static_cast<std::int32_t>(recovery.epoch)), now);
     TRY_VOID(write_file_durably(folder / fmt::format("{:020}.log", recovery.offset), segment,
                                 kPrivateFile, *calls_));
     return install_received(recovery);
@@ -308,7 +320,23 @@ Result<void> MetadataVolume::reset(LogPosition recovery) const {
 
 Result<void> MetadataVolume::set_aside() const {
     TRY_VOID(discard_folder(work_ / kReceivedLog));
-    return install_received(known_recovery());
+    return install_received(recovery_named_in(log_));
+}
+
+Result<void> MetadataVolume::rejoin(LogPosition recovery) const {
+    const auto missed = missed_recovery();
+    if (!missed) {
+        return {};
+    }
+    if (*missed != recovery) {
+        return fail(ErrorKind::refused, "the quorum was recovered again after this was confirmed");
+    }
+    TRY(const auto directory, directory_id());
+    if (directory.empty()) {
+        return name_recovery_in(state_ / kAcceptedRecovery, recovery, *calls_);
+    }
+    TRY_VOID(discard_folder(work_ / kReceivedLog));
+    return install_received(recovery);
 }
 
 Result<void> MetadataVolume::follow(LogPosition recovery) const {
@@ -317,6 +345,7 @@ Result<void> MetadataVolume::follow(LogPosition recovery) const {
     if (!directory.empty() && recovery_named_in(log_) < recovery) {
         (void)calls_->unlink(log_ / kMissedRecoveryFile);
         TRY_VOID(name_recovery_in(log_, recovery, *calls_));
+        TRY_VOID(discard_folder(state_ / kAcceptedRecovery));
     }
     return remember(recovery);
 }
@@ -379,6 +408,46 @@ Result<void> MetadataVolume::set_vote_aside(const FormerVote& vote,
     return rename_durably(log_ / "quorum-state", log_ / "former-voter.quorum-state", *calls_);
 }
 
+std::string MetadataVolume::danger_after(LogPosition recovery,
+                                         const agent_api::MetadataLogReport& log) const {
+    if (!log.is_blocked && log.has_joined(recovery.epoch)) {
+        return {};
+    }
+    // Neither an old nor an empty metadata log shows which records the broker has acknowledged.
+    std::vector<std::string> old_dirs;
+    for (const auto& dir : dirs_) {
+        const auto names = partitions_in(dir);
+        if (!names.empty() && std::ranges::none_of(names, [&](const std::string& name) {
+                return was_written_since(dir / name, recovery);
+            })) {
+            old_dirs.push_back(dir.string());
+        }
+    }
+    if (!old_dirs.empty() &&
+        !(log.is_empty() && recovery_named_in(state_ / kAcceptedRecovery) == recovery)) {
+        return join(old_dirs, " and ") +
+               " may have acknowledged records that the other brokers lack; Kafka would delete "
+               "them";
+    }
+    if (const auto voter = log.voters.find(identity_.id);
+        voter != log.voters.end() && voter->second == log.directory) {
+        return log_.string() + " could form a second quorum";
+    }
+    return log.is_blocked || log.end.offset > recovery.offset
+               ? log_.string() + " has changes that the cluster lacks"
+               : "";
+}
+
+std::optional<LogPosition> MetadataVolume::missed_recovery() const {
+    const auto recovery = known_recovery();
+    if (recovery_named_in(log_).epoch >= recovery.epoch) {
+        return std::nullopt;
+    }
+    // A log that cannot be read will be set aside, so it counts as empty.
+    const auto own = report().value_or(agent_api::MetadataLogReport{});
+    return danger_after(recovery, own).empty() ? std::nullopt : std::optional(recovery);
+}
+
 Result<void> MetadataVolume::check_start(LogPosition reported) const {
     TRY_VOID(finish_install());
     const auto recovery = std::max(reported, known_recovery());
@@ -386,10 +455,11 @@ Result<void> MetadataVolume::check_start(LogPosition reported) const {
         return {};
     }
     if (const auto file = damaged_file(); !file.empty()) {
+        (void)remember(recovery);
         return fail(ErrorKind::refused, metadata_damage_in_words(file), kMetadataDamageCode);
     }
     TRY(const auto own, report());
-    const auto danger = danger_of_log(own, identity_.id, recovery);
+    const auto danger = danger_after(recovery, own);
     // A full disk must not change the verdict, so these writes may fail.
     if (danger.empty()) {
         (void)follow(recovery);
@@ -398,8 +468,7 @@ Result<void> MetadataVolume::check_start(LogPosition reported) const {
     (void)remember(recovery);
     (void)update_file_durably(log_ / kMissedRecoveryFile, "", kPrivateFile, *calls_);
     return fail(ErrorKind::refused,
-                fmt::format("the KRaft quorum was recovered without this disk, and {} {}",
-                            log_.string(), danger),
+                "the KRaft quorum was recovered without this disk, and " + danger,
                 "QUORUM_RECOVERED");
 }
 
@@ -408,7 +477,7 @@ Result<void> MetadataVolume::check_unconfirmed(LogPosition recovery) const {
         return {};
     }
     TRY(const auto own, report());
-    return danger_of_log(own, identity_.id, recovery).empty()
+    return danger_after(recovery, own).empty()
                ? Result<void>()
                : fail(ErrorKind::refused,
                       "the coordinator has recorded a recovery of the KRaft quorum without this "

@@ -12,6 +12,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/agent_api/quorum_recovery.hpp"
 #include "common/base/clock.hpp"
@@ -23,12 +24,16 @@
 
 namespace ballast::agent {
 
+// The latest recovery that the node with these directories has recorded in state/.
+agent_api::LogPosition recorded_recovery(const NodeFolder& folders);
+
 class MetadataVolume {
   public:
     using LogPosition = agent_api::LogPosition;
 
     MetadataVolume(const NodeFolder& folders, NodeIdentity identity,
-                   const std::filesystem::path& log_dir, FileCalls& calls = system_files());
+                   const std::filesystem::path& log_dir,
+                   std::vector<std::filesystem::path> all_dirs, FileCalls& calls = system_files());
     // Errors: refused (WRONG_ROLE: the node does not use KRaft alone), those of load_accepted().
     static Result<MetadataVolume> of(const NodeFolder& folders, const NodeIdentity& identity);
 
@@ -52,6 +57,11 @@ class MetadataVolume {
     // Does the same outside a recovery, so that the node copies the log from the leader. It must
     // not be a voter, and no JVM may run.
     Result<void> set_aside() const;
+    // The recovery because of which check_start() blocks this disk.
+    std::optional<LogPosition> missed_recovery() const;
+    // Ends that block, so a broker loses its newer records when it starts. The log is set aside.
+    // The node must not be a voter, and no JVM may run. Errors: refused (there was another one).
+    Result<void> rejoin(LogPosition recovery) const;
     // Keeps the log, and records that it belongs to this recovery.
     Result<void> follow(LogPosition recovery) const;
 
@@ -74,6 +84,7 @@ class MetadataVolume {
 
   private:
     NodeIdentity identity_;
+    std::vector<std::filesystem::path> dirs_;
     std::filesystem::path state_;
     std::filesystem::path work_;
     std::filesystem::path log_;
@@ -81,6 +92,8 @@ class MetadataVolume {
     document::BrokersListener listener_ = document::original_controller_listener();
 
     Result<std::string> directory_id() const;
+    // It is empty if the node may start with this log and its partitions after that recovery.
+    std::string danger_after(LogPosition recovery, const agent_api::MetadataLogReport& log) const;
     Result<void> remember(LogPosition recovery) const;
     Result<void> install_received(LogPosition recovery) const;
     Result<void> finish_install() const;

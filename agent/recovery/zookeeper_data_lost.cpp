@@ -34,12 +34,14 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                         "the server has no data ({} is empty) although the ensemble is already "
                         "bootstrapped, and there is no quorum to copy the data from: {}",
                         data, quorum_in_words(facts.ensemble)),
-                    .next_step = facts.ensemble.others.empty()
-                                     ? "restore a backup to " + data + ", then start the node"
-                                     : "start the other servers, and this one starts automatically "
-                                       "once they are serving; if a majority has lost its data, "
-                                       "copy the newest remaining version-2 to " +
-                                           data + " on enough servers to form a quorum"},
+                    .next_step =
+                        "if its disk is not mounted, mount it. Otherwise " +
+                        (facts.ensemble.others.empty()
+                             ? "restore a backup to " + data + ", then start the node"
+                             : "start the other servers, and this one starts automatically "
+                               "once they are serving; if a majority has lost its data, "
+                               "copy the newest remaining version-2, or a backup, to " +
+                                   data + " on enough servers to form a quorum")},
         .look_again = kLookAgain};
 }
 

@@ -21,6 +21,7 @@ namespace {
 using agent_api::LogPosition;
 
 constexpr std::chrono::seconds kRecoveryAnswer{2};
+constexpr std::chrono::milliseconds kAskWitnessAgain{100};
 constexpr std::size_t kMostRecoveryWitnesses = 12;
 
 struct KnownRecoveries {
@@ -70,6 +71,35 @@ boost::asio::awaitable<Result<KnownRecoveries>> ask_recovery_witness(http::Endpo
         reported, agent_api::read_log_position(body["unconfirmed"]).value_or(LogPosition{})};
 }
 
+// After a power failure, the other agents start at about the same time as this one.
+boost::asio::awaitable<Result<KnownRecoveries>> await_recovery_witness(http::Endpoint witness,
+                                                                       tls::Context context,
+                                                                       SteadyTime until) {
+    boost::asio::steady_timer pause(co_await boost::asio::this_coro::executor);
+    for (;;) {
+        auto answer = co_await ask_recovery_witness(witness, context);
+        pause.expires_after(kAskWitnessAgain);
+        if (answer || answer.error().kind != ErrorKind::unreachable || pause.expiry() >= until) {
+            co_return answer;
+        }
+        (void)co_await pause.async_wait(kAwait);
+    }
+}
+
+// On one host, the other nodes' records are there even while their agents are not.
+LogPosition latest_recovery_on_this_host(const NodeFolder& own) {
+    LogPosition latest;
+    std::error_code error;
+    for (std::filesystem::directory_iterator node(own.root.parent_path(), error), end;
+         !error && node != end; node.increment(error)) {
+        const auto name = node->path().filename().string();
+        if (name.starts_with("kafka-") || name.starts_with("controller-")) {
+            latest = std::max(latest, recorded_recovery({node->path()}));
+        }
+    }
+    return latest;
+}
+
 boost::asio::awaitable<KnownRecoveries> ask_latest_recovery(RecoveryWitnesses witnesses) {
     struct Answers {
         boost::asio::steady_timer complete;
@@ -81,7 +111,8 @@ boost::asio::awaitable<KnownRecoveries> ask_latest_recovery(RecoveryWitnesses wi
         Answers{.complete = {executor, kRecoveryAnswer}, .missing = witnesses.endpoints.size()});
     for (const auto& witness : witnesses.endpoints) {
         boost::asio::co_spawn(
-            executor, ask_recovery_witness(witness, witnesses.context),
+            executor,
+            await_recovery_witness(witness, witnesses.context, answers->complete.expiry()),
             [answers](const std::exception_ptr&, const Result<KnownRecoveries>& answer) {
                 if (auto& latest = answers->latest; answer) {
                     latest = {std::max(latest.reported, answer->reported),
@@ -106,7 +137,10 @@ boost::asio::awaitable<Result<void>> check_quorum_recovery(const StartSequence& 
         co_return Result<void>{};
     }
     KnownRecoveries known;
-    if (!inputs.identity.birth) {
+    if (inputs.identity.deployment == Deployment::local) {
+        known.reported = co_await run_blocking(
+            sequence.disk, [&] { return latest_recovery_on_this_host(inputs.folders); });
+    } else if (!inputs.identity.birth) {
         auto witnesses = co_await run_blocking(
             sequence.disk, [&] { return find_recovery_witnesses(inputs, sequence.coordinator); });
         if (witnesses) {

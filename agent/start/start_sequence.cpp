@@ -21,6 +21,7 @@
 #include "agent/start/recovery_question.hpp"
 #include "agent/start/replica_replacement.hpp"
 #include "agent/start/settings_repair.hpp"
+#include "common/agent_api/quorum_recovery.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/net/blocking.hpp"
@@ -45,8 +46,8 @@ StartVerdict held(const Error& error, const PreparationInputs& inputs) {
                                                remedy(deployment, Remedy::apply_correction)
         : error.code == kMetadataDamageCode ? metadata_damage_remedy(inputs.identity.name)
         : error.code == "QUORUM_RECOVERED"
-            ? "move that directory out of the log directory, or give the node an empty volume; the "
-              "node then starts automatically"
+            ? agent_api::missed_recovery_remedy(inputs.identity.name,
+                                                inputs.identity.role == Role::kafka)
         : error.code == "BAD_OPTIONS"  // of the environment, which its init was started with
             ? "fix the problem, then " + remedy(deployment, Remedy::restart_service)
             : "fix the problem; the check is repeated automatically";

@@ -40,6 +40,7 @@ struct DiskLook {
     std::int64_t memory_maps = 0;
     std::int64_t most_memory_maps = 0;
     std::optional<bool> metadata_log_empty;
+    std::optional<bool> has_cluster_id;
     agent_api::LogPosition recovery;
 };
 
@@ -58,6 +59,10 @@ DiskLook look_at_disks(const PreparationInputs& inputs, pid_t jvm) {
     for (const auto& path : data_dirs(*document, inputs.identity.role, paths)) {
         look.dirs.push_back(look_at_disk(path));
     }
+    look.has_cluster_id = std::ranges::any_of(look.dirs, [](const DirFacts& dir) {
+        std::error_code error;
+        return std::filesystem::exists(dir.path / "meta.properties", error) || error;
+    });
     look.needed_free_bytes = needed_free_bytes(*document, inputs.identity.role, look.dirs);
     if (const auto volume = MetadataVolume::of(inputs.folders, inputs.identity)) {
         const auto is_empty = volume->is_empty();
@@ -92,6 +97,7 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
     ClockWatch wall;
     RunningFacts facts;
     std::optional<bool> metadata_log_empty;
+    std::optional<bool> has_cluster_id;
     agent_api::LogPosition recovery;
 
     explicit State(Parts given) : parts(std::move(given)), timer(parts.loop) {
@@ -184,6 +190,7 @@ struct RunningWatch::State : std::enable_shared_from_this<State> {
                 self->facts.most_memory_maps = look.most_memory_maps;
                 self->looking_at_disks = false;
                 self->metadata_log_empty = look.metadata_log_empty;
+                self->has_cluster_id = look.has_cluster_id;
                 self->recovery = look.recovery;
                 self->facts.dirs = std::move(look.dirs);
                 self->facts.needed_free_bytes = look.needed_free_bytes;
@@ -229,6 +236,12 @@ std::optional<WallTime> RunningWatch::certificate_expires() const {
 
 void RunningWatch::describe_metadata_log(NodeReport& report) const {
     report.metadata_log_empty = state_->metadata_log_empty;
+    // Such a broker writes meta.properties once it has reached ZooKeeper. On hosts, its own record
+    // does not tell a new broker from one that has served.
+    if (const auto& identity = state_->parts.inputs.identity;
+        identity.role == Role::kafka && !identity.quorum.is_used()) {
+        report.born = state_->has_cluster_id;
+    }
     if (state_->recovery.epoch > 0) {
         report.recovery_epoch = state_->recovery.epoch;
         report.recovery_offset = state_->recovery.offset;

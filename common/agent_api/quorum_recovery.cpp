@@ -48,6 +48,15 @@ Result<LogPosition> read_log_position(const Json::Value& object) {
     return position;
 }
 
+std::string missed_recovery_remedy(const std::string& node, bool is_broker) {
+    const auto replace = "run `ballast node replace " + node;
+    return is_broker ? "to save the records, copy the broker's log directories elsewhere; `ballast "
+                       "kafka dump-log --print-data-log --files COPY/TOPIC-PARTITION/SEGMENT.log` "
+                       "prints them. Then " +
+                           replace + " --accept-loss`"
+                     : replace + "`, which sets that log aside and makes the node a voter again";
+}
+
 Json::Value to_json_value(const MetadataLogReport& report) {
     auto out = to_json_value(report.end);
     out["directory"] = report.directory;
@@ -60,6 +69,7 @@ Json::Value to_json_value(const MetadataLogReport& report) {
         voter["directory"] = directory;
     }
     out["blocked"] = report.is_blocked;
+    out["has_partitions"] = report.has_partitions;
     out["files"] = file_sizes_json(report.files);
     out["received"] = file_sizes_json(report.received);
     out["out_of_sync"] = text_array(report.out_of_sync);
@@ -82,6 +92,7 @@ Result<MetadataLogReport> read_metadata_log_report(std::string_view json) {
         TRY(report.voters[id], voter.string("directory"));
     }
     TRY(report.is_blocked, view.boolean_or("blocked", false));
+    TRY(report.has_partitions, view.boolean_or("has_partitions", false));
     TRY(report.files, read_file_sizes(view, "files"));
     TRY(report.received, read_file_sizes(view, "received"));
     TRY(report.out_of_sync, view.strings("out_of_sync"));

@@ -37,6 +37,9 @@ Json::Value to_json_value(const LogPosition& position);
 // Errors: invalid.
 Result<LogPosition> read_log_position(const Json::Value& object);
 
+// The next step for a node that is blocked with QUORUM_RECOVERED.
+std::string missed_recovery_remedy(const std::string& node, bool is_broker);
+
 struct MetadataLogReport {
     std::string directory = {};  // The directory ID, which an unformatted directory lacks.
     LogPosition end = {};
@@ -44,6 +47,7 @@ struct MetadataLogReport {
     std::int64_t highest_epoch = 0;  // It includes elections that nobody won.
     std::int64_t joined_epoch = 0;   // That of the latest recovery to which this log belongs.
     bool is_blocked = false;         // It has missed a recovery, so its node does not start.
+    bool has_partitions = false;     // The node's log directories have partition logs.
     std::map<std::int64_t, std::string> voters = {};    // The directory IDs by node ID.
     std::map<std::string, std::int64_t> files = {};     // The sizes of the files to copy.
     std::map<std::string, std::int64_t> received = {};  // The same for an unfinished copy.

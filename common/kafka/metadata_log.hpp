@@ -32,6 +32,7 @@ enum class MetadataRecord : std::uint8_t {
     partition_change = 5,
     remove_topic = 9,
     feature_level = 12,
+    producer_ids = 15,
 };
 
 // Reads as many of the record's fields as it needs.

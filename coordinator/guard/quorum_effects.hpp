@@ -16,6 +16,13 @@ struct QuorumRecovery {
     std::int64_t offset = 0;
 };
 
+// The start of a broker whose disk was lost during a recovery, and has returned.
+struct ReturnAfterRecovery {
+    std::string node;
+    std::int64_t epoch = 0;  // of that recovery
+};
+
 Effects effects_of(const QuorumRecovery& change);
+Effects effects_of(const ReturnAfterRecovery& change);
 
 }  // namespace ballast::guard

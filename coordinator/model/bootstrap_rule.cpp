@@ -9,9 +9,9 @@ namespace ballast::coordinator {
 Result<bool> may_bootstrap(Role role, std::span<const QuorumWitness> witnesses) {
     std::vector<std::string> silent;
     for (const auto& witness : witnesses) {
-        const bool knows_controllers =
-            role == Role::controller && witness.role == Role::kafka && !witness.uses_only_zookeeper;
-        if (witness.role != role && !knows_controllers) {
+        const bool is_its_broker = witness.role == Role::kafka &&
+                                   (role == Role::zookeeper || !witness.uses_only_zookeeper);
+        if (witness.role != role && !is_its_broker) {
             continue;
         }
         if (witness.has_served == true) {

@@ -117,7 +117,8 @@ class Follower {
             wait("STARTING", node, fmt::format("{} is {}", node.name, words));
             give_up(node, attention, words);
             // Who named this node waits for it, and goes on by what it says.
-            if (seen->state == "HELD" && operation_.work.kind != OperationKind::roll) {
+            if ((seen->state == "HELD" && operation_.work.kind != OperationKind::roll) ||
+                is_in_crash_loop(*seen)) {
                 lose(kNodeFailed, fmt::format("{} is {}", node.name, words));
             }
             return NodePhase::starting;

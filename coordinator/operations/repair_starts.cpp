@@ -84,8 +84,8 @@ bool waits_for_restarted_node(Operation& operation, const Situation& now, Step& 
         }
         const auto words =
             node.name + " was serving after this operation restarted it, but is now ";
-        if (seen->state == "HELD" && !seen->on_hold && seen->crashed &&
-            operation.work.kind == OperationKind::apply) {
+        if (is_in_crash_loop(*seen) || (seen->state == "HELD" && !seen->on_hold && seen->crashed &&
+                                        operation.work.kind == OperationKind::apply)) {
             give_up(operation, now.wall, kNodeFailed, words + state_in_words(*seen));
         }
         step.waits = {{.code = "RESTARTED_NODE_DOWN",

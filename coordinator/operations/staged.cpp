@@ -141,7 +141,7 @@ Json::Value to_json_value(const Goal& goal) {
         out["pools_before"] = to_json_value(goal.pools->before);
         out["pools"] = to_json_value(goal.pools->after);
     }
-    if (!goal.recovery.leader.empty()) {
+    if (goal.recovery.new_epoch > 0) {
         auto& recovery = out["recovery"];
         recovery["source"] = goal.recovery.source;
         recovery["leader"] = goal.recovery.leader;

@@ -24,6 +24,10 @@ bool is_crashing(const ClusterView& view, const NodeView& node) {
     return awaits_start(view, node) || (node.crashed && view.wall - *node.crashed < kRecently);
 }
 
+bool is_in_crash_loop(const NodeView& node) {
+    return node.state == "HELD" && node.code == "CRASH_LOOP";
+}
+
 bool has_crashing_broker(const ClusterView& view) {
     return std::ranges::any_of(view.nodes, [&](const NodeView& node) {
         return node.role == Role::kafka && is_crashing(view, node);

@@ -14,6 +14,8 @@ bool is_failing(const ClusterView& view, const NodeView& node);
 bool awaits_start(const ClusterView& view, const NodeView& node);
 // Whether it awaits a start, or has crashed in the last ten minutes.
 bool is_crashing(const ClusterView& view, const NodeView& node);
+// Whether it has reached its restart limit.
+bool is_in_crash_loop(const NodeView& node);
 bool has_crashing_broker(const ClusterView& view);
 
 // Returns a text such as "HELD CRASH_LOOP: the restart limit is reached".

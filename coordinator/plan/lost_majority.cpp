@@ -10,13 +10,18 @@
 
 namespace ballast::coordinator {
 
-bool should_vote(const ClusterView& view, const NodeView& node) {
+bool has_controller_role(const NodeView& node) {
     if (node.role != Role::kafka) {
         return node.role == Role::controller;
     }
-    return node.controllers && !node.controllers->empty() && view.zookeeper.empty() &&
-           std::ranges::count(split(*node.controllers, ','), node.address) > 0 &&
-           nodes_of(view, Role::controller).empty();
+    return node.controllers && !node.controllers->empty() &&
+           std::ranges::count(split(*node.controllers, ','), node.address) > 0;
+}
+
+bool should_vote(const ClusterView& view, const NodeView& node) {
+    return has_controller_role(node) &&
+           (node.role != Role::kafka ||
+            (view.zookeeper.empty() && nodes_of(view, Role::controller).empty()));
 }
 
 std::vector<Finding> find_lost_majority(const ClusterView& view) {
@@ -32,7 +37,7 @@ std::vector<Finding> find_lost_majority(const ClusterView& view) {
     std::vector<std::string> empty;
     for (const auto& node : view.nodes) {
         const auto* const voter = find_voter(view, node.id);
-        if (known.empty() ? !should_vote(view, node) : voter == nullptr) {
+        if (known.empty() ? !has_controller_role(node) : voter == nullptr) {
             continue;
         }
         if (known.empty() && node.controllers) {

@@ -8,6 +8,8 @@
 
 namespace ballast::coordinator {
 
+// Whether its next start gives the node the controller role, according to its agent.
+bool has_controller_role(const NodeView& node);
 // Whether the node is meant to be a voter. It needs no answer from the quorum.
 bool should_vote(const ClusterView& view, const NodeView& node);
 

@@ -1,3 +1,21 @@
+// How a KRaft quorum is recovered after a majority of its voters has lost their disks:
+//
+// 1. Survey. Every agent reports where its copy of the metadata log ends. The newest copy, by epoch
+//    and then by offset, is the source. It also names the voters with their directory IDs.
+// 2. Consent. The operator names each lost node and confirms the offset at which the source ends.
+// 3. The controllers stop, and the survey is repeated. Any change cancels the recovery.
+// 4. One controller receives the source, and appends a segment in a much higher epoch that makes it
+//    the only voter (agent/node/metadata_volume.cpp). This is the point of no return.
+// 5. The other controllers set their logs aside, fetch the new one, and become voters again.
+//
+// A failure that this must survive: controllers A, B and C are voters, and the disks of B and C are
+// unplugged in epoch 7. A has fetched up to offset 90, and a broker up to 95, so the broker is the
+// source although it never voted. A continues at 95 in epoch 1,000,007. A day later, the disks of B
+// and C return with offset 99. Their logs still name three voters, of which they are a majority, so
+// they would elect a leader and serve a second history. Their agents therefore ask the others for
+// the latest recovery before each start, and block a log that has not taken part in it. The gap in
+// the epochs covers the elections that B and C may have held without any survivor: no epoch is
+// used twice, so no two logs have different records at the same epoch and offset.
 #include "coordinator/reconcile/recovery_plan.hpp"
 
 #include <fmt/format.h>
@@ -6,12 +24,15 @@
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <tuple>
 #include <utility>
 
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/guard/quorum_effects.hpp"
 #include "coordinator/plan/ensemble.hpp"
+#include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/lost_majority.hpp"
 #include "coordinator/reconcile/recovery_stages.hpp"
 
 namespace ballast::coordinator {
@@ -36,13 +57,19 @@ LogPosition end_of_log(const SurveyedLog& node) {
 
 bool is_voter_in(const SurveyedLog& node, const agent_api::MetadataLogReport& log) {
     const auto voter = log.voters.find(node.id);
-    return voter != log.voters.end() && node.log->directory == voter->second;
+    return node.log && voter != log.voters.end() && node.log->directory == voter->second;
 }
 
 bool has_voting_disk(const SurveyedLog& node, const agent_api::MetadataLogReport& newest) {
     return node.log && !node.log->is_empty() && !node.log->is_blocked && is_voter_in(node, newest);
 }
 
+// The operator must name a lost node, and a lost broker leaves the ISRs. A node is lost if:
+// - its log cannot be read, because that log may be the newest;
+// - it is a dedicated controller whose registered disk is gone, empty or blocked;
+// - it is a broker whose metadata log is empty, because its partitions may be gone too;
+// - it is a broker with a disk that the quorum has since replaced, or one that missed an earlier
+//   recovery and is not the newest, because its partitions are outdated.
 bool is_lost_node(const SurveyedLog& node, const agent_api::MetadataLogReport& newest) {
     if (!node.log) {
         return true;
@@ -50,8 +77,7 @@ bool is_lost_node(const SurveyedLog& node, const agent_api::MetadataLogReport& n
     if (!node.is_broker) {
         return newest.voters.contains(node.id) && !has_voting_disk(node, newest);
     }
-    // A new disk that only lacks its vote has current partitions, but a disk that was replaced does
-    // not.
+    // A new disk that only lacks its vote is not a voter in its own log either.
     const bool was_replaced = newest.voters.contains(node.id) && !is_voter_in(node, newest) &&
                               is_voter_in(node, *node.log);
     return node.log->is_empty() || was_replaced ||
@@ -88,15 +114,29 @@ Result<void> check_majority_lost(const LogSurvey& survey,
 
 }  // namespace
 
+bool is_controller_in(const document::Document& document, const NodeView& node) {
+    return has_controller_role(node) && (node.role != Role::kafka || brokers_vote(document));
+}
+
+std::vector<std::string> recovered_voters(const Goal& goal, const ClusterView& view,
+                                          const document::Document& document) {
+    auto voters = goal.nodes;
+    std::erase_if(voters, [&](const std::string& name) {
+        const auto* const node = find_node(view, name);
+        return is_splitting(document) && name != goal.recovery.leader && node != nullptr &&
+               node->role == Role::kafka;
+    });
+    return voters;
+}
+
 Result<void> check_recoverable(const ClusterView& view, const document::Document& document) {
     if (has_zookeeper(document) && document.controllers.replicas == 0) {
         return fail(ErrorKind::refused, "this cluster uses ZooKeeper, and has no KRaft quorum",
                     "NOT_KRAFT");
     }
-    if (has_zookeeper(document) || is_splitting(document)) {
+    if (has_zookeeper(document)) {
         return fail(ErrorKind::refused,
-                    "the quorum cannot be recovered during a migration to KRaft or to dedicated "
-                    "controllers",
+                    "the quorum cannot be recovered during a migration to KRaft",
                     "MIGRATION_UNFINISHED");
     }
     if (has_quorum_leader(view)) {
@@ -130,8 +170,9 @@ Result<Goal> plan_recovery(const LogSurvey& survey) {
     }
     const auto& newest = *source->log;
     TRY_VOID(check_majority_lost(survey, newest));
+    // During a move to dedicated controllers, some brokers may know only the combined nodes.
     const auto leader = std::ranges::max_element(survey, {}, [&](const SurveyedLog& node) {
-        return std::pair(can_lead_recovery(node, newest), end_of_log(node));
+        return std::tuple(can_lead_recovery(node, newest), node.is_broker, end_of_log(node));
     });
     if (!can_lead_recovery(*leader, newest)) {
         return fail(ErrorKind::refused,
@@ -200,12 +241,12 @@ Result<agent_api::MetadataLogReport> log_of(const LogSurvey& survey, const std::
     return found->log ? found->log : std::unexpected(in_context(found->log.error(), node));
 }
 
-Result<std::string> objection_to_recovery(const Goal& goal, const ClusterView& view,
-                                          const LogSurvey& survey) {
+Result<std::optional<std::string>> objection_to_recovery(const Goal& goal, const ClusterView& view,
+                                                         const LogSurvey& survey) {
     const auto& recovery = goal.recovery;
     TRY(const auto leader, log_of(survey, recovery.leader));
     if (leader.has_joined(recovery.new_epoch)) {
-        return "";
+        return std::nullopt;
     }
     if (has_quorum_leader(view)) {
         return kHasLeader;
@@ -222,12 +263,15 @@ Result<std::string> objection_to_recovery(const Goal& goal, const ClusterView& v
     if (!now) {
         return now.error().message;
     }
-    const bool is_same = loss_of_recovery(*now).id() == loss_of_recovery(goal).id() &&
-                         now->recovery.source == recovery.source &&
-                         now->recovery.new_epoch < recovery.new_epoch + kRecoveryEpochGap / 2;
-    return is_same ? ""
-                   : "the surviving metadata logs have changed since the recovery was confirmed; "
-                     "run `ballast quorum recover --dry-run` again";
+    // Survivors keep calling elections that nobody wins, so the planned epoch need not be the same.
+    // It is enough that half of its gap is left.
+    if (loss_of_recovery(*now).id() == loss_of_recovery(goal).id() &&
+        now->recovery.source == recovery.source &&
+        now->recovery.new_epoch < recovery.new_epoch + kRecoveryEpochGap / 2) {
+        return std::nullopt;
+    }
+    return "the surviving metadata logs have changed since the recovery was confirmed; run "
+           "`ballast quorum recover --dry-run` again";
 }
 
 LogPosition reported_recovery(const ClusterView& view) {

@@ -1,6 +1,7 @@
 // Decides whether a KRaft quorum may be recovered, and from which copy of the metadata log. Pure.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,14 @@ struct SurveyedLog {
 };
 using LogSurvey = std::vector<SurveyedLog>;
 
+// Whether the node takes part in a recovery as a controller. During a move to dedicated
+// controllers, brokers do until that move has removed their votes.
+bool is_controller_in(const document::Document& document, const NodeView& node);
+// The controllers that are voters after the recovery. During such a move, only a broker that leads
+// the recovery is among them, because the others are about to lose the controller role.
+std::vector<std::string> recovered_voters(const Goal& goal, const ClusterView& view,
+                                          const document::Document& document);
+
 // The refusals that need no look at the disks. Errors: refused.
 Result<void> check_recoverable(const ClusterView& view, const document::Document& document);
 // The goal's `also_lost` are the nodes that the operator must name. Errors: refused.
@@ -36,9 +45,10 @@ Result<void> check_recovery_consent(const Goal& goal, const std::vector<std::str
 
 // Errors: not_found, and why the node's log is not known.
 Result<agent_api::MetadataLogReport> log_of(const LogSurvey& survey, const std::string& node);
-// Why an accepted recovery must not go on, or empty. Errors: a node that it needs did not answer.
-Result<std::string> objection_to_recovery(const Goal& goal, const ClusterView& view,
-                                          const LogSurvey& survey);
+// Why an accepted recovery must not go on, if it must not. Errors: a node that it needs did not
+// answer.
+Result<std::optional<std::string>> objection_to_recovery(const Goal& goal, const ClusterView& view,
+                                                         const LogSurvey& survey);
 
 // The latest recovery that an agent has reported.
 agent_api::LogPosition reported_recovery(const ClusterView& view);

@@ -1,4 +1,5 @@
-// Rebuilds a KRaft quorum that has lost the disks of a majority of its voters.
+// Rebuilds a KRaft quorum that has lost the disks of a majority of its voters. recovery_plan.cpp
+// explains the procedure.
 #include "coordinator/reconcile/recovery_stages.hpp"
 
 #include <fmt/format.h>
@@ -10,6 +11,7 @@
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
+#include "coordinator/reconcile/recovery_plan.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
 namespace ballast::coordinator {
@@ -17,6 +19,13 @@ namespace {
 
 constexpr std::string_view kRejoinStage = "rejoin";
 constexpr std::string_view kCatchUpStage = "catch-up";
+
+// A journal from another version may lack a stage, which then counts as not begun.
+const StageRecord& record_of(const StageInput& input, std::string_view stage) {
+    static const StageRecord kNotBegun;
+    const auto* const found = input.operation.staged->find(stage);
+    return found == nullptr ? kNotBegun : *found;
+}
 
 Decision perform_recovery(const StageInput& input, std::string_view action, std::string doing) {
     auto decision = perform(input, {.name = action, .nodes = input.goal.nodes}, std::move(doing));
@@ -52,6 +61,10 @@ Decision join_recovered_quorum(const StageInput& input) {
 
 Decision start_recovered_quorum(const StageInput& input) {
     auto started = perform_recovery(input, kStartControllers, "starting the controllers");
+    if (started.is_done()) {
+        started = perform(input, {.name = kFindStrandedBrokers},
+                          "checking that the brokers can find the new leader");
+    }
     const auto& view = input.seen.view;
     if (!started.is_done() || has_fresh_quorum(view)) {
         return started;
@@ -82,9 +95,12 @@ Decision await_recovered_controllers(const StageInput& input) {
 
 Decision restore_recovered_votes(const StageInput& input) {
     const auto& goal = input.goal;
-    const auto& serving = input.operation.staged->find(kCatchUpStage)->items;
-    auto joining = serving;
-    std::erase(joining, goal.recovery.leader);
+    const auto& serving = record_of(input, kCatchUpStage).items;
+    const auto& document = input.seen.document;
+    auto joining = recovered_voters(goal, input.seen.view, document);
+    std::erase_if(joining, [&](const std::string& name) {
+        return name == goal.recovery.leader || std::ranges::count(serving, name) == 0;
+    });
     auto decision = joining.empty()
                         ? Decision::done()
                         : change_votes(input, OperationKind::add_votes, std::move(joining));
@@ -97,10 +113,19 @@ Decision restore_recovered_votes(const StageInput& input) {
             missing.push_back(node.name);
         }
     }
-    if (decision.is_done() && !missing.empty()) {
-        decision.message = fmt::format(
+    std::vector<std::string> left;
+    if (!missing.empty()) {
+        left.push_back(fmt::format(
             "the quorum works without {}; bring each back with `ballast node replace NODE`",
-            join(missing, ", "));
+            join(missing, ", ")));
+    }
+    if (is_splitting(document)) {
+        left.push_back(fmt::format(
+            "run `ballast scale controllers {}` to finish the move to dedicated controllers",
+            document.controllers.replicas));
+    }
+    if (decision.is_done() && !left.empty()) {
+        decision.message = join(left, "; then ");
     }
     return decision;
 }
@@ -119,16 +144,16 @@ std::vector<Stage> recovery_stages(const Goal& /*goal*/) {
 
 // Once the new leader has its log, no other controller may start with its old one.
 Decision cancel_recovery(const StageInput& input) {
-    const auto& staged = *input.operation.staged;
-    bool is_rebuilt = staged.find(kRebuildStage)->attempts > 0;
-    if (is_rebuilt && staged.find(kRejoinStage)->state != StageState::done) {
+    bool is_rebuilt = record_of(input, kRebuildStage).attempts > 0;
+    if (is_rebuilt && record_of(input, kRejoinStage).state != StageState::done) {
         auto joined = join_recovered_quorum(input);
         is_rebuilt = joined.is_done();
         if (!is_rebuilt && joined.verb != Decision::Verb::fail) {
             return joined;
         }
     }
-    if (staged.find(kStopStage)->attempts > 0 && staged.find(kCatchUpStage)->attempts == 0) {
+    if (record_of(input, kStopStage).attempts > 0 &&
+        record_of(input, kCatchUpStage).attempts == 0) {
         const auto action = is_rebuilt ? kStartControllers : kResumeControllers;
         if (auto started = perform_recovery(input, action, "starting the controllers");
             !started.is_done()) {

@@ -13,6 +13,9 @@ inline constexpr std::string_view kInstallMetadataLog = "install-metadata-log";
 // It changes nothing unless the new leader has its log.
 inline constexpr std::string_view kJoinRecovery = "join-recovery";
 
+// It is pending while a running broker knows the address of no voter.
+inline constexpr std::string_view kFindStrandedBrokers = "find-stranded-brokers";
+
 inline constexpr std::string_view kStopControllers = "stop-controllers";
 inline constexpr std::string_view kStartControllers = "start-controllers";
 // It starts only those that the recovery itself has stopped.

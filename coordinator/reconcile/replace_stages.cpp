@@ -102,7 +102,7 @@ std::vector<Stage> replace_stages(const Goal& goal) {
                           change_own_vote<OperationKind::remove_votes>});
     }
     if (goal.step == kReplaceMetadata || goal.step == kReplaceVoterMetadata) {
-        stages.push_back({"set-aside", "set the damaged metadata log aside", set_metadata_aside});
+        stages.push_back({"set-aside", "set the metadata log aside", set_metadata_aside});
     }
     if (goal.step != kReplaceVote) {
         stages.push_back({"start",

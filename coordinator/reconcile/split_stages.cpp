@@ -161,7 +161,8 @@ Result<void> check_split_may_begin(const Goal& goal, const ClusterView& view,
                     std::ranges::any_of(blockers, &Blocker::unknown) ? "NOT_KNOWN" : "NOT_SAFE");
     }
     for (const auto& node : view.nodes) {
-        if (!node.controllers) {
+        // Pools came with the first release whose agents can read `controllers.split`.
+        if (!node.knows_pools) {
             return fail(
                 ErrorKind::refused,
                 fmt::format("the agent of {} is too old to leave combined mode; first {}",

@@ -3,4 +3,4 @@ ballast_library(coordinator_state
     file_lock.cpp helm_release.cpp replication_choice.cpp revisions.cpp backup_file.cpp
     declarations_file.cpp owned_files.cpp removed_nodes.cpp state_files.cpp backup_schedule.cpp
     cluster_site.cpp foreign_directory.cpp
-  DEPS ballast_document ballast_kafka jsoncpp_lib PkgConfig::libarchive)
+  DEPS ballast_coordinator_model ballast_document ballast_kafka jsoncpp_lib PkgConfig::libarchive)

@@ -1,6 +1,9 @@
 #include "coordinator/state/birth.hpp"
 
 #include <algorithm>
+#include <array>
+
+#include "coordinator/model/bootstrap_rule.hpp"
 
 namespace ballast {
 namespace {
@@ -25,10 +28,18 @@ bool has_transactions(const std::filesystem::path& version_2) {
 }  // namespace
 
 bool is_birth_over(const ClusterFolder& folder, const std::vector<NodeIdentity>& nodes) {
-    return std::ranges::any_of(nodes, [&](const NodeIdentity& node) {
-        return !node.birth ||
-               (node.role == Role::zookeeper &&
-                has_transactions(folder.node(node.name).volume() / "data" / "version-2"));
+    std::vector<coordinator::QuorumWitness> witnesses;
+    witnesses.reserve(nodes.size());
+    for (const auto& node : nodes) {
+        witnesses.push_back(
+            {.name = node.name,
+             .role = node.role,
+             .has_served = !node.birth || (node.role == Role::zookeeper &&
+                                           has_transactions(folder.node(node.name).volume() /
+                                                            "data" / "version-2"))});
+    }
+    return std::ranges::any_of(std::array{Role::zookeeper, Role::controller}, [&](Role role) {
+        return !coordinator::may_bootstrap(role, witnesses).value_or(false);
     });
 }
 

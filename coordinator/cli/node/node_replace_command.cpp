@@ -49,7 +49,9 @@ int review_replacement(const NodeReplacement& replacement, const std::string& cl
         print_warning(terminal, details["warning"].asString());
     }
     const bool loses_records = details["data_loss"].asBool();
-    if (loses_records) {
+    if (details.isMember("loss")) {
+        print_warning(terminal, details["loss"].asString());
+    } else if (loses_records) {
         terminal.write_error(fmt::format("{} was the last in-sync replica of\n{}", replacement.node,
                                          details["partitions"].asString()));
     }
@@ -108,12 +110,16 @@ int replacement_exit_code(int code, const std::string& failure) {
     return code == kExitNo && is_refused ? kExitRefused : code;
 }
 
+bool has_accepted_loss(const Json::Value& goal) {
+    return !goal["accepted_loss"].empty() || (goal.isMember("recovery") && goal["role"] == "kafka");
+}
+
 // An operation cannot accept a loss after it has started. The plan then says to cancel it first.
 bool may_resume(const Json::Value& earlier, const Json::Value& request) {
     const auto& goal = earlier["goal"];
     const bool accepts_more =
         request["accept_loss"].asBool() &&
-        (goal["accepted_loss"].empty() || goal["also_lost"] != request["also_lost"]);
+        (!has_accepted_loss(goal) || goal["also_lost"] != request["also_lost"]);
     return !earlier.isNull() && (is_moving(earlier) || !accepts_more);
 }
 
@@ -130,7 +136,7 @@ std::optional<int> replace_through_coordinator(const NodeReplacement& replacemen
     request["reason"] = "replace " + replacement.node;
     if (const auto earlier = unfinished_operation(request, choice); may_resume(earlier, request)) {
         terminal.result()["node"] = replacement.node;
-        terminal.result()["data_loss"] = !earlier["goal"]["accepted_loss"].empty();
+        terminal.result()["data_loss"] = has_accepted_loss(earlier["goal"]);
     } else {
         const auto plan = plan_staged(request, choice);
         if (!plan) {
@@ -273,7 +279,9 @@ CommandSpec node_replace_spec() {
             "replica may have newer records.\nIf only the KRaft metadata log of a broker or "
             "controller is damaged, the command sets that log aside and keeps the partitions. The "
             "quorum must have a leader. A voter leaves the voters until it has copied the metadata "
-            "again.\nThe coordinator runs the replacement as an "
+            "again. The same applies to a disk that returns after `ballast quorum recover`; a "
+            "broker then needs --accept-loss, because it may have newer records.\nThe coordinator "
+            "runs the replacement as an "
             "operation, "
             "which continues after Ctrl-C or --timeout. If no coordinator responds, this command "
             "performs the same steps itself.\nIn Kubernetes, --lost-host replaces a broker, "

@@ -65,6 +65,11 @@ std::vector<ActionRow> ensemble_actions();
 Result<ActionReport> store_member_document(const ActionContext& context, const Operation& operation,
                                            document::Document document);
 
+// Returns the value with which each of these brokers runs, or an empty one if it has none.
+std::vector<Result<std::string>> read_from_brokers(const ActionContext& context,
+                                                   const std::vector<NodeIdentity>& brokers,
+                                                   const char* key);
+
 std::vector<ActionRow> split_actions();
 // Refuses to leave combined mode while Kafka cannot unregister controllers.
 Result<void> check_kafka_can_split(const ActionContext& context);

@@ -13,7 +13,6 @@
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/operations/advance.hpp"
 #include "coordinator/plan/evidence.hpp"
-#include "coordinator/plan/lost_majority.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/recovery_plan.hpp"
 #include "coordinator/reconcile/recovery_stages.hpp"
@@ -48,12 +47,13 @@ LogSurvey survey_metadata_logs(const ActionContext& context) {
     LogSurvey survey;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         const auto* const seen = find_node(context.view, nodes[i].name);
-        survey.push_back({.node = nodes[i].name,
-                          .id = nodes[i].id,
-                          .is_broker = nodes[i].role == Role::kafka,
-                          .is_controller = seen != nullptr && should_vote(context.view, *seen),
-                          .log = answers[i] ? agent_api::read_metadata_log_report(*answers[i])
-                                            : std::unexpected(answers[i].error())});
+        survey.push_back(
+            {.node = nodes[i].name,
+             .id = nodes[i].id,
+             .is_broker = nodes[i].role == Role::kafka,
+             .is_controller = seen != nullptr && is_controller_in(context.document, *seen),
+             .log = answers[i] ? agent_api::read_metadata_log_report(*answers[i])
+                               : std::unexpected(answers[i].error())});
     }
     return survey;
 }
@@ -160,7 +160,7 @@ Result<ActionReport> check_recovery(const ActionContext& context, const Operatio
                                     const Action& /*action*/) {
     TRY(auto objection,
         objection_to_recovery(operation.staged->goal, context.view, survey_metadata_logs(context)));
-    return objection.empty() ? ActionReport{} : ActionReport{.items = {std::move(objection)}};
+    return objection ? ActionReport{.items = {*std::move(objection)}} : ActionReport{};
 }
 
 // Returns the number of bytes that it has copied, which is 0 once the copy is complete.
@@ -198,8 +198,8 @@ Result<ActionReport> install_metadata_log(const ActionContext& context, const Op
     const auto& goal = operation.staged->goal;
     const auto survey = survey_metadata_logs(context);
     TRY(auto objection, objection_to_recovery(goal, context.view, survey));
-    if (!objection.empty()) {
-        return ActionReport{.items = {std::move(objection)}};
+    if (objection) {
+        return ActionReport{.items = {*std::move(objection)}};
     }
     TRY(auto target, log_of(survey, goal.recovery.leader));
     if (target.has_joined(goal.recovery.new_epoch)) {
@@ -227,13 +227,16 @@ Result<void> join_one_node(const ActionContext& context, const Goal& goal, const
         }
         TRY_VOID(ask_recovering_node(
             context, node.node, recovery_request(context, goal, agent_api::kResetsForRecovery)));
-    } else if (!is_lost || node.log->files.empty()) {
+    } else if (!is_lost || (node.log->files.empty() && !node.log->has_partitions)) {
         (void)ask_recovering_node(context, node.node,
                                   recovery_request(context, goal, agent_api::kFollowsRecovery));
     } else if (const auto* const seen = find_node(context.view, node.node);
-               node.is_controller && seen->pid != 0 && seen->intent != "stopped") {
-        TRY_VOID(stop_controller(context, node.node));
-        report.notes.push_back(node.node + " has returned with its old disk, and was stopped");
+               seen != nullptr && seen->pid != 0) {
+        // It would join the new quorum without the check that precedes a start.
+        TRY(const bool is_stopped, stop_controller(context, node.node));
+        if (!is_stopped) {
+            report.pending = node.node + " counts as lost, but still runs with its old disk";
+        }
     }
     return {};
 }
@@ -260,6 +263,37 @@ Result<ActionReport> join_recovery(const ActionContext& context, const Operation
         }
     }
     return report;
+}
+
+// A broker asks only the bootstrap servers of its last start for the leader.
+Result<ActionReport> find_stranded_brokers(const ActionContext& context, const Operation& operation,
+                                           const Action& /*action*/) {
+    const auto& goal = operation.staged->goal;
+    TRY(const auto voters, choose_nodes(context.cluster.nodes,
+                                        recovered_voters(goal, context.view, context.document)));
+    auto brokers = context.cluster.nodes;
+    std::erase_if(brokers, [&](const NodeIdentity& node) {
+        const auto* const seen = find_node(context.view, node.name);
+        return node.role != Role::kafka || seen == nullptr || seen->pid == 0 ||
+               !is_fresh(context.view, seen->heard);
+    });
+    const auto lists = read_from_brokers(context, brokers, "controller.quorum.bootstrap.servers");
+    std::vector<std::string> stranded;
+    for (std::size_t i = 0; i < brokers.size(); ++i) {
+        const auto list = "," + lists[i].value_or("");
+        if (lists[i] && std::ranges::none_of(voters, [&](const NodeIdentity& voter) {
+                return list.contains("," + voter.address + ":") ||
+                       list.contains("[" + voter.address + "]");
+            })) {
+            stranded.push_back(brokers[i].name);
+        }
+    }
+    return ActionReport{
+        .pending = stranded.empty()
+                       ? ""
+                       : fmt::format("some were started before the surviving controllers were "
+                                     "added; run `ballast node restart {} --force-after 30s`",
+                                     join(stranded, " "))};
 }
 
 Json::Value describe_copies(const LogSurvey& survey) {
@@ -343,6 +377,7 @@ std::vector<ActionRow> recovery_actions() {
             {kStopControllers, stop_controllers},
             {kInstallMetadataLog, install_metadata_log},
             {kJoinRecovery, join_recovery},
+            {kFindStrandedBrokers, find_stranded_brokers},
             {kStartControllers, start_controllers},
             {kResumeControllers, start_controllers}};
 }

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
-#include "common/agent_api/damaged_copies.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
@@ -19,6 +18,7 @@
 #include "coordinator/platform/local/node_layout.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/actions/lost_replicas.hpp"
+#include "coordinator/reconcile/actions/metadata_replacement.hpp"
 #include "coordinator/reconcile/actions/unclean_election.hpp"
 #include "coordinator/reconcile/replace_stages.hpp"
 
@@ -238,44 +238,6 @@ Result<ActionReport> elect_abandoned(const ActionContext& context, const Operati
     return ActionReport{.notes = {"Partitions that lost all replicas have a leader again."}};
 }
 
-Result<std::string> ask_metadata_damage(const ActionContext& context, const NodeIdentity& node,
-                                        bool sets_aside) {
-    constexpr std::chrono::seconds kChecksLog{20};
-    const auto answers = agent_api::ask_all(context.cluster.agents, {node},
-                                            {.method = sets_aside ? "POST" : "GET",
-                                             .target = agent_api::kMetadataDamagePath,
-                                             .body = sets_aside ? "{}" : ""},
-                                            kChecksLog);
-    TRY(const auto body, answers.front());
-    TRY(const auto root, parse_json(body));
-    return JsonView(root).string_or("file", "");
-}
-
-Result<ActionReport> move_damaged_metadata(const ActionContext& context, const Operation& operation,
-                                           const Action& /*action*/) {
-    TRY(const auto node, replaced_node(context, operation.staged->goal));
-    TRY_VOID(ask_metadata_damage(context, node, true));
-    return ActionReport{
-        .notes = {"The damaged log is kept in quorum-recovery/ on the node's volume."}};
-}
-
-Result<void> check_metadata_can_be_copied(const ClusterView& view, const std::string& file,
-                                          bool votes) {
-    if (can_copy_metadata(view, votes)) {
-        return {};
-    }
-    return fail(
-        ErrorKind::refused,
-        file + " is damaged, but " +
-            (view.nodes.empty()
-                 ? "only the coordinator can replace a metadata log; start it, and repeat this "
-                   "command"
-                 : "no leader of the controller quorum is known from which to copy the metadata; "
-                   "start the other "
-                   "nodes, or run `ballast quorum recover` if most voters are lost or damaged"),
-        "NOT_SAFE");
-}
-
 // In combined mode, the configuration does not say which brokers are controllers.
 Result<bool> is_quorum_member(const ActionContext& context, const NodeIdentity& node,
                               const Result<agent_api::NodeReport>& report) {
@@ -343,11 +305,6 @@ std::string accepting_command(const std::string& node, const std::vector<std::st
     return command;
 }
 
-struct LossConsent {
-    bool is_given = false;
-    std::string loss_id;  // of the plan that was confirmed; empty: whatever is lost now
-};
-
 // Adds the loss to the details, and then either accepts it in the goal or refuses it.
 Result<void> settle_loss(const ActionContext& context, const LostReplicas& lost,
                          const LossConsent& consent, PreparedGoal& prepared) {
@@ -396,7 +353,7 @@ Result<void> settle_loss(const ActionContext& context, const LostReplicas& lost,
 
 std::vector<ActionRow> replace_actions() {
     return {{kGiveUpPartitions, give_up_partitions},
-            {kSetMetadataAside, move_damaged_metadata},
+            {kSetMetadataAside, move_metadata_aside},
             {kStartNewBroker, start_broker},
             {kAwaitBroker, await_broker},
             {kElectAbandoned, elect_abandoned}};
@@ -430,11 +387,9 @@ Result<PreparedGoal> prepare_replace(const ActionContext& context, const Json::V
         return prepared;
     }
     if (report && report->pid == 0 && !report->on_hold && !has_zookeeper(context.document)) {
-        // An older agent cannot tell.
-        if (const auto file = ask_metadata_damage(context, node, false).value_or("");
-            !file.empty()) {
-            TRY_VOID(check_metadata_can_be_copied(context.view, file, votes));
-            goal.step = votes ? kReplaceVoterMetadata : kReplaceMetadata;
+        TRY(const bool is_planned,
+            plan_metadata_replacement(context, node, votes, consent, prepared));
+        if (is_planned) {
             return prepared;
         }
     }

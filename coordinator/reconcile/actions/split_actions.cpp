@@ -21,15 +21,10 @@ template <class Matches>
 ActionReport find_brokers_by_list(const ActionContext& context, const char* key, Matches matches) {
     auto brokers = context.cluster.nodes;
     std::erase_if(brokers, [](const NodeIdentity& node) { return node.role != Role::kafka; });
-    const auto settings = agent_api::ask_each<SettingInForce>(
-        context.cluster.agents, brokers, [&](agent_api::Agent& agent, std::size_t index) {
-            return read_setting(
-                {.agent = agent, .broker = brokers[index].id, .limit = agent_api::kCommandLimit},
-                key, {});
-        });
+    const auto settings = read_from_brokers(context, brokers, key);
     ActionReport report;
     for (std::size_t i = 0; i < brokers.size(); ++i) {
-        const auto value = settings[i] ? settings[i]->value.value_or("") : "";
+        const auto value = settings[i].value_or("");
         if (value.empty()) {
             return {.pending = fmt::format("{} does not report {}{}", brokers[i].name, key,
                                            settings[i] ? "" : ": " + settings[i].error().message)};
@@ -83,6 +78,24 @@ Result<ActionReport> store_split_phase(const ActionContext& context, const Opera
 }
 
 }  // namespace
+
+std::vector<Result<std::string>> read_from_brokers(const ActionContext& context,
+                                                   const std::vector<NodeIdentity>& brokers,
+                                                   const char* key) {
+    const auto settings = agent_api::ask_each<SettingInForce>(
+        context.cluster.agents, brokers, [&](agent_api::Agent& agent, std::size_t index) {
+            return read_setting(
+                {.agent = agent, .broker = brokers[index].id, .limit = agent_api::kCommandLimit},
+                key, {});
+        });
+    std::vector<Result<std::string>> values;
+    values.reserve(settings.size());
+    for (const auto& setting : settings) {
+        values.push_back(setting ? Result<std::string>(setting->value.value_or(""))
+                                 : std::unexpected(setting.error()));
+    }
+    return values;
+}
 
 std::vector<ActionRow> split_actions() {
     return {{kFindUnawareBrokers, find_unaware_brokers},

@@ -27,6 +27,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     ballast::kafka::MetadataCopy copy;
     static_cast<void>(copy.apply(batch));
     static_cast<void>(copy.partitions.without({0, 1}));
+    static_cast<void>(copy.partitions.recovery_records({0, 1}, 1));
     ballast::kafka::PartitionEpochs epochs;
     static_cast<void>(ballast::kafka::BatchStart::read(batch));
     if (epochs.apply(batch) && epochs.by_topic().size() > size) {

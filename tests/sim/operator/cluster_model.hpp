@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -131,6 +132,7 @@ class ClusterModel {
     void set_stopped(const std::string& name, bool is_stopped);
     void install_log(const coordinator::RecoveryGoal& recovery);
     void reset_log(const std::string& name);
+    void restart_stranded_brokers(const std::vector<std::string>& voters);
 
     // Dynamic settings, and the values that crash brokers, are in settings_model.cpp.
     bool has_bad_settings = false;
@@ -144,6 +146,7 @@ class ClusterModel {
 
     // The agents, Kafka and ZooKeeper.
     coordinator::ClusterView view() const;
+    std::function<void(coordinator::ClusterView&)> add_to_view = {};  // for listener_model.hpp
     std::map<std::int32_t, coordinator::DiskUse> disks() const;
     Result<coordinator::OrderState> obey(const coordinator::Order& order, std::uint64_t epoch);
     void offer(const std::string& name, const std::string& text);

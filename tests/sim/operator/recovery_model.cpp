@@ -25,11 +25,10 @@ Result<void> ClusterModel::lose_disks(std::uint64_t choice) {
     const bool is_whole = std::ranges::all_of(nodes_, [&](const auto& entry) {
         return entry.second.runs && entry.second.log.epoch == log_end_.epoch;
     });
-    if (quorum_ != Quorum::kraft || is_splitting(files_.document) || !has_majority() || !is_whole ||
-        voters_.size() < 3) {
+    if (quorum_ != Quorum::kraft || !has_majority() || !is_whole || voters_.size() < 3) {
         return fail(ErrorKind::refused, "this cluster could not be recovered");
     }
-    const bool loses_all = quorum_role() == Role::controller && choice % 6 == 5;
+    const bool loses_all = *voters_.begin() >= 100 && choice % 6 == 5;
     auto place = choice % voters_.size();
     for (auto& [name, node] : nodes_) {
         if (!is_voter(node)) {
@@ -75,7 +74,7 @@ LogSurvey ClusterModel::survey_logs() const {
             {.node = member.name,
              .id = node.id,
              .is_broker = node.role == Role::kafka,
-             .is_controller = should_vote(seen, member),
+             .is_controller = is_controller_in(files_.document, member),
              .log = node.runs ? log : fail(ErrorKind::unreachable, "connection refused")});
     }
     return survey;
@@ -111,6 +110,17 @@ void ClusterModel::reset_log(const std::string& name) {
     node.joined_epoch = log_end_.epoch;
 }
 
+void ClusterModel::restart_stranded_brokers(const std::vector<std::string>& voters) {
+    for (auto& [name, node] : nodes_) {
+        if (node.runs && !node.is_stopped && std::ranges::none_of(voters, [&](const auto& voter) {
+                return std::ranges::count(node.bootstrap, nodes_.at(voter).id) > 0;
+            })) {
+            node.controllers = configured_controllers();
+            start_jvm(node);
+        }
+    }
+}
+
 Result<void> CoordinatorModel::recover_quorum() {
     TRY_VOID(check_recoverable(current_view(), cluster_.document()));
     const auto survey = cluster_.survey_logs();
@@ -136,13 +146,18 @@ Result<void> CoordinatorModel::restore_votes() {
 }
 
 Result<ActionReport> CoordinatorModel::act_on_recovery(const Goal& goal, std::string_view action) {
+    if (action == kFindStrandedBrokers) {  // The operator follows the advice at once.
+        cluster_.restart_stranded_brokers(
+            recovered_voters(goal, current_view(), cluster_.document()));
+        return ActionReport{};
+    }
     const auto survey = cluster_.survey_logs();
     TRY(const auto leader, log_of(survey, goal.recovery.leader));
     const bool is_installed = leader.has_joined(goal.recovery.new_epoch);
     if (action == kCheckRecovery || action == kInstallMetadataLog) {
         TRY(const auto objection, objection_to_recovery(goal, current_view(), survey));
-        if (!objection.empty()) {
-            return ActionReport{.items = {objection}};
+        if (objection) {
+            return ActionReport{.items = {*objection}};
         }
         if (action == kInstallMetadataLog && !is_installed) {
             cluster_.install_log(goal.recovery);

@@ -87,6 +87,7 @@ ClusterView ClusterModel::view() const {
             continue;
         }
         if (quorum_role_ == Role::kafka) {
+            seen.knows_pools = true;
             seen.controllers = fmt::to_string(fmt::join(node.controllers, ","));
         }
         seen.heard = now_;
@@ -118,6 +119,9 @@ ClusterView ClusterModel::view() const {
         add_metadata(view.kafka);
     }
     add_quorum(view);
+    if (add_to_view) {
+        add_to_view(view);
+    }
     return view;
 }
 

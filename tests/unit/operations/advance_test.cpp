@@ -210,6 +210,27 @@ TEST_F(Roll, WaitsWhenANodeFailsThatItHadRestarted) {
     EXPECT_EQ(cluster.restarted.size(), 4U);
 }
 
+TEST_F(Roll, HaltsAtOnceForACrashLoopDuringOrAfterTheNodesTurn) {
+    begin({.work = {.options = {.role = RollRole::kafka, .nodes = {}, .max_parallel = 1}}});
+    for (const auto turn : {Turn::in_hand, Turn::done}) {
+        while (cluster.restarted.empty() || find_turn(cluster.restarted.front()) != turn) {
+            tick();
+        }
+        auto& failed = cluster.nodes.at(cluster.restarted.front());
+        failed.starts_in = 5;
+        failed.down_as = "HELD";
+        failed.down_code = "CRASH_LOOP";
+        tick();
+        tick();
+        ASSERT_EQ(book.worker()->state, OperationState::halted);
+        EXPECT_THAT(book.worker()->message, HasSubstr("CRASH_LOOP"));
+        failed.starts_in = 1;
+        tick();
+        ASSERT_TRUE(book.steer("roll-1", OperationEvent::resume, "alice", {}));
+    }
+    EXPECT_TRUE(run());
+}
+
 TEST_F(Roll, HaltsWhenANodeStartsAndFailsAgainAndAgain) {
     begin({.work = {.options = {.role = RollRole::kafka, .nodes = {"kafka-1"}}}});
     auto& node = cluster.nodes.at("kafka-1");

@@ -31,6 +31,7 @@ class SmallCluster {
         bool never_back = false;  // once it was stopped
         bool stopped = false;     // by a person
         std::string down_as = "STARTING";
+        std::string down_code = {};
         bool leads = true;  // what it should
         std::uint64_t epoch = 0;
         std::string refuses;  // orders to restart, with these words
@@ -99,6 +100,7 @@ class SmallCluster {
             if (one.starts_in > 0) {
                 take_down(view, name);
                 seen.state = one.down_as;
+                seen.code = one.down_code;
             }
             seen.incarnation = name + "/" + std::to_string(one.life);
             if (one.stopped) {

@@ -85,10 +85,16 @@ struct Disk {
     void put(const std::string& file, const std::string& bytes) const {
         write_file_durably(log() / file, bytes).value();
     }
+    void add_partition(const char* dir, const char* epochs = "0\n1\n3 0\n") const {
+        const auto folder = root.path() / dir / "orders-0";
+        fs::create_directories(folder);
+        write_file_durably(folder / "leader-epoch-checkpoint", epochs).value();
+    }
     MetadataVolume volume(FileCalls& calls = system_files()) const {
         return {{root.path()},
                 {.id = id, .address = "host", .quorum = {.cluster_id = "demo"}},
                 log().parent_path(),
+                {log().parent_path(), root.path() / "second"},
                 calls};
     }
     Result<void> lead(FileCalls& calls = system_files()) const {
@@ -146,7 +152,8 @@ TEST(MetadataVolume, ReportsItsEndAndThePartitionsThatStayOffline) {
     EXPECT_EQ(report.end, (LogPosition{5, 6}));
     EXPECT_THAT(report.voters, ElementsAre(Pair(1, uuid_of(1).text())));
     EXPECT_THAT(report.out_of_sync, ElementsAre("orders-1"));
-    EXPECT_THAT(Disk(1, full_segment()).volume().report({0})->out_of_sync, ElementsAre("orders-3"));
+    EXPECT_THAT(Disk(1, full_segment()).volume().report({0})->out_of_sync, testing::IsEmpty())
+        << "Kafka elects the eligible replica of orders-3";
     EXPECT_THAT(report.without_replica, ElementsAre("orders-2"));
     EXPECT_EQ(agent_api::read_metadata_log_report(to_json(to_json_value(report))).value(), report);
 }
@@ -204,6 +211,39 @@ TEST(MetadataVolume, TheLeaderVotesAloneAndLostBrokersLeaveTheIsr) {
     EXPECT_THAT(copy.partitions.without({1, 2}).out_of_sync, ElementsAre("orders-1"));
 }
 
+TEST(MetadataVolume, ARecoverySkipsTheEpochsAndProducerIdsThatMayHaveBeenUsed) {
+    const auto recover = [](const std::vector<std::string>& records, int quorum_epoch) {
+        const Disk disk(0, segment_of(1, 0, records));
+        return kafka::read_metadata_copy(disk.log())->partitions.recovery_records({}, quorum_epoch);
+    };
+    const auto before = partition_record(3, {0, 1}, {0}, {1});
+    const auto with_epochs = [&](int leader, int partition) {
+        kafka::Writer epochs;
+        epochs.int32(leader);
+        epochs.int32(partition);
+        constexpr std::size_t kEpochsAt = 43;
+        return std::string(before).replace(kEpochsAt, 8, epochs.bytes());
+    };
+    const auto next_producer_id = [](const std::string& record) {
+        return kafka::Reader(std::string_view(record).substr(15)).int64();
+    };
+    kafka::Writer election;
+    election.raw(std::string_view("\1\5\0", 3));
+    election.int32(3);
+    election.uuid(uuid_of(0));
+    election.raw("\1\1\4");
+    election.int32(0);
+
+    const auto first = recover({topic_record(), with_epochs(4, 9), election.take()}, 1000);
+    EXPECT_EQ(first.back(), with_epochs(100'005, 100'010));
+    EXPECT_EQ(next_producer_id(first.front()), 1'000'000);
+    const auto second = recover(first, 2'000'000);
+    EXPECT_EQ(second.back(), with_epochs(2'000'000, 2'000'000));
+    EXPECT_EQ(next_producer_id(second.front()), 2'001'000'000);
+    EXPECT_EQ(recover({with_epochs(2'147'483'000, 0)}, 7).back(),
+              with_epochs(2'147'483'001, 100'000));
+}
+
 TEST(MetadataVolume, TheLeaderKeepsALogThatIsNewerThanTheCopy) {
     EXPECT_FALSE(Disk(0, full_segment() + segment_of(1, 6)).lead());
 }
@@ -219,9 +259,9 @@ TEST(MetadataVolume, ACrashAtAnyStepLeavesOneWholeLogAndKeepsTheOldOne) {
             has_crashed = !disk.lead(calls);
             ASSERT_EQ(has_crashed, crashing.crashed());
             ASSERT_TRUE(disk.volume().check_start({}));
-            EXPECT_THAT(kafka::read_metadata_copy(disk.log())->end_offset, testing::AnyOf(1, 9));
+            EXPECT_THAT(kafka::read_metadata_copy(disk.log())->end_offset, testing::AnyOf(1, 12));
             ASSERT_TRUE(disk.lead() || disk.lead());
-            EXPECT_EQ(disk.volume().report()->end, (LogPosition{1000, 9}));
+            EXPECT_EQ(disk.volume().report()->end, (LogPosition{1000, 12}));
             EXPECT_EQ(read_file(disk.work() / "replaced-1" / kFirstSegment), segment_of(0));
             EXPECT_FALSE(fs::exists(disk.work() / "replaced-2"));
         }
@@ -256,6 +296,51 @@ TEST(MetadataVolume, ABrokerIsBlockedOnlyIfItHasLostChanges) {
     const Disk ahead(3, full_segment() + segment_of(1, 6));
     EXPECT_FALSE(ahead.volume().check_start(kRecovery));
     EXPECT_FALSE(ahead.volume().check_start({.epoch = 2000, .offset = 5000}));
+}
+
+TEST(MetadataVolume, ABrokerWithOldPartitionsStaysBlockedUntilTheirLossIsAccepted) {
+    const std::map<std::string, std::function<void(const Disk&)>> attempts{
+        {"nothing", [](const Disk&) {}},
+        {"its metadata log is removed", [](const Disk& disk) { fs::remove_all(disk.log()); }},
+        {"its metadata disk is new",
+         [](const Disk& disk) { fs::remove_all(disk.log().parent_path()); }},
+        {"its damaged log is set aside",
+         [](const Disk& disk) { disk.volume().set_aside().value(); }}};
+    for (const auto& [name, attempt] : attempts) {
+        SCOPED_TRACE(name);
+        const Disk disk(3, full_segment());
+        disk.add_partition("second");
+        EXPECT_THAT(disk.volume().check_start(kRecovery).error().message,
+                    testing::HasSubstr("second may have acknowledged records"));
+        attempt(disk);
+        EXPECT_FALSE(disk.volume().check_start({}));
+        EXPECT_EQ(disk.volume().missed_recovery(), kRecovery);
+        EXPECT_FALSE(disk.volume().rejoin({.epoch = 900, .offset = 6})) << "an earlier consent";
+        EXPECT_TRUE(disk.volume().rejoin(kRecovery));
+        EXPECT_TRUE(disk.volume().rejoin(kRecovery));
+        EXPECT_TRUE(disk.volume().check_start({}));
+        EXPECT_FALSE(disk.volume().check_start({.epoch = 2000, .offset = 9})) << "a later recovery";
+    }
+}
+
+TEST(MetadataVolume, ACrashWhileTheLossIsAcceptedKeepsTheOldLog) {
+    bool has_crashed = true;
+    for (int step = 0; has_crashed; ++step) {
+        const Disk disk(3, full_segment());
+        disk.add_partition("mount");
+        ASSERT_FALSE(disk.volume().check_start(kRecovery));
+        test::CrashingCalls calls(step);
+        has_crashed = !disk.volume(calls).rejoin(kRecovery) || calls.crashed();
+        ASSERT_TRUE(disk.volume().rejoin(kRecovery)) << step;
+        EXPECT_TRUE(disk.volume().check_start({})) << step;
+        EXPECT_EQ(read_file(disk.work() / "replaced-1" / kFirstSegment), full_segment()) << step;
+    }
+}
+
+TEST(MetadataVolume, ABrokerThatHasRunSinceTheRecoveryMayLoseItsMetadataLog) {
+    const Disk disk(3, "");
+    disk.add_partition("mount", "0\n2\n3 0\n1000 17\n");
+    EXPECT_TRUE(disk.volume().check_start(kRecovery));
 }
 
 TEST(MetadataVolume, AnUnconfirmedRecoveryBlocksOnlyWhileItIsReported) {

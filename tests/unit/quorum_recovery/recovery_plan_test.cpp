@@ -114,16 +114,17 @@ TEST_F(RecoveryPlan, StopsIfTheFactsChangeBeforeTheLogIsInstalled) {
     for (auto& node : survey) {
         node.is_controller = false;  // The coordinator has restarted.
     }
-    EXPECT_EQ(objection_to_recovery(goal, view, survey), "");
+    EXPECT_EQ(objection_to_recovery(goal, view, survey), std::nullopt);
     ++survey[0].log->end.offset;
-    EXPECT_THAT(objection_to_recovery(goal, view, survey).value(), HasSubstr("have changed"));
+    EXPECT_THAT(objection_to_recovery(goal, view, survey).value(),
+                testing::Optional(HasSubstr("have changed")));
     survey[2].log = log("b", 5, 91);
     EXPECT_THAT(objection_to_recovery(goal, view, survey).value(),
-                HasSubstr("still have their disks"));
+                testing::Optional(HasSubstr("still have their disks")));
     silence(0);
     EXPECT_FALSE(objection_to_recovery(goal, view, survey));
     survey[1].log->joined_epoch = goal.recovery.new_epoch;
-    EXPECT_EQ(objection_to_recovery(goal, view, survey), "");
+    EXPECT_EQ(objection_to_recovery(goal, view, survey), std::nullopt);
 }
 
 TEST_F(RecoveryPlan, HealthNamesTheCommandOnlyForDisksThatAreKnownToBeEmpty) {
@@ -170,6 +171,25 @@ TEST_F(RecoveryPlan, ABlockedDiskMakesNoMajorityButMayHaveTheNewestLog) {
     survey[2].log = log("b", 5, 99);
     survey[2].log->is_blocked = true;
     EXPECT_EQ(plan_recovery(survey).value().recovery.source, "controller-101");
+}
+
+TEST_F(RecoveryPlan, DuringASplitABrokerLeadsAndOnlyDedicatedControllersRejoin) {
+    add_combined_nodes();
+    auto document = document::new_document("4.4.0");
+    document.controllers.replicas = 3;
+    document.controllers.split = document::kSplitRestarting;
+    EXPECT_FALSE(is_controller_in(document, view.nodes[0]));
+    document.controllers.split = document::kSplitVoting;
+    EXPECT_TRUE(is_controller_in(document, view.nodes[0]));
+    EXPECT_TRUE(check_recoverable(view, document));
+
+    survey[0].is_controller = true;
+    survey[1].log->end = {6, 99};
+    survey.push_back({"kafka-1", 1, true, true, log("broker", 1, 1)});
+    const auto goal = plan_recovery(survey).value();
+    EXPECT_EQ(goal.recovery.source, "controller-100");
+    EXPECT_THAT(recovered_voters(goal, view, document),
+                ElementsAre("kafka-0", "controller-100", "controller-101", "controller-102"));
 }
 
 TEST_F(RecoveryPlan, TheJournalCountsUntilASurvivorIsHeard) {

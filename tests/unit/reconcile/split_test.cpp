@@ -24,6 +24,7 @@ class Split : public ::testing::Test {
         view = quorum_of(4, voters, topics);
         for (auto& one : view.nodes) {
             one.controllers = "";
+            one.knows_pools = true;
         }
     }
 
@@ -66,7 +67,7 @@ TEST_F(Split, TheOnlyVoterCanRestartOnceThreeHaveJoinedIt) {
 }
 
 TEST_F(Split, IsRefusedWithAnOldAgentAVoterDownOrHostBundles) {
-    node(view, "kafka-3").controllers.reset();
+    node(view, "kafka-3").knows_pools = false;
     EXPECT_THAT(ask_for(3), HasSubstr("kafka-3 is too old"));
     view.kafka.quorum.voters.back().follows = false;
     EXPECT_THAT(ask_for(3, true), HasSubstr("kafka-2 is not serving"));
