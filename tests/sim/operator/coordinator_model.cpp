@@ -15,6 +15,7 @@
 #include "coordinator/operations/operation_json.hpp"
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/plan/document_change.hpp"
+#include "coordinator/plan/document_steps.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
@@ -119,14 +120,18 @@ bool CoordinatorModel::keep_state() {
 }
 
 // As in OperationRunner, the cluster configuration is written before the journal.
-void CoordinatorModel::keep(const Operation& operation) {
+void CoordinatorModel::keep(const Operation& operation, const Operation* stored) {
     crash_point();
     const auto& text = document_of_all(operation);
     if (!text.empty() && std::ranges::none_of(book().all(), [&](const Operation& other) {
             return other.number > operation.number && !other.work.document.revision.empty();
         })) {
+        auto author = operation;
+        if (stored != nullptr) {
+            author.work.document = stored->work.document;
+        }
         if (const auto next = document_to_store(
-                operation, cluster_.document(), document::read_accepted(text, "applied").value(),
+                author, cluster_.document(), document::read_accepted(text, "applied").value(),
                 setting_.plant == Plant::outdated_operation_continues)) {
             cluster_.store_document(*next);
         }
@@ -149,7 +154,7 @@ void CoordinatorModel::keep_if_changed(const Operation& before) {
     for (auto i = before.history.size(); setting_.traces && i < after.history.size(); ++i) {
         fmt::print("        {}: {}\n", after.id, after.history[i].text);
     }
-    keep(after);
+    keep(after, &before);
 }
 
 ClusterView CoordinatorModel::view_with_strays() const {
@@ -204,7 +209,7 @@ Result<void> CoordinatorModel::apply(const std::string& text) {
     if (!reading) {
         return fail(ErrorKind::invalid, document::to_lines(reading.error()), "INVALID_DOCUMENT");
     }
-    const auto& wanted = reading->document;
+    const auto wanted = at_rest(present, reading->document);
     const auto view = view_with_strays();
     auto change = compare_documents(present, wanted, view);
     add_strays(change, wanted, view);

@@ -80,7 +80,9 @@ class CoordinatorModel {
 
     void crash_point();
     bool keep_state();
-    void keep(const coordinator::Operation& operation);
+    // `stored` is the operation before its latest step, which the cluster configuration matches.
+    void keep(const coordinator::Operation& operation,
+              const coordinator::Operation* stored = nullptr);
     void keep_if_changed(const coordinator::Operation& before);
     coordinator::ClusterView view_with_strays() const;
     coordinator::RebalancePlan plan_moves(const coordinator::RebalanceOptions& options) const;

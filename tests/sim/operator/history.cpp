@@ -11,6 +11,7 @@
 #include "common/document/members.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"
+#include "tests/sim/operator/listener_model.hpp"
 
 namespace ballast::sim::operators {
 namespace {
@@ -42,6 +43,21 @@ class History {
 
     Result<void> roll_back(std::uint64_t /*choice*/) { return coordinator_.roll_back(); }
     Result<void> apply_setting(std::uint64_t choice) { return coordinator_.apply_setting(choice); }
+
+    Result<void> switch_tls(std::uint64_t choice) {
+        if (!listeners_) {
+            listeners_.emplace(cluster_, setting_).pass_second();
+            cluster_.add_to_view = [this](ClusterView& view) { listeners_->add_to(view); };
+        }
+        if (choice % 4 == 3 && coordinator_.book().active() == nullptr) {
+            listeners_->block_other_port();
+        } else if (choice % 4 == 2) {
+            listeners_->open_ports();
+        }
+        auto wanted = cluster_.document();
+        wanted.security.replication_tls = !wanted.security.replication_tls;
+        return coordinator_.apply(document::to_yaml(wanted));
+    }
 
     // It names either the child or its parent.
     template <OperationEvent event>
@@ -230,6 +246,7 @@ class History {
     Counts& counts_;
     ClusterModel cluster_;
     CoordinatorModel coordinator_;
+    std::optional<ListenerModel> listeners_;  // from the first switch of TLS on
     int second_ = 0;
     int coordinator_away_ = 0;  // seconds until it starts again
     bool is_down_ = false;      // `ballast up` follows when that time is over
@@ -305,6 +322,9 @@ class History {
     void pass_second() {
         ++second_;
         cluster_.pass_second();
+        if (listeners_) {
+            listeners_->pass_second();
+        }
         if (coordinator_away_ > 0) {
             if (--coordinator_away_ > 0) {
                 return;
@@ -385,6 +405,9 @@ class History {
                 const auto repaired = repair();
                 if (!repaired && repaired.error().code == "NOTHING_TO_DO") {
                     cluster_.check_settled();
+                    if (listeners_) {
+                        listeners_->check_settled();
+                    }
                     end_drains();
                     return;
                 }
@@ -403,7 +426,7 @@ struct EventKind {
     bool needs_coordinator = true;
 };
 
-constexpr std::array<EventKind, 32> kEventKinds{{
+constexpr std::array<EventKind, 33> kEventKinds{{
     {"apply", &History::apply, 3},
     {"rollback", &History::roll_back, 1},
     {"pause", &History::steer<OperationEvent::pause>, 1},
@@ -436,6 +459,7 @@ constexpr std::array<EventKind, 32> kEventKinds{{
     {"kill a broker", &History::kill_broker, 2, false},
     {"kill the coordinator", &History::kill_coordinator, 4, false},
     {"apply a setting", &History::apply_setting, 0},
+    {"switch TLS", &History::switch_tls, 0},
 }};
 
 void History::happen(const Event& event) {

@@ -25,6 +25,8 @@ enum class Plant : std::uint8_t {
     old_logs_kept,
     no_trial,
     dynamic_value_stays,
+    announcements_not_awaited,
+    blocked_port_unseen,
 };
 
 struct Setting {

@@ -29,6 +29,23 @@ std::vector<Event> make_setting_events(std::uint64_t seed) {
     return events;
 }
 
+// A switch takes minutes, so these pauses are long too.
+std::vector<Event> make_tls_events(std::uint64_t seed) {
+    constexpr std::array kOthers{"apply",       "rollback",      "pause",
+                                 "resume",      "cancel",        "cancel",
+                                 "roll",        "scale kafka",   "scale quorum",
+                                 "down and up", "kill a broker", "kill the coordinator"};
+    Random random(seed);
+    std::vector<Event> events(static_cast<std::size_t>(random.between(2, 14)));
+    for (auto& event : events) {
+        event.after = static_cast<int>(random.below(random.chance(50) ? 12 : 120));
+        event.kind =
+            event_kind(random.chance(35) ? "switch TLS" : kOthers.at(random.below(kOthers.size())));
+        event.choice = random.next();
+    }
+    return events;
+}
+
 struct PlantedBug {
     Plant plant;
     const char* name;
@@ -36,7 +53,11 @@ struct PlantedBug {
     MakeEvents events = make_events;
 };
 
-constexpr std::array<PlantedBug, 14> kPlantedBugs{{
+constexpr std::array<PlantedBug, 16> kPlantedBugs{{
+    {Plant::announcements_not_awaited, "nodes switch to a listener that a voter has not announced",
+     "listener_known", make_tls_events},
+    {Plant::blocked_port_unseen, "nodes switch to a blocked port", "port_reachable",
+     make_tls_events},
     {Plant::no_trial, "all brokers get a dynamic value at once", "one_broker_first",
      make_setting_events},
     {Plant::dynamic_value_stays, "a repair changes only the brokers' files", "operations_end",
@@ -113,23 +134,26 @@ int run_histories(std::uint64_t from, std::uint64_t histories, MakeEvents events
 }
 
 // Interrupts a move to dedicated controllers in each of its seconds. A kill comes after each of the
-// next few writes and requests.
+// next few writes and requests. After most cancels, a majority of the voters loses its disks.
 int interrupt_splits() {
     constexpr int kSeconds = 120;
     constexpr std::array<std::pair<const char*, std::uint64_t>, 4> kFaults{
-        {{"cancel", 1}, {"down and up", 1}, {"kill a broker", 1}, {"kill the coordinator", 8}}};
+        {{"cancel", 5}, {"down and up", 1}, {"kill a broker", 1}, {"kill the coordinator", 8}}};
     Counts counts;
     std::uint64_t histories = 0;
     int failures = 0;
     for (int second = 0; second < kSeconds; ++second) {
         for (const auto& [fault, choices] : kFaults) {
             for (std::uint64_t choice = 0; choice < choices; ++choice, ++histories) {
-                const auto violation =
-                    run_history({.seed = 3},
-                                {{.after = 1, .kind = event_kind("scale quorum"), .choice = 1},
-                                 {.after = second, .kind = event_kind(fault), .choice = choice},
-                                 {.after = 20, .kind = event_kind("create a topic")}},
-                                counts);
+                const bool loses_disks = std::string_view(fault) == "cancel" && choice > 0;
+                const auto violation = run_history(
+                    {.seed = 3},
+                    {{.after = 1, .kind = event_kind("scale quorum"), .choice = 1},
+                     {.after = second, .kind = event_kind(fault), .choice = choice},
+                     {.after = loses_disks ? 60 : 20,
+                      .kind = event_kind(loses_disks ? "lose the majority" : "create a topic"),
+                      .choice = loses_disks ? choice : 0}},
+                    counts);
                 if (!violation.invariant.empty()) {
                     ++failures;
                     fmt::print("{} ({}) in second {}: '{}' is broken: {}\n", fault, choice, second,
@@ -141,9 +165,9 @@ int interrupt_splits() {
     fmt::print("{} histories with {} cancels and {} coordinator kills: {} failed\n", histories,
                counts["event cancel"], counts["coordinator killed"], failures);
     // The last cancels must come too late, or the final stages were never interrupted.
-    const bool covers_all = counts["event scale quorum"] == histories &&
-                            counts["event cancel (refused)"] > 0 &&
-                            counts["coordinator killed"] > 0;
+    const bool covers_all =
+        counts["event scale quorum"] == histories && counts["event lose the majority"] > kSeconds &&
+        counts["event cancel (refused)"] > 0 && counts["coordinator killed"] > 0;
     return failures == 0 && covers_all ? 0 : 1;
 }
 
@@ -180,6 +204,42 @@ int interrupt_recoveries() {
     return failures == 0 && covers_all ? 0 : 1;
 }
 
+// Interrupts a switch to TLS at every third second, in both KRaft modes, and then asks for the
+// opposite of what the cluster has.
+int interrupt_tls_switches() {
+    constexpr int kSeconds = 180;
+    Counts counts;
+    std::uint64_t histories = 0;
+    int failures = 0;
+    for (const auto* const fault :
+         {"cancel", "down and up", "kill a broker", "kill the coordinator"}) {
+        for (std::uint64_t second = 0; second < kSeconds; second += 3) {
+            for (const std::uint64_t seed : {3U, 5U}) {
+                ++histories;
+                const auto violation =
+                    run_history({.seed = seed},
+                                {{.after = 1, .kind = event_kind("switch TLS")},
+                                 {.after = static_cast<int>(second),
+                                  .kind = event_kind(fault),
+                                  .choice = second % 8},
+                                 {.after = 60, .kind = event_kind("switch TLS")}},
+                                counts);
+                if (!violation.invariant.empty()) {
+                    ++failures;
+                    fmt::print("seed {}, {} in second {}: '{}' is broken: {}\n", seed, fault,
+                               second, violation.invariant, violation.detail);
+                }
+            }
+        }
+    }
+    fmt::print("{} histories with {} cancels and {} coordinator kills: {} failed\n", histories,
+               counts["event cancel"], counts["coordinator killed"], failures);
+    const bool covers_all = counts["event switch TLS"] > histories &&
+                            counts["coordinator killed"] > 0 &&
+                            counts["event cancel (refused)"] > 0;
+    return failures == 0 && covers_all ? 0 : 1;
+}
+
 }  // namespace
 }  // namespace ballast::sim::operators
 
@@ -199,7 +259,14 @@ int main(int argc, char** argv) {
         app.add_flag("--recovery")->description("interrupt a quorum recovery in each second");
     const auto* const settings =
         app.add_flag("--settings")->description("apply settings that crash the brokers");
+    const auto* const tls = app.add_flag("--tls")->description("switch tls.replication on and off");
+    const auto* const tls_steps =
+        app.add_flag("--tls-steps")
+            ->description("interrupt a switch of tls.replication throughout its steps");
     CLI11_PARSE(app, argc, argv);
+    if (*tls_steps) {
+        return interrupt_tls_switches();
+    }
     if (*recovery) {
         return interrupt_recoveries();
     }
@@ -209,6 +276,6 @@ int main(int argc, char** argv) {
     if (*planted) {
         return find_planted_bugs();
     }
-    const auto events = *settings ? make_setting_events : make_events;
+    const auto events = *settings ? make_setting_events : *tls ? make_tls_events : make_events;
     return *one ? trace_history(from, events(from)) : run_histories(from, histories, events);
 }
