@@ -16,7 +16,6 @@
 #include "agent/node/accepted_document.hpp"
 #include "agent/node/preparation.hpp"
 #include "agent/recovery/conditions.hpp"
-#include "agent/relay/peer_login.hpp"
 #include "agent/start/ask_coordinator.hpp"
 #include "agent/start/start_sequence.hpp"
 #include "agent/stop/departure.hpp"
@@ -24,7 +23,6 @@
 #include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
 #include "common/cluster/roles.hpp"
-#include "common/net/blocking.hpp"
 #include "common/tls/context.hpp"
 
 namespace ballast::agent {
@@ -333,12 +331,8 @@ net::awaitable<void> Agent::watch_controlled_shutdown() {
     auto identity = running_identity();
     identity.java_home = in_.settings.java_home;
     const auto jvm = identify_process(node_.report().pid);
-    if (identity.role != Role::kafka || !identity.has_left_zookeeper() || !jvm) {
-        co_return;
-    }
-    const auto login = co_await run_blocking(
-        disk_, [folders = in_.folders] { return PeerLogin::for_quorum(folders); });
-    if (!login || !co_await wait_for_lost_quorum(identity.quorum, login->port, *jvm, clock_)) {
+    if (identity.role != Role::kafka || !identity.has_left_zookeeper() || !jvm ||
+        !co_await wait_for_lost_quorum(identity.quorum, in_.folders, *jvm, clock_, disk_)) {
         co_return;
     }
     const auto ended = co_await end_wait_for_quorum(identity, *jvm, disk_);

@@ -10,6 +10,7 @@
 
 #include "agent/extensions/extensions.hpp"
 #include "agent/process/short_process.hpp"
+#include "agent/relay/peer_login.hpp"
 #include "common/base/files.hpp"
 #include "common/base/text.hpp"
 #include "common/document/broker_ids.hpp"
@@ -44,8 +45,15 @@ boost::asio::awaitable<bool> is_majority_reachable(KafkaQuorum quorum, std::uint
 
 }  // namespace
 
-boost::asio::awaitable<bool> wait_for_lost_quorum(KafkaQuorum quorum, std::uint16_t port,
-                                                  ProcessIdentity jvm, const Clock& clock) {
+boost::asio::awaitable<bool> wait_for_lost_quorum(KafkaQuorum quorum, NodeFolder folders,
+                                                  ProcessIdentity jvm, const Clock& clock,
+                                                  boost::asio::thread_pool& disk) {
+    const auto login =
+        co_await run_blocking(disk, [folders] { return PeerLogin::for_quorum(folders); });
+    if (!login) {
+        co_return false;
+    }
+    const auto port = login->port;
     boost::asio::steady_timer timer(co_await boost::asio::this_coro::executor);
     auto last_reachable = clock.steady();
     while (identify_process(jvm.pid) == jvm) {

@@ -30,7 +30,7 @@ std::vector<kafka::VoterListener> listeners_of_new_voter(const kafka::QuorumDesc
     return {{std::string(original.name), original.port}};
 }
 
-void note_voter_ports(const kafka::QuorumDescription& quorum, VoterPorts& known) {
+VoterPorts update_voter_ports(VoterPorts known, const kafka::QuorumDescription& quorum) {
     std::map<std::int32_t, std::set<int>> ports;
     for (const auto& [id, listeners] : quorum.listeners) {
         for (const auto& listener : listeners) {
@@ -39,7 +39,7 @@ void note_voter_ports(const kafka::QuorumDescription& quorum, VoterPorts& known)
     }
     const auto* const leader = kafka::present_replica(quorum, quorum.leader);
     if (leader == nullptr) {
-        return;
+        return known;
     }
     // A new leader may have a shorter log.
     if (ports != known.of_voters || leader->log_end < known.offset) {
@@ -55,6 +55,7 @@ void note_voter_ports(const kafka::QuorumDescription& quorum, VoterPorts& known)
             }
         }
     }
+    return known;
 }
 
 boost::asio::awaitable<Result<void>> change_vote(agent_api::Agent& broker, NodeAddress controller,

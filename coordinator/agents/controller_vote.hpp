@@ -21,8 +21,8 @@ VoteChange next_vote_change(const kafka::QuorumDescription& quorum, int id, bool
 // These are the leader's listeners. A voter that has others corrects its entry by itself. Pure.
 std::vector<kafka::VoterListener> listeners_of_new_voter(const kafka::QuorumDescription& quorum);
 
-// Updates `known` from the leader's answer. Pure.
-void note_voter_ports(const kafka::QuorumDescription& quorum, VoterPorts& known);
+// `known` is the result for the leader's previous answer. Pure.
+VoterPorts update_voter_ports(VoterPorts known, const kafka::QuorumDescription& quorum);
 
 // Makes the next change, if there is one. Errors: as Exchange::ask(); refused, with Kafka's words.
 boost::asio::awaitable<Result<void>> change_vote(agent_api::Agent& broker, NodeAddress controller,

@@ -315,8 +315,7 @@ net::awaitable<bool> MetadataReader::read_quorum(Access& access, std::int32_t br
         co_return true;
     }
     has_probed_links_ = false;
-    view = {.taken = asked, .failure = {}, .leader = {}, .voters = {}, .ports = view.ports};
-    note_voter_ports(*told, view.ports);
+    view = {.taken = asked, .ports = update_voter_ports(view.ports, *told)};
     const auto leader = std::ranges::find(told->voters, told->leader, &kafka::QuorumReplica::id);
     if (leader == told->voters.end()) {
         view.failure = "the controller quorum has no leader";

@@ -135,7 +135,10 @@ ballast_integration_run(migration_test.kills.large migration_test TIMEOUT 2400
 ballast_integration_run(migration_test.tls migration_test TIMEOUT 1200
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice* BALLAST_TLS=1)
 ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900)
-ballast_integration_test(tls_move_test SOURCES tls_move_test.cpp TIMEOUT 3600)
+ballast_integration_test(tls_move_test SOURCES tls_move_test.cpp TIMEOUT 3600
+  ENVIRONMENT GTEST_FILTER=TlsMove.*)
+ballast_integration_run(tls_move_test.kraft tls_move_test TIMEOUT 1800
+  ENVIRONMENT GTEST_FILTER=KraftTlsMove.*)
 ballast_integration_test(tls_listeners_test SOURCES tls_listeners_test.cpp TIMEOUT 900)
 ballast_integration_share(tls_listeners_test 900 *CloseAndOpenTheFirstOne*)
 ballast_integration_run(tls_listeners_test.rotations tls_listeners_test TIMEOUT 900

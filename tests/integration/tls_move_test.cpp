@@ -4,6 +4,9 @@
 #include <gtest/gtest.h>
 #include <signal.h>
 
+#include <cstdlib>
+#include <filesystem>
+
 #include "common/base/files.hpp"
 #include "common/base/properties.hpp"
 #include "tests/integration/support/roll_fixture.hpp"
@@ -116,6 +119,147 @@ TEST_F(TlsMove, AndBackAlsoFromHalfWay) {
     EXPECT_THAT(meetings(), Each("REPLICATION of REPLICATION:SASL_PLAINTEXT"));
     EXPECT_THAT(ensemble(), Each("in clear"));
     expect_unnoticed(clients->finish());
+}
+
+// Three combined nodes. $BALLAST_KAFKA names the version. The tests continue from each other.
+class KraftTlsMove : public RollFixture<KraftTlsMove> {
+  protected:
+    static void SetUpTestSuite() {
+        const char* const version = std::getenv("BALLAST_KAFKA");
+        start_cluster("kraft-move",
+                      {"--brokers", "3", "--kafka", version == nullptr ? "4.4.0" : version});
+        EXPECT_TRUE(cluster().create_topic(kTopic, {"--partitions", "12"}));
+    }
+    static void TearDownTestSuite() {
+        std::error_code ignored;
+        std::filesystem::remove_all(old_log(), ignored);
+        RollFixture::TearDownTestSuite();
+    }
+    static std::filesystem::path old_log() {
+        return std::filesystem::temp_directory_path() /
+               fmt::format("ballast-old-log-{}", ::getpid());
+    }
+    static Outcome run(const std::string& command, std::vector<std::string> words) {
+        return cluster().ballast(command, std::move(words), kThreeRolls);
+    }
+    static void succeed(const std::string& command, std::vector<std::string> words) {
+        const auto done = run(command, std::move(words));
+        EXPECT_EQ(done.exit_code, 0) << done.out << done.err;
+    }
+    static std::vector<std::string> settings(const std::string& key) {
+        std::vector<std::string> values;
+        for (const auto* node : {"kafka-0", "kafka-1", "kafka-2"}) {
+            values.push_back(parse_properties(
+                read_file(cluster().node_folder(node) / "config" / "server.properties")
+                    .value_or(""))[key]);
+        }
+        return values;
+    }
+    static std::string active_controller() {
+        const auto top = parse_json(run("top", {"-o", "json"}).out).value_or(Json::Value());
+        for (const auto& node : top["nodes"]) {
+            if (node["kafka"]["controller"].asBool()) {
+                return node["name"].asString();
+            }
+        }
+        return {};
+    }
+    static void expect_well() {
+        EXPECT_TRUE(eventually([] { return run("health", {}).exit_code == 0; }, Seconds{120}))
+            << run("health", {}).out;
+    }
+    static void kill_active_controller() {
+        std::string node;
+        ASSERT_TRUE(eventually([&] { return !(node = active_controller()).empty(); }));
+        const auto jvm = faults().jvm(node);
+        ASSERT_TRUE(send_signal(jvm, SIGKILL));
+        EXPECT_TRUE(eventually([&] { return faults().jvm(node) != jvm; }));
+        EXPECT_TRUE(faults().all_ready());
+        expect_well();
+    }
+};
+
+TEST_F(KraftTlsMove, StopsAtABlockedPortBeforeAnyNodeUsesIt) {
+    const auto rule = fmt::format(
+        "table inet cut {{ chain in {{ type filter hook input priority 0; "
+        "ip daddr {} tcp dport 9087 drop; }}; }}",
+        cluster().node("kafka-1")["address"].asString());
+    // It changes the firewall only of a network that has nothing but loopback.
+    const auto links = run_command({"ip", "-oneline", "link"});
+    if (std::ranges::count(links.out, '\n') != 1 || run_command({"nft", rule}).exit_code != 0) {
+        GTEST_SKIP() << "this needs nftables, root and a network of its own";
+    }
+    const auto clients = start_judge(100);
+    ASSERT_TRUE(clients);
+    clients->disturb();
+    const auto stopped = run("apply", {"--set", "tls.replication=true", "--wait"});
+    EXPECT_NE(stopped.exit_code, 0);
+    EXPECT_THAT(stopped.out + stopped.err, HasSubstr("cannot log in to port 9087 of kafka-1"));
+    EXPECT_EQ(operation()["code"], "CONTROLLER_PORT_BLOCKED") << operation();
+    EXPECT_THAT(settings("controller.listener.names"), Each("CONTROLLER,CONTROLLER2"));
+    EXPECT_EQ(run_command({"nft", "delete table inet cut"}).exit_code, 0);
+    expect_well();
+    expect_unnoticed(clients->finish());
+}
+
+TEST_F(KraftTlsMove, ToTlsAndThenSurvivesAKillAndAnEmptyDisk) {
+    const auto clients = start_judge(100);
+    ASSERT_TRUE(clients);
+    clients->disturb();
+    succeed("apply", {"--set", "tls.replication=true", "--wait"});
+    EXPECT_THAT(settings("controller.listener.names"), Each("CONTROLLER2"));
+    EXPECT_THAT(settings("listener.security.protocol.map"),
+                Each(AllOf(HasSubstr("CONTROLLER2:SASL_SSL"), HasSubstr("REPLICATION2:SASL_SSL"))));
+    EXPECT_THAT(run("certificates", {}).out, HasSubstr("controller2"));
+    expect_well();
+    kill_active_controller();
+
+    ASSERT_TRUE(faults().stop("kafka-1"));
+    std::filesystem::remove_all(faults().data("kafka-1"));
+    ASSERT_TRUE(faults().start("kafka-1") && faults().ready("kafka-1"));
+    succeed("node", {"replace", "kafka-1"});
+    expect_well();
+    expect_unnoticed(clients->finish());
+}
+
+TEST_F(KraftTlsMove, AndBackWithAKillOfTheActiveControllerHalfWay) {
+    const auto clients = start_judge(100);
+    ASSERT_TRUE(clients);
+    clients->disturb();
+    ASSERT_TRUE(faults().stop("kafka-2"));
+    std::filesystem::copy(faults().data("kafka-2") / "__cluster_metadata-0", old_log());
+    ASSERT_TRUE(faults().start("kafka-2") && faults().ready("kafka-2"));
+    expect_well();
+
+    succeed("apply", {"--set", "tls.replication=false", "--allow-less-security"});
+    ASSERT_TRUE(eventually(
+        [] {
+            return std::ranges::count(settings("controller.listener.names"),
+                                      "CONTROLLER,CONTROLLER2") > 0;
+        },
+        kThreeRolls))
+        << operation();
+    succeed("operations", {"pause"});
+    ASSERT_TRUE(eventually([] { return state() == "PAUSED"; }, kThreeRolls)) << operation();
+    EXPECT_THAT(settings("controller.listener.names"), testing::Contains("CONTROLLER2,CONTROLLER"));
+    kill_active_controller();
+    succeed("operations", {"resume"});
+    ASSERT_TRUE(eventually([] { return state() != "RUNNING"; }, kThreeRolls));
+    EXPECT_EQ(state(), "DONE") << operation();
+    EXPECT_THAT(settings("controller.listener.names"), Each("CONTROLLER"));
+    EXPECT_THAT(settings("listener.security.protocol.map"), Each(testing::Not(HasSubstr("SSL"))));
+    expect_unnoticed(clients->finish());
+}
+
+TEST_F(KraftTlsMove, ReplacesAMetadataLogFromBeforeTheSwitch) {
+    const auto log = faults().data("kafka-2") / "__cluster_metadata-0";
+    ASSERT_TRUE(faults().stop("kafka-2"));
+    std::filesystem::remove_all(log);
+    std::filesystem::copy(old_log(), log);
+    ASSERT_TRUE(faults().start("kafka-2"));
+    EXPECT_NE(faults().see("kafka-2", "METADATA_LOG_OUTDATED"), "");
+    succeed("node", {"replace", "kafka-2"});
+    expect_well();
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 
 #include "common/cluster/roles.hpp"
 #include "common/document/members.hpp"
+#include "tests/sim/operator/listener_model.hpp"
 
 namespace ballast::sim::operators {
 namespace {
@@ -148,6 +149,9 @@ void ClusterModel::pass_second() {
         if (node.stops_in > 0 && --node.stops_in == 0) {
             node.runs = false;
         }
+    }
+    if (listeners) {
+        listeners->pass_second();
     }
     if (has_bad_settings) {
         suffer_settings();
@@ -442,6 +446,9 @@ Result<OrderState> ClusterModel::obey(const Order& order, std::uint64_t epoch) {
 
 void ClusterModel::check_settled() {
     check_split_ended();
+    if (listeners) {
+        listeners->check_settled();
+    }
     std::size_t members = 0;
     for (const auto role : kAllRoles) {
         for (const int id : ids_of(files_.document, role)) {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -21,6 +21,8 @@
 #include "tests/sim/coordinator/kafka_reassignment.hpp"
 
 namespace ballast::sim::operators {
+
+class ListenerModel;
 
 class ClusterModel {
   public:
@@ -141,12 +143,13 @@ class ClusterModel {
     void drop_redundant_setting();
     void check_settings(const coordinator::Operation& ended);
 
+    std::shared_ptr<ListenerModel> listeners;  // It exists from the first switch of TLS on.
+
     // A rotation writes several files, and it must not end between them.
     void set_certificates_complete(bool are_complete) { has_all_certificates_ = are_complete; }
 
     // The agents, Kafka and ZooKeeper.
     coordinator::ClusterView view() const;
-    std::function<void(coordinator::ClusterView&)> add_to_view = {};  // for listener_model.hpp
     std::map<std::int32_t, coordinator::DiskUse> disks() const;
     Result<coordinator::OrderState> obey(const coordinator::Order& order, std::uint64_t epoch);
     void offer(const std::string& name, const std::string& text);

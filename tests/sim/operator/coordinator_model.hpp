@@ -39,6 +39,7 @@ class CoordinatorModel {
     Result<void> apply_setting(std::uint64_t choice);
     Result<void> apply_last_good();
     Result<void> roll_back();
+    Result<void> switch_tls(std::uint64_t choice);  // in listener_model.cpp
     Result<void> recover_quorum();
     // As `ballast node replace` does for the controllers that are not voters.
     Result<void> restore_votes();

@@ -11,7 +11,6 @@
 #include "common/document/members.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 #include "tests/sim/operator/coordinator_model.hpp"
-#include "tests/sim/operator/listener_model.hpp"
 
 namespace ballast::sim::operators {
 namespace {
@@ -43,21 +42,7 @@ class History {
 
     Result<void> roll_back(std::uint64_t /*choice*/) { return coordinator_.roll_back(); }
     Result<void> apply_setting(std::uint64_t choice) { return coordinator_.apply_setting(choice); }
-
-    Result<void> switch_tls(std::uint64_t choice) {
-        if (!listeners_) {
-            listeners_.emplace(cluster_, setting_).pass_second();
-            cluster_.add_to_view = [this](ClusterView& view) { listeners_->add_to(view); };
-        }
-        if (choice % 4 == 3 && coordinator_.book().active() == nullptr) {
-            listeners_->block_other_port();
-        } else if (choice % 4 == 2) {
-            listeners_->open_ports();
-        }
-        auto wanted = cluster_.document();
-        wanted.security.replication_tls = !wanted.security.replication_tls;
-        return coordinator_.apply(document::to_yaml(wanted));
-    }
+    Result<void> switch_tls(std::uint64_t choice) { return coordinator_.switch_tls(choice); }
 
     // It names either the child or its parent.
     template <OperationEvent event>
@@ -246,7 +231,6 @@ class History {
     Counts& counts_;
     ClusterModel cluster_;
     CoordinatorModel coordinator_;
-    std::optional<ListenerModel> listeners_;  // from the first switch of TLS on
     int second_ = 0;
     int coordinator_away_ = 0;  // seconds until it starts again
     bool is_down_ = false;      // `ballast up` follows when that time is over
@@ -322,9 +306,6 @@ class History {
     void pass_second() {
         ++second_;
         cluster_.pass_second();
-        if (listeners_) {
-            listeners_->pass_second();
-        }
         if (coordinator_away_ > 0) {
             if (--coordinator_away_ > 0) {
                 return;
@@ -405,9 +386,6 @@ class History {
                 const auto repaired = repair();
                 if (!repaired && repaired.error().code == "NOTHING_TO_DO") {
                     cluster_.check_settled();
-                    if (listeners_) {
-                        listeners_->check_settled();
-                    }
                     end_drains();
                     return;
                 }

@@ -7,6 +7,7 @@
 
 #include "common/agent_api/symptoms.hpp"
 #include "common/document/controller_listeners.hpp"
+#include "tests/sim/operator/coordinator_model.hpp"
 
 namespace ballast::sim::operators {
 
@@ -125,6 +126,22 @@ void ListenerModel::check_settled() {
                  runs.controller_port == wanted.controller_port),
             "one_revision", name + " has other listeners than the cluster");
     }
+}
+
+Result<void> CoordinatorModel::switch_tls(std::uint64_t choice) {
+    auto& listeners = cluster_.listeners;
+    if (!listeners) {
+        listeners = std::make_shared<ListenerModel>(cluster_, setting_);
+        listeners->pass_second();
+    }
+    if (choice % 4 == 3 && book().active() == nullptr) {
+        listeners->block_other_port();
+    } else if (choice % 4 == 2) {
+        listeners->open_ports();
+    }
+    auto wanted = cluster_.document();
+    wanted.security.replication_tls = !wanted.security.replication_tls;
+    return apply(document::to_yaml(wanted));
 }
 
 }  // namespace ballast::sim::operators

@@ -20,7 +20,7 @@ class ListenerModel {
     void block_other_port();
     void open_ports() { blocked_ = 0; }
 
-    // It follows ClusterModel::pass_second(), and checks the invariants.
+    // It also checks the invariants.
     void pass_second();
     void add_to(coordinator::ClusterView& view) const;
     void check_settled();

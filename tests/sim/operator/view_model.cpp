@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tests/sim/operator/cluster_model.hpp"
+#include "tests/sim/operator/listener_model.hpp"
 
 namespace ballast::sim::operators {
 
@@ -119,8 +120,8 @@ ClusterView ClusterModel::view() const {
         add_metadata(view.kafka);
     }
     add_quorum(view);
-    if (add_to_view) {
-        add_to_view(view);
+    if (listeners) {
+        listeners->add_to(view);
     }
     return view;
 }

@@ -56,7 +56,7 @@ TEST(VoterPorts, CountAsFetchedOnceTheyAreCommittedAndInTheLogOfANode) {
         quorum.voters[0].log_end = leader;
         quorum.voters[1].log_end = follower;
         quorum.observers[0].log_end = observer;
-        note_voter_ports(quorum, known);
+        known = update_voter_ports(known, quorum);
         return known.fetched_by;
     };
     EXPECT_EQ(fetched_at(10, 10, 10, 10), (std::set{0, 1, 5}));
