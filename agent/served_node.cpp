@@ -4,6 +4,7 @@
 
 #include "agent/agent.hpp"
 #include "agent/facts/disk_reserve.hpp"
+#include "agent/node/metadata_volume.hpp"
 #include "agent/node/next_document.hpp"
 #include "agent/node/preparation.hpp"
 #include "agent/start/start_sequence.hpp"
@@ -70,6 +71,10 @@ void Agent::on_served() {
         std::error_code ignored;  // it is not there, as a rule
         std::filesystem::remove(inputs.folders.accepted_loss(), ignored);
         keep_taken_document(inputs.folders);
+        // A directory that was formatted for this start can now name its quorum recovery.
+        if (const auto volume = MetadataVolume::of(inputs.folders, inputs.identity)) {
+            (void)volume->follow(volume->known_recovery());
+        }
     });
     renew_reserve(node_.incarnation());
 }

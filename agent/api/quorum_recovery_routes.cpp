@@ -100,7 +100,11 @@ std::string unusable_metadata(const MetadataVolume& volume, const VolumeCall& ca
 Result<http::Response> get_metadata_damage(const MetadataVolume& volume, VolumeCall& call) {
     Json::Value out;
     out["file"] = unusable_metadata(volume, call);
-    if (const auto missed = volume.missed_recovery()) {
+    // A node that has not tried to start since may not know of the recovery.
+    const auto number = [&](const char* name) {
+        return parse_integer(call.request.query[name]).value_or(0);
+    };
+    if (const auto missed = volume.missed_recovery({number("epoch"), number("offset")})) {
         out["missed_recovery"] = to_json_value(*missed);
     }
     return http::json_response(out);
@@ -110,8 +114,9 @@ Result<http::Response> get_metadata_damage(const MetadataVolume& volume, VolumeC
 Result<http::Response> set_damaged_log_aside(const MetadataVolume& volume, VolumeCall& call) {
     std::optional<agent_api::LogPosition> accepted;
     if (const auto root = parse_json(call.request.body);
-        root && JsonView(*root).has("missed_recovery") && volume.missed_recovery()) {
-        TRY(accepted, agent_api::read_log_position((*root)["missed_recovery"]));
+        root && JsonView(*root).has("missed_recovery")) {
+        TRY(const auto named, agent_api::read_log_position((*root)["missed_recovery"]));
+        accepted = volume.missed_recovery(named) ? std::optional(named) : std::nullopt;
     }
     if (accepted || !unusable_metadata(volume, call).empty()) {
         if (!call.is_stopped && !call.is_held) {

@@ -324,7 +324,7 @@ Result<void> MetadataVolume::set_aside() const {
 }
 
 Result<void> MetadataVolume::rejoin(LogPosition recovery) const {
-    const auto missed = missed_recovery();
+    const auto missed = missed_recovery(recovery);
     if (!missed) {
         return {};
     }
@@ -426,7 +426,7 @@ std::string MetadataVolume::danger_after(LogPosition recovery,
     if (!old_dirs.empty() &&
         !(log.is_empty() && recovery_named_in(state_ / kAcceptedRecovery) == recovery)) {
         return join(old_dirs, " and ") +
-               " may have acknowledged records that the other brokers lack; Kafka would delete "
+               " may hold acknowledged records that the other brokers lack; Kafka would delete "
                "them";
     }
     if (const auto voter = log.voters.find(identity_.id);
@@ -438,8 +438,8 @@ std::string MetadataVolume::danger_after(LogPosition recovery,
                : "";
 }
 
-std::optional<LogPosition> MetadataVolume::missed_recovery() const {
-    const auto recovery = known_recovery();
+std::optional<LogPosition> MetadataVolume::missed_recovery(LogPosition reported) const {
+    const auto recovery = std::max(reported, known_recovery());
     if (recovery_named_in(log_).epoch >= recovery.epoch) {
         return std::nullopt;
     }

@@ -58,7 +58,7 @@ class MetadataVolume {
     // not be a voter, and no JVM may run.
     Result<void> set_aside() const;
     // The recovery because of which check_start() blocks this disk.
-    std::optional<LogPosition> missed_recovery() const;
+    std::optional<LogPosition> missed_recovery(LogPosition reported) const;
     // Ends that block, so a broker loses its newer records when it starts. The log is set aside.
     // The node must not be a voter, and no JVM may run. Errors: refused (there was another one).
     Result<void> rejoin(LogPosition recovery) const;

@@ -8,6 +8,7 @@
 
 #include "agent/facts/durable_folder.hpp"
 #include "agent/node/accepted_document.hpp"
+#include "agent/recovery/metadata_log_damaged.hpp"
 #include "common/base/json.hpp"
 
 namespace ballast::agent {
@@ -138,7 +139,13 @@ Result<bool> give_up_document(const NodeFolder& folders, const ExitVerdict& verd
     }
     TRY(const auto proven, read_file(proven_file(folders)));
     TRY(const auto accepted, read_file(folders.accepted()));
-    const auto blame = blame_for(verdict, versions_differ(proven, accepted));
+    // While both controller ports are open, the node can fetch the voters' ports through the old
+    // one.
+    const auto before = document::read_accepted(proven, "");
+    const bool switched_early = verdict.finding.code == kMetadataOutdatedCode && before &&
+                                before->security.replication_moves;
+    const auto blame =
+        switched_early ? Blame::at_once : blame_for(verdict, versions_differ(proven, accepted));
     if (blame == Blame::none) {
         return false;
     }

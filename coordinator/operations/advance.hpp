@@ -203,7 +203,8 @@ struct Attention {
     std::optional<SteadyTime> none_would_start;
     // Since when the nodes may not switch to the other controller listener.
     std::optional<SteadyTime> switch_refused;
-    std::optional<SteadyTime> offered;  // the last offers of a document that all have by now
+    std::optional<SteadyTime> port_blocked;  // The same for a failed login alone.
+    std::optional<SteadyTime> offered;       // the last offers of a document that all have by now
     // Agents that disobey one order after the other: since when, and the last one.
     std::map<std::string, std::pair<SteadyTime, SteadyTime>, std::less<>> disobeying;
 

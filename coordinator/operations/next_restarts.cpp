@@ -71,6 +71,7 @@ bool waits_for_controller_port(Operation& operation, const Batch& batch, Attenti
     constexpr std::chrono::seconds kBlockedPortPatience{60};
     constexpr std::chrono::minutes kAnnouncementPatience{5};
     const auto since = std::exchange(attention.switch_refused, std::nullopt).value_or(now.now);
+    const auto blocked = std::exchange(attention.port_blocked, std::nullopt).value_or(now.now);
     if (operation.work.kind != OperationKind::apply) {
         return false;
     }
@@ -83,7 +84,11 @@ bool waits_for_controller_port(Operation& operation, const Batch& batch, Attenti
     attention.switch_refused = since;
     const auto& first = blockers.front();
     const bool is_blocked = first.code == kControllerPortBlocked;
-    if (now.now - since >= (is_blocked ? kBlockedPortPatience : kAnnouncementPatience)) {
+    if (is_blocked) {
+        attention.port_blocked = blocked;
+    }
+    if (now.now - since >= kAnnouncementPatience ||
+        (is_blocked && now.now - blocked >= kBlockedPortPatience)) {
         give_up(operation, now.wall, first.code,
                 fmt::format("{}, so no further node is switched to that port. {}, and apply the "
                             "configuration again",

@@ -90,9 +90,10 @@ std::optional<Blocker> controller_switch_refusal(const document::Document& from,
     if (const auto* const listener = in_controllers_way(opened)) {
         return Blocker{
             .code = "PORT_TAKEN",
-            .message = fmt::format("kafka.listeners: the controllers need the name controller2 and "
-                                   "port 9087; first give listener {} another name or port",
-                                   listener->name)};
+            .message = fmt::format(
+                "kafka.listeners: the controllers need the names controller and controller2, and "
+                "ports 9087 and 9088; first give listener {} another name or port",
+                listener->name)};
     }
     if (!switches) {
         return std::nullopt;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/agent_api/symptoms.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/operations/kinds.hpp"
@@ -53,6 +54,24 @@ Decision start_nodes(const StageInput& input, const Names& names) {
 Decision offer_configuration(const StageInput& input) {
     return perform(input, {.name = kOfferConfiguration},
                    "sending the cluster configuration to the agents");
+}
+
+// A kept volume has the configuration of its time, whose controller port may be closed by now. Its
+// node can serve only after a start with the current one.
+Decision update_returned_nodes(const StageInput& input) {
+    const auto& view = input.seen.view;
+    bool has_old_port = false;
+    for (const auto& name : input.goal.joining) {
+        const auto* const node = find_node(view, name);
+        if (node == nullptr || !is_fresh(view, node->heard)) {
+            return Decision::done();
+        }
+        const auto ports = node->symptoms ? node->symptoms->controller_ports : std::nullopt;
+        has_old_port =
+            has_old_port || (ports && ports->used != 0 &&
+                             ports->used != input.seen.document.security.controller_port);
+    }
+    return has_old_port ? offer_configuration(input) : Decision::done();
 }
 
 bool had_time_to_start(const StageInput& input) {
@@ -212,6 +231,9 @@ Decision add_joining_nodes(const StageInput& input) {
         if (auto started = start_nodes(input, joining); !started.is_done()) {
             return started;
         }
+    }
+    if (auto offered = update_returned_nodes(input); !offered.is_done()) {
+        return offered;
     }
     if (auto serving = await_serving(input); !serving.is_done()) {
         return serving;

@@ -103,7 +103,7 @@ int review_recovery(Json::Value& request, const Reader& read, const ClusterChoic
             fmt::format("\nNothing was changed. If those disks are permanently lost, run: {}\n",
                         recovery_command_line(details)));
     } else if (!read.flag("yes") &&
-               !terminal.confirm("This cannot be undone, and no lost controller may still be "
+               !terminal.confirm("This cannot be undone, and no lost node may still be "
                                  "running with its old disk.",
                                  server->cluster)) {
         return report_error(
@@ -141,7 +141,7 @@ std::vector<CommandSpec> quorum_rows() {
                      "broker, and restarts the quorum from it. Changes that only the lost disks "
                      "had are lost. Every log that is replaced is kept on its node's volume.\nThe "
                      "command is refused while the quorum has a leader, or while a majority of the "
-                     "voters have their disks. Switch off any lost controller that Ballast cannot "
+                     "voters have their disks. Switch off any lost node that Ballast cannot "
                      "reach. The operation continues after Ctrl-C or --timeout.",
              .options = {{.name = "lost",
                           .value = value(ValueKind::node, "NODE"),

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include "common/base/text.hpp"
+#include "common/document/document.hpp"
 #include "coordinator/cli/hosts/host_setup.hpp"
 
 namespace ballast::cli {
@@ -17,6 +19,18 @@ constexpr std::chrono::hours kCertificateReview{1};
 constexpr std::int64_t kShortestPullMs = 200;
 constexpr std::int64_t kLongestPullMs = 30'000;
 constexpr std::size_t kReportedProblem = 2000;
+
+// A node whose directory is lost starts with the host's copy of the configuration, and cannot reach
+// the others if `tls.replication` has changed since.
+bool uses_other_ports(const std::string& stored, const std::string& current) {
+    const auto before = document::read_accepted(stored, "");
+    const auto now = document::read_accepted(current, "");
+    const auto ports = [](const document::Security& security) {
+        return std::tie(security.replication_tls, security.replication_moves,
+                        security.controller_port);
+    };
+    return before && now && ports(before->security) != ports(now->security);
+}
 
 // Tool output can be long and need not be UTF-8.
 std::string for_report(std::string text) {
@@ -177,7 +191,15 @@ Result<void> HostService::store_members() {
         return entry.second.state == kWantRunning &&
                entry.second.state_id != done_[entry.first].state_id;
     });
-    if (assignment_.members.empty() || !(assignment_.members_changed || starts_node)) {
+    if (assignment_.members.empty()) {
+        return {};
+    }
+    if (!assignment_.members_changed && !starts_node) {
+        const auto stored = read_file(folder_.document()).value_or("");
+        if (!record_.coordinator && uses_other_ports(stored, assignment_.configuration)) {
+            TRY_VOID(
+                update_file_durably(folder_.document(), assignment_.configuration, kPrivateFile));
+        }
         return {};
     }
     // On the coordinator's host, these files are the originals.

@@ -119,7 +119,7 @@ bool may_resume(const Json::Value& earlier, const Json::Value& request) {
     const auto& goal = earlier["goal"];
     const bool accepts_more =
         request["accept_loss"].asBool() &&
-        (!has_accepted_loss(goal) || goal["also_lost"] != request["also_lost"]);
+        (goal["accepted_loss"].empty() || goal["also_lost"] != request["also_lost"]);
     return !earlier.isNull() && (is_moving(earlier) || !accepts_more);
 }
 

@@ -8,8 +8,10 @@
 #include "common/agent_api/damaged_copies.hpp"
 #include "common/agent_api/quorum_recovery.hpp"
 #include "common/base/json.hpp"
+#include "common/http/target.hpp"
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/guard/quorum_effects.hpp"
+#include "coordinator/reconcile/recovery_plan.hpp"
 #include "coordinator/reconcile/replace_stages.hpp"
 
 namespace ballast::coordinator {
@@ -18,7 +20,10 @@ namespace {
 Result<Json::Value> ask_metadata_damage(const ActionContext& context, const NodeIdentity& node,
                                         http::ClientRequest request) {
     constexpr std::chrono::seconds kChecksLog{20};
-    request.target = agent_api::kMetadataDamagePath;
+    const auto latest = reported_recovery(context.view);
+    request.target = http::make_target(
+        agent_api::kMetadataDamagePath,
+        {{"epoch", std::to_string(latest.epoch)}, {"offset", std::to_string(latest.offset)}});
     const auto answers = agent_api::ask_all(context.cluster.agents, {node}, request, kChecksLog);
     TRY(const auto body, answers.front());
     return parse_json(body);
@@ -76,7 +81,8 @@ Result<bool> plan_metadata_replacement(const ActionContext& context, const NodeI
         return false;
     }
     TRY_VOID(check_metadata_can_be_copied(
-        context.view, missed ? node.name + " has missed a quorum recovery" : file + " is damaged",
+        context.view,
+        missed ? node.name + " has missed a quorum recovery" : file + " is damaged or outdated",
         votes));
     prepared.goal.step = votes ? kReplaceVoterMetadata : kReplaceMetadata;
     if (missed) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
+#include "common/agent_api/symptoms.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/http/target.hpp"
@@ -215,6 +216,19 @@ Result<ActionReport> install_metadata_log(const ActionContext& context, const Op
     return ActionReport{};
 }
 
+// A running JVM would join the new quorum without the check that precedes a start.
+Result<void> stop_lost_node(const ActionContext& context, const std::string& name,
+                            ActionReport& report) {
+    if (const auto* const seen = find_node(context.view, name);
+        seen != nullptr && seen->pid != 0 && is_fresh(context.view, seen->heard)) {
+        TRY(const bool is_stopped, stop_controller(context, name));
+        if (!is_stopped) {
+            report.pending = name + " counts as lost, but still runs with its old disk";
+        }
+    }
+    return {};
+}
+
 // Only a surviving controller must take part now. Any other node also asks before its next start.
 Result<void> join_one_node(const ActionContext& context, const Goal& goal, const SurveyedLog& node,
                            ActionReport& report) {
@@ -230,13 +244,8 @@ Result<void> join_one_node(const ActionContext& context, const Goal& goal, const
     } else if (!is_lost || (node.log->files.empty() && !node.log->has_partitions)) {
         (void)ask_recovering_node(context, node.node,
                                   recovery_request(context, goal, agent_api::kFollowsRecovery));
-    } else if (const auto* const seen = find_node(context.view, node.node);
-               seen != nullptr && seen->pid != 0) {
-        // It would join the new quorum without the check that precedes a start.
-        TRY(const bool is_stopped, stop_controller(context, node.node));
-        if (!is_stopped) {
-            report.pending = node.node + " counts as lost, but still runs with its old disk";
-        }
+    } else {
+        return stop_lost_node(context, node.node, report);
     }
     return {};
 }
@@ -254,6 +263,8 @@ Result<ActionReport> join_recovery(const ActionContext& context, const Operation
     for (const auto& node : survey) {
         if (node.log && !node.log->has_joined(goal.recovery.new_epoch)) {
             TRY_VOID(join_one_node(context, goal, node, report));
+        } else if (!node.log && std::ranges::count(goal.also_lost, node.node) > 0) {
+            TRY_VOID(stop_lost_node(context, node.node, report));
         }
     }
     for (const auto& name : action.nodes) {
@@ -291,8 +302,8 @@ Result<ActionReport> find_stranded_brokers(const ActionContext& context, const O
     return ActionReport{
         .pending = stranded.empty()
                        ? ""
-                       : fmt::format("some were started before the surviving controllers were "
-                                     "added; run `ballast node restart {} --force-after 30s`",
+                       : fmt::format("these brokers know none of the surviving controllers; "
+                                     "run `ballast node restart {} --force-after 30s`",
                                      join(stranded, " "))};
 }
 
@@ -348,12 +359,31 @@ Result<void> check_surveyed_nodes(const ClusterView& view, const LogSurvey& surv
     return {};
 }
 
+// The leader announces the controller listener of its own configuration, which can be that of the
+// host's first installation if its directory was lost.
+Result<void> check_leader_listener(const ActionContext& context, const std::string& leader) {
+    const auto* const seen = find_node(context.view, leader);
+    const auto& security = context.document.security;
+    const int used = seen != nullptr && seen->symptoms && seen->symptoms->controller_ports
+                         ? seen->symptoms->controller_ports->used
+                         : 0;
+    if (used == 0 || used == security.controller_port || security.replication_moves) {
+        return {};
+    }
+    return fail(ErrorKind::refused,
+                fmt::format("{} has an old configuration with the controller port {} instead of "
+                            "{}; install its host's current bundle, and give it an empty directory",
+                            leader, used, security.controller_port),
+                "NO_CONTROLLER");
+}
+
 Result<void> describe_recovery(const ActionContext& context, PreparedGoal& prepared) {
     auto& [goal, details, refusal] = prepared;
     const auto survey = survey_metadata_logs(context);
     details["copies"] = describe_copies(survey);
     TRY_VOID(check_surveyed_nodes(context.view, survey));
     TRY(goal, plan_recovery(survey));
+    TRY_VOID(check_leader_listener(context, goal.recovery.leader));
     TRY(const auto answer, ask_recovering_node(context, goal.recovery.source,
                                                {.target = http::make_target(
                                                     agent_api::kMetadataLogPath,

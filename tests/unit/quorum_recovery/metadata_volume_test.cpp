@@ -310,11 +310,12 @@ TEST(MetadataVolume, ABrokerWithOldPartitionsStaysBlockedUntilTheirLossIsAccepte
         SCOPED_TRACE(name);
         const Disk disk(3, full_segment());
         disk.add_partition("second");
+        EXPECT_EQ(disk.volume().missed_recovery(kRecovery), kRecovery) << "before its first start";
         EXPECT_THAT(disk.volume().check_start(kRecovery).error().message,
-                    testing::HasSubstr("second may have acknowledged records"));
+                    testing::HasSubstr("second may hold acknowledged records"));
         attempt(disk);
         EXPECT_FALSE(disk.volume().check_start({}));
-        EXPECT_EQ(disk.volume().missed_recovery(), kRecovery);
+        EXPECT_EQ(disk.volume().missed_recovery({}), kRecovery);
         EXPECT_FALSE(disk.volume().rejoin({.epoch = 900, .offset = 6})) << "an earlier consent";
         EXPECT_TRUE(disk.volume().rejoin(kRecovery));
         EXPECT_TRUE(disk.volume().rejoin(kRecovery));
