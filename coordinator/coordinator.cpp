@@ -150,6 +150,13 @@ GateParts Coordinator::gate_parts() {
             },
         .revisions =
             [this] { return run_blocking(disk_, [this] { return in_.platform->revisions(); }); },
+        .super_users =
+            [this] { return run_blocking(disk_, [this] { return in_.platform->super_users(); }); },
+        .record =
+            [this](Record record) {
+                return run_blocking(disk_,
+                                    [this, record] { return in_.platform->read_record(record); });
+            },
         .inventory =
             [this](std::string operation) {
                 return run_blocking(disk_, [this, operation = std::move(operation)] {

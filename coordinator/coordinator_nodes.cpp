@@ -8,7 +8,6 @@
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/coordinator.hpp"
-#include "coordinator/store/kept_inventories.hpp"
 
 namespace ballast::coordinator {
 
@@ -55,17 +54,16 @@ void Coordinator::reload_identity(const std::string& text) {
 }
 
 AdminCluster Coordinator::stored_cluster() const {
-    const std::string record(kAppliedDeclarations);
-    return {
-        .name = in_.identity.cluster,
-        .folder = {in_.tokens.parent_path().parent_path()},
-        .document = [this] { return in_.platform->document(); },
-        .save_secrets = [this] { return in_.platform->save_secrets(); },
-        .applied_declarations = [this, record] { return in_.platform->inventory_before(record); },
-        .keep_applied_declarations =
-            [this, record](const std::string& text) {
-                return in_.platform->keep_inventory(record, text);
-            }};
+    return {.name = in_.identity.cluster,
+            .folder = {in_.tokens.parent_path().parent_path()},
+            .document = [this] { return in_.platform->document(); },
+            .save_secrets = [this] { return in_.platform->save_secrets(); },
+            .applied_declarations =
+                [this] { return in_.platform->read_record(Record::applied_declarations); },
+            .keep_applied_declarations =
+                [this](const std::string& text) {
+                    return in_.platform->write_record(Record::applied_declarations, text);
+                }};
 }
 
 boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {

@@ -146,6 +146,11 @@ void check_user(const std::string& key, const DeclaredUser& user, Findings& out)
 
 void check_declarations(const Declarations& declared, Findings& out) {
     check_topics(declared.topics, out);
+    if (const auto& mark = declared.confirm_access;
+        !mark.empty() && !mark.starts_with(std::string(kAccessMark) + kBeforeCode)) {
+        out.add("confirmAccess", fmt::format("'{}' is not a confirmation code", mark),
+                "copy the line from the refusal; it looks like confirmAccess: access@3fa9c1d2e4");
+    }
     std::set<std::string_view> users;
     std::set<std::tuple<std::string_view, std::string_view, std::string_view>> limited;
     for (std::size_t i = 0; i < declared.users.size(); ++i) {

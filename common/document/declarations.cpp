@@ -124,6 +124,7 @@ std::map<std::pair<std::string, std::string>, std::string> entries_by_identity(
     for (const auto& quota : declared.quotas) {
         entries[{"quotas", quota_entity(quota).str()}] = entry_text(quota);
     }
+    entries[{"confirmAccess", ""}] = declared.confirm_access;
     return entries;
 }
 
@@ -131,7 +132,10 @@ std::map<std::pair<std::string, std::string>, std::string> entries_by_identity(
 
 std::string to_yaml(const Declarations& declared) {
     return section_text("topics", declared.topics) + section_text("users", declared.users) +
-           section_text("acls", declared.acls) + section_text("quotas", declared.quotas);
+           section_text("acls", declared.acls) + section_text("quotas", declared.quotas) +
+           (declared.confirm_access.empty()
+                ? ""
+                : fmt::format("confirmAccess: {}\n", yaml::quote(declared.confirm_access)));
 }
 
 std::string confirm_line(const TextMap& confirm) {

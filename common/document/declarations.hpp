@@ -28,6 +28,9 @@ inline constexpr const char* kConfirmsDefault = "default";
 // A value in `confirm` can end with this character and a code that a refusal has printed.
 inline constexpr char kBeforeCode = '@';
 
+// The code in `confirmAccess` follows this word and that character.
+inline constexpr const char* kAccessMark = "access";
+
 struct DeclaredAcl {
     std::string user;  // empty in the ACLs of a declared user
     std::vector<std::string> operations = {};
@@ -74,13 +77,15 @@ struct Declarations {
     std::vector<DeclaredUser> users;
     std::vector<DeclaredAcl> acls;
     std::vector<DeclaredQuota> quotas;
+    // The code with which a refusal offered to confirm the file's changes to access.
+    std::string confirm_access = {};
     // False if the file has none of the four keys. Such a file leaves the declarations as they are.
     bool is_given = false;
 
     bool empty() const { return topics.empty() && users.empty() && acls.empty() && quotas.empty(); }
 };
 
-// The four keys as they are appended to cluster.yaml. Empty lists are left out.
+// The four keys and `confirmAccess` as they are appended to cluster.yaml. Empty lists are left out.
 std::string to_yaml(const Declarations& declared);
 
 // Returns `confirm: {...}` as it can be pasted into an entry.

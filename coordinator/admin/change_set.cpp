@@ -41,24 +41,33 @@ Result<void> validate_changes(KafkaAdmin& kafka, const ChangeSet& changes) {
 
 }  // namespace
 
-Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides,
-                                    const ChangeSet& changes, const guard::Consent& consent,
-                                    bool is_preview) {
+Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides, ChangeSet changes,
+                                    const guard::Consent& consent, bool is_preview) {
+    const auto note = [&](const auto& change) {
+        if constexpr (requires { overrides.note_change(change); }) {
+            overrides.note_change(change);
+        }
+        return Result<void>();
+    };
     guard::Effects effects;
+    if (changes.is_import) {
+        for (auto& change : changes.acls) {
+            overrides.mark_revoked(change);
+        }
+        effects = overrides.ended_by([&] { (void)for_each_change(changes, note); });
+    }
     TRY_VOID(for_each_change(changes, [&](const auto& change) {
         std::ranges::move(guard::effects_of(change), std::back_inserter(effects));
         return Result<void>();
     }));
     // A preview fails only for what its caller could never accept.
     const guard::Consent most{
-        .loss = true, .lockout = true, .less_security = true, .is_session = consent.is_session};
+        .loss = true, .less_security = true, .is_session = consent.is_session};
     TRY_VOID(guard::check_consent(effects, is_preview ? most : consent));
     TRY_VOID(validate_changes(kafka, changes));
     int made = 0;
     auto done = for_each_change(changes, [&](const auto& change) -> Result<void> {
-        if constexpr (requires { overrides.note_change(change); }) {
-            overrides.note_change(change);
-        }
+        TRY_VOID(note(change));
         if (!is_preview) {
             TRY(const auto approved, guard::approve(change, consent));
             TRY_VOID(overrides.commit([&] { return kafka.send(approved); }));

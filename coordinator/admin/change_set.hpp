@@ -13,12 +13,12 @@ struct ChangeSet {
     std::vector<guard::BrokerChange> brokers = {};
     std::vector<guard::QuotaChange> quotas = {};
     std::vector<guard::AclChange> acls = {};
+    bool is_import = false;
 };
 
 // Checks the consent to all changes and lets Kafka validate them. Unless it is a preview, it then
 // makes them. Returns their effects. Errors: as guard::approve(), and those of Kafka.
-Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides,
-                                    const ChangeSet& changes, const guard::Consent& consent,
-                                    bool is_preview);
+Result<guard::Effects> make_changes(KafkaAdmin& kafka, Overrides overrides, ChangeSet changes,
+                                    const guard::Consent& consent, bool is_preview);
 
 }  // namespace ballast

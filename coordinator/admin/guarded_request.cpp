@@ -10,20 +10,30 @@ Result<guard::Consent> consent_of(const AdminRequest& request) {
     TRY(const bool accepts_loss, body.boolean_or("accept_loss", false));
     TRY(const auto effects, body.strings("accept_effects"));
     return guard::Consent{.loss = accepts_loss,
-                          .lockout = true,
-                          .less_security = true,
                           .effects = {effects.begin(), effects.end()},
                           .is_session = request.http.peer.is_session};
+}
+
+void add_own_consent(guard::Consent& consent, const guard::Effects& effects) {
+    for (const auto& effect : effects) {
+        consent.effects.insert(effect.id());
+    }
 }
 
 Result<guard::Effects> make_requested_changes(const AdminCluster& cluster, KafkaAdmin& kafka,
                                               const AdminRequest& request, const ChangeSet& changes,
                                               bool is_preview) {
-    TRY(const auto consent, consent_of(request));
-    return make_changes(kafka,
-                        Overrides(open_used_declarations(
-                            cluster, is_preview ? StoreUse::reads : StoreUse::changes)),
-                        changes, consent, is_preview);
+    TRY(auto consent, consent_of(request));
+    for (const auto& change : changes.acls) {
+        if (change.source == guard::AclSource::command) {
+            add_own_consent(consent, effects_of(change));
+        }
+    }
+    return make_changes(
+        kafka,
+        Overrides(open_used_declarations(cluster, is_preview ? StoreUse::reads : StoreUse::changes,
+                                         !changes.acls.empty())),
+        changes, consent, is_preview);
 }
 
 void add_effects(Json::Value& body, const guard::Effects& effects) {
@@ -39,6 +49,7 @@ void add_effects(Json::Value& body, const guard::Effects& effects) {
         entry["object"] = effect.object;
         entry["key"] = effect.key;
         entry["message"] = effect.message;
+        entry["needs_consent"] = effect.needs_consent();
         if (effect.kind != guard::EffectKind::loses_records) {
             body["warnings"].append(effect.message);
         }

@@ -6,9 +6,10 @@
 
 namespace ballast {
 
-// A request that names ACLs or a user is itself the consent to their effects on clients. Lost
-// records need its member `accept_loss`, or their IDs in `accept_effects`. Errors: invalid.
+// What the members `accept_loss` and `accept_effects` accept. Errors: invalid.
 Result<guard::Consent> consent_of(const AdminRequest& request);
+// Only for a request that names its ACLs or its user, which is itself the consent to their effects.
+void add_own_consent(guard::Consent& consent, const guard::Effects& effects);
 
 // As make_changes(), with the request's consent and the cluster's declarations.
 Result<guard::Effects> make_requested_changes(const AdminCluster& cluster, KafkaAdmin& kafka,

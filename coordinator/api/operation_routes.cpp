@@ -12,6 +12,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_null.hpp"
 #include "common/http/envelope.hpp"
 #include "coordinator/api/api_row.hpp"
 #include "coordinator/api/document_routes.hpp"
@@ -21,6 +22,7 @@
 #include "coordinator/api/revision_routes.hpp"
 #include "coordinator/api/staged_routes.hpp"
 #include "coordinator/operations/moved_journal.hpp"
+#include "coordinator/reconcile/member_goals.hpp"
 #include "coordinator/store/kept_inventories.hpp"
 
 namespace ballast::coordinator {
@@ -41,9 +43,17 @@ Json::Value answer(const ApiParts& parts, const Operation& operation) {
 
 net::awaitable<Response> begin_and_answer(ApiParts& parts, OperationRequest wanted, Asker asker,
                                           std::string body = {}) {
+    const bool names_none = wanted.work.kind == OperationKind::scale &&
+                            is_null_member(parse_json(body).value_or(Json::Value()), "remove");
     const auto begun = co_await begin_operation(parts, std::move(wanted), asker, std::move(body));
-    co_return begun ? http::json_response(answer(parts, *begun), 201)
-                    : refusal_response(begun.error());
+    if (!begun) {
+        co_return refusal_response(begun.error());
+    }
+    auto out = answer(parts, *begun);
+    if (names_none && begun->staged && !begun->staged->goal.leaving.empty()) {
+        out["warnings"].append(default_removal_warning(begun->staged->goal));
+    }
+    co_return http::json_response(out, 201);
 }
 
 net::awaitable<Response> begin(ApiParts& parts, Request request) {
@@ -318,11 +328,11 @@ net::awaitable<Json::Value> export_journal(ApiParts& parts) {
             out["revisions"].append(to_json_value(revision));
         }
     }
-    if (parts.inventory) {
-        if (const auto record = co_await parts.inventory(std::string(kLiveSettings))) {
+    if (parts.record) {
+        if (const auto record = co_await parts.record(Record::live_settings)) {
             out["live_settings"] = *record;
         }
-        if (const auto record = co_await parts.inventory(std::string(kAppliedDeclarations))) {
+        if (const auto record = co_await parts.record(Record::applied_declarations)) {
             out["applied_declarations"] = *record;
         }
     }

@@ -33,14 +33,11 @@ class ProtectedResources {
     std::set<std::tuple<std::int8_t, bool, std::string>> patterns_;
 };
 
-bool denies(const Acl& acl) {
-    return acl_word(kafka::AclPart::permission, acl.permission) == "DENY";
-}
-
 class AclEffects {
   public:
     explicit AclEffects(const AclChange& change)
         : context_(change.context),
+          source_(change.source),
           is_open_(context_.document && allows_everyone_without_acl(*context_.document)) {
         const std::set removed(change.removed.begin(), change.removed.end());
         for (const auto& acl : change.present) {
@@ -53,6 +50,10 @@ class AclEffects {
             after_.add(acl);
             review_added(acl);
         }
+        for (const auto& [acl, why] : change.revoked) {
+            ask(EffectKind::weakens_security, acl, "granted",
+                fmt::format("this grants the ACL \"{}\", which {}", describe_acl(acl), why));
+        }
         for (const auto& acl : change.removed) {
             review_removed(acl);
         }
@@ -62,6 +63,7 @@ class AclEffects {
 
   private:
     const AclContext& context_;
+    AclSource source_;
     bool is_open_;
     ProtectedResources before_;
     ProtectedResources after_;
@@ -76,6 +78,16 @@ class AclEffects {
                                 .key = describe_acl(acl),
                                 .message = std::move(message)});
         }
+    }
+
+    // Each ACL gets an effect of its own, even if another one has the same message.
+    void ask(EffectKind kind, const Acl& acl, const char* outcome, std::string message) {
+        effects_.push_back({.kind = kind,
+                            .object = resource_of(acl),
+                            .key = describe_acl(acl),
+                            .to = outcome,
+                            .message = std::move(message),
+                            .asks = true});
     }
 
     void review_added(const Acl& acl) {
@@ -99,7 +111,7 @@ class AclEffects {
         if (is_open_ && !before_.covers(acl)) {
             add(EffectKind::locks_clients_out, acl, first_acl_warning(acl));
         }
-        if (denies(acl)) {
+        if (is_deny(acl)) {
             add(EffectKind::locks_clients_out, acl,
                 fmt::format("this denies {} access to {}, even if another ACL allows it",
                             acl.principal, resource_of(acl)));
@@ -107,16 +119,28 @@ class AclEffects {
     }
 
     void review_removed(const Acl& acl) {
-        if (is_open_ && !after_.covers(acl)) {
-            add(EffectKind::weakens_security, acl,
-                fmt::format(
-                    "this removes the last ACL on {}: allowEveryoneIfNoAclFound then allows "
-                    "every client there, including {}",
-                    resource_of(acl), acl.principal));
-        } else if (denies(acl)) {
+        const bool is_named = source_ == AclSource::command;
+        if ((is_open_ || (!context_.document && !is_named)) && !after_.covers(acl)) {
+            auto message = fmt::format(
+                "this removes the last ACL on {}: allowEveryoneIfNoAclFound {} every client there, "
+                "including {}",
+                resource_of(acl), is_open_ ? "then allows" : "is not known, and may allow",
+                acl.principal);
+            is_named ? add(EffectKind::weakens_security, acl, std::move(message))
+                     : ask(EffectKind::weakens_security, acl, "open", std::move(message));
+        } else if (is_deny(acl) && is_named) {
             add(EffectKind::warning, acl,
                 fmt::format("{} regains this access to {} if another ACL allows it", acl.principal,
                             resource_of(acl)));
+        } else if (is_deny(acl)) {
+            ask(EffectKind::weakens_security, acl, "removed",
+                fmt::format("this removes the ACL \"{}\", so {} regains that access if another "
+                            "ACL allows it",
+                            describe_acl(acl), acl.principal));
+        } else if (source_ == AclSource::import) {
+            ask(EffectKind::locks_clients_out, acl, "removed",
+                fmt::format("this prunes the ACL \"{}\", so its clients may lose their access",
+                            describe_acl(acl)));
         } else {
             add(EffectKind::locks_clients_out, acl,
                 fmt::format("{} loses this access to {}, unless another ACL allows it",
@@ -140,6 +164,13 @@ Effects effects_of(const QuotaChange& change) {
 }
 
 Effects effects_of(const UserChange& change) {
+    if (!change.revoked.empty()) {
+        return {
+            {.kind = EffectKind::weakens_security,
+             .object = "user " + change.user,
+             .to = "granted",
+             .message = fmt::format("this creates user {}, who {}", change.user, change.revoked)}};
+    }
     if (change.kind == UserChange::Kind::issue) {
         return {};
     }
@@ -149,7 +180,8 @@ Effects effects_of(const UserChange& change) {
              .key = removes ? kDeletion : "password",
              .to = change.user,
              .message = removes ? "its clients lose their access"
-                                : "clients with its old password can no longer log in"}};
+                                : "clients with its old password can no longer log in",
+             .asks = removes}};
 }
 
 }  // namespace ballast::guard

@@ -86,6 +86,10 @@ bool is_prefixed(const Acl& acl) {
     return acl_word(AclPart::pattern, acl.pattern) == "PREFIXED";
 }
 
+bool is_deny(const Acl& acl) {
+    return acl_word(kafka::AclPart::permission, acl.permission) == "DENY";
+}
+
 bool allows_everyone_without_acl(const document::Document& document) {
     const auto own = document.kafka.config.find("allow.everyone.if.no.acl.found");
     return document.authorization.allow_everyone ||

@@ -30,6 +30,7 @@ std::string principal_type_warning(const std::string& principal,
 std::string unknown_user_warning(const std::string& principal, const document::Document& document,
                                  const std::set<std::string>& users);
 
+bool is_deny(const kafka::Acl& acl);
 bool is_prefixed(const kafka::Acl& acl);
 bool allows_everyone_without_acl(const document::Document& document);
 std::string first_acl_warning(const kafka::Acl& acl);

@@ -54,6 +54,7 @@ struct TopicChange {
     // A partition is offline, and the cluster tracks eligible leader replicas.
     bool needs_eligible_leaders = false;
     std::vector<LaggingPartition> lagging = {};
+    bool is_imported = false;
 
     bool adds_partitions() const { return partitions_to != partitions_from; }
     bool is_empty() const { return !adds_partitions() && settings.empty(); }
@@ -74,18 +75,24 @@ struct BrokerChange {
     std::vector<LaggingPartition> lagging = {};
 };
 
-// What decides how an ACL works. An empty member is not known, and causes no warnings.
+// What decides how an ACL works. An empty member is not known.
 struct AclContext {
     std::optional<document::Document> document = {};
     std::optional<std::set<std::string>> users = {};
     int metadata_version = 0;
 };
 
+// Only a command names its ACLs, so only it is its own consent.
+enum class AclSource : std::uint8_t { file, import, command };
+
 struct AclChange {
     std::vector<kafka::Acl> added = {};
     std::vector<kafka::Acl> removed = {};
     std::vector<kafka::Acl> present = {};
     AclContext context = {};
+    AclSource source = AclSource::file;
+    // The added ACLs that bring a right back, each with a phrase such as "was revoked".
+    std::map<kafka::Acl, std::string> revoked = {};
 };
 
 struct UserChange {
@@ -93,6 +100,7 @@ struct UserChange {
     enum class Kind : std::uint8_t { issue, replace, remove };
     std::string user;
     Kind kind = Kind::issue;
+    std::string revoked = {};  // As in AclChange. It is empty for a first grant.
 };
 
 struct OffsetChange {

@@ -13,18 +13,21 @@ namespace ballast::guard {
 namespace {
 
 bool is_covered(const Effect& effect, const Consent& consent) {
-    const auto is_named = [&] { return consent.effects.contains(effect.id()); };
-    switch (effect.kind) {
-        case EffectKind::loses_records:
-            return consent.loss || is_named();
-        case EffectKind::locks_clients_out:
-            return (effect.blocks_writes() ? consent.loss : consent.lockout) || is_named();
-        case EffectKind::weakens_security:
-            return !consent.is_session && (consent.less_security || is_named());
-        case EffectKind::warning:
-            return true;
+    if (!effect.needs_consent()) {
+        return true;
     }
-    return false;
+    const bool is_named = consent.effects.contains(effect.id());
+    return effect.kind == EffectKind::weakens_security
+               ? !consent.is_session && (consent.less_security || is_named)
+               : consent.loss || is_named;
+}
+
+std::string_view how_to_confirm(const Effect& effect, const Consent& consent) {
+    if (effect.kind == EffectKind::weakens_security) {
+        return "to accept that, add its ID from the preview to accept_effects";
+    }
+    return consent.effects.empty() ? "set accept_loss to true to change it anyway"
+                                   : "it has changed since the preview, so review the change again";
 }
 
 std::unexpected<Error> refuse_session(std::string_view action) {
@@ -71,9 +74,7 @@ Result<void> check_consent(const Effects& effects, const Consent& consent) {
         fmt::format("not confirmed: {} was not changed, because {}; {}", first.object,
                     loses ? fmt::format("this may lose records ({}: {})", first.key, first.message)
                           : first.message,
-                    (loses || first.blocks_writes()) && consent.effects.empty()
-                        ? "set accept_loss to true to change it anyway"
-                        : "it has changed since the preview, so review the change again"),
+                    how_to_confirm(first, consent)),
         "NOT_CONFIRMED");
 }
 
@@ -83,6 +84,7 @@ Result<void> check_session_limits(const OperationRisks& risks) {
           {risks.loss_of_node, "accept the loss of a replaced node's records"},
           {risks.unavailable_partitions, "allow unavailable partitions"},
           {risks.recovers_quorum, "recover the controller quorum"},
+          {risks.adds_super_user, "add a super user"},
           {risks.runs_program, "upgrade the agents"}}) {
         if (is_asked) {
             return refuse_session(action);

@@ -33,11 +33,15 @@ struct Effect {
     std::string from = {};
     std::string to = {};
     std::string message = {};  // It is for people, and no decision depends on it.
+    // A lockout or a warning needs no consent, unless its request does not ask for it by name. It
+    // then needs the same one as a loss.
+    bool asks = false;
 
     // Identifies the object, the key and both values.
     std::string id() const;
-    // Unlike the lockout by an ACL, this one is not what its request asks for, so it needs the same
-    // consent as a loss.
+    bool needs_consent() const {
+        return asks || kind == EffectKind::loses_records || kind == EffectKind::weakens_security;
+    }
     bool blocks_writes() const {
         return kind == EffectKind::locks_clients_out && key == kMinIsrKey;
     }
@@ -47,7 +51,6 @@ using Effects = std::vector<Effect>;
 // What one request accepts.
 struct Consent {
     bool loss = false;
-    bool lockout = false;
     bool less_security = false;
     std::set<std::string> effects = {};  // Single effects, by their IDs.
     bool is_session = false;             // A browser session cannot accept weaker security.
@@ -65,6 +68,7 @@ struct OperationRisks {
     bool unavailable_partitions = false;
     bool runs_program = false;
     bool recovers_quorum = false;
+    bool adds_super_user = false;
 };
 // A browser session may ask for none of them. Errors: refused (SESSION_NOT_ALLOWED).
 Result<void> check_session_limits(const OperationRisks& risks);

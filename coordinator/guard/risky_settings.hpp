@@ -1,4 +1,4 @@
-// The settings of topics and brokers that can lose records, and their values as Kafka reads them.
+// The settings of topics and brokers that can lose records.
 #pragma once
 
 #include <optional>
@@ -9,9 +9,6 @@ namespace ballast::guard {
 
 // A value that is not known is empty.
 using SettingValue = std::optional<std::string>;
-
-// Returns one spelling for all the texts that Kafka reads as the same value of a topic setting.
-std::string canonical_setting(std::string_view value);
 
 // Returns how the change can lose records, or an empty text. `key` is a topic's or a broker's. A
 // value that is unknown or unreadable counts as the worst one.

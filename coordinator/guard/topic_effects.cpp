@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/plural.hpp"
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/guard/changes.hpp"
 #include "coordinator/guard/risky_settings.hpp"
@@ -36,6 +37,18 @@ std::string why_writes_fail(const Effect& about, const std::vector<LaggingPartit
         first->name, first->in_sync);
 }
 
+// These lose no record that a topic has. A value that is not known causes no warning.
+std::string_view setting_warning(std::string_view key, std::string_view from, std::string_view to) {
+    if (key.ends_with("message.timestamp.type") && from == "LogAppendTime" && to != from) {
+        return "with CreateTime, new records with old timestamps can expire at once";
+    }
+    if ((key == "max.message.bytes" || key == "message.max.bytes") &&
+        parse_integer(to).value_or(0) < parse_integer(from).value_or(0)) {
+        return "if the limit becomes lower, larger batches are rejected";
+    }
+    return "";
+}
+
 // `about` names the object.
 void add_setting_effects(Effects& effects, Effect about, const SettingChange& setting,
                          const std::vector<LaggingPartition>& lagging,
@@ -51,12 +64,17 @@ void add_setting_effects(Effects& effects, Effect about, const SettingChange& se
     }
     if (auto why = why_writes_fail(about, lagging); setting.name == kMinIsrKey && !why.empty()) {
         effects.push_back(with_outcome(about, EffectKind::locks_clients_out, std::move(why)));
+        effects.back().asks = true;
     }
     if (coordinator::is_throttle(setting.name)) {
         effects.push_back(with_outcome(
             about, EffectKind::warning,
             setting.name +
                 " throttles reassignments, and a running rebalance does not set it again"));
+    }
+    if (const auto why = setting_warning(setting.name, about.from, about.to); !why.empty()) {
+        effects.push_back(with_outcome(about, EffectKind::warning,
+                                       fmt::format("{} of {}: {}", about.key, about.object, why)));
     }
     if (const auto risk = setting_risk(setting.name, setting.from, setting.to); !risk.empty()) {
         effects.push_back(with_outcome(
@@ -111,6 +129,7 @@ Effects effects_of(const TopicChange& change) {
     if (change.adds_partitions()) {
         auto& effect = effects.emplace_back(about);
         effect.key = kPartitions;
+        effect.asks = change.is_imported;
         effect.from = std::to_string(change.partitions_from);
         effect.to = std::to_string(change.partitions_to);
         effect.message =

@@ -6,7 +6,7 @@
 #include <iterator>
 
 #include "common/base/plural.hpp"
-#include "coordinator/guard/risky_settings.hpp"
+#include "common/base/setting_value.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -28,7 +28,7 @@ Settings other_than(const Settings& present, const Settings& wanted) {
     for (const auto& [name, value] : wanted) {
         const auto before = present.find(name);
         if (before == present.end() ||
-            guard::canonical_setting(before->second) != guard::canonical_setting(value)) {
+            canonical_setting(before->second) != canonical_setting(value)) {
             changed[name] = value;
         }
     }

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
+#include "coordinator/plan/super_users.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -67,6 +69,13 @@ std::string listed(const std::set<std::string>& names) {
     return join(shown, "; ");
 }
 
+constexpr const char* kAllowsEveryone = "allow.everyone.if.no.acl.found";
+
+bool opens_by_own_key(const Document& document) {
+    const auto own = document.kafka.config.find(kAllowsEveryone);
+    return own != document.kafka.config.end() && canonical_setting(own->second) == "true";
+}
+
 bool allows_more(const document::Authorization& from, const document::Authorization& to) {
     return from.is_on && (!to.is_on || (to.allow_everyone && !from.allow_everyone));
 }
@@ -95,6 +104,8 @@ bool is_less_secure(std::string_view key, const Document& from, const Document& 
            (key == "tls.zookeeper" && !to.security.zookeeper_tls) ||
            (key == "kafka.config.authorizer.class.name" && has_authorizer(from) &&
             !has_authorizer(to)) ||
+           (key == fmt::format("kafka.config.{}", kAllowsEveryone) && has_authorizer(from) &&
+            opens_by_own_key(to) && !opens_by_own_key(from)) ||
            (key == fmt::format("kafka.config.{}", document::kPrincipalMappingKey) &&
             has_legacy_mapping(to) && !has_legacy_mapping(from)) ||
            (key.starts_with("authorization.") && allows_more(from.authorization, to.authorization));
@@ -136,11 +147,7 @@ std::vector<std::string> principal_notes(const Document& from, const Document& t
         notes.emplace_back(
             "the ACLs could not be read: check `ballast acl list` for principals that change");
     }
-    std::set<std::string> super_users;
-    for (const auto& user : to.authorization.super_users) {
-        super_users.insert(user.contains(':') ? user : "User:" + user);
-    }
-    add("these super users", std::move(super_users));
+    add("these super users", super_users_of(to));
     return notes;
 }
 

@@ -7,6 +7,7 @@
 #include <bit>
 #include <tuple>
 
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
 #include "common/document/config_values.hpp"
@@ -29,7 +30,7 @@ std::int64_t configured_bytes(const document::Document& document, const char* ke
     const auto found = document.kafka.config.find(key);
     return found == document.kafka.config.end()
                ? 0
-               : parse_integer(guard::canonical_setting(found->second)).value_or(0);
+               : parse_integer(canonical_setting(found->second)).value_or(0);
 }
 
 }  // namespace

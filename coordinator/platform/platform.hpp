@@ -18,8 +18,10 @@
 #include "coordinator/model/revision.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/operations/operation_journal.hpp"
+#include "coordinator/plan/super_users.hpp"
 #include "coordinator/platform/node_platform.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/store/records.hpp"
 
 namespace ballast::coordinator {
 
@@ -116,6 +118,14 @@ class Platform {
     // All of them that are kept, oldest first; the last one is in force. Blocks. Errors: refused
     // (they are kept elsewhere), and any.
     virtual Result<std::vector<Revision>> revisions() = 0;
+
+    // Blocks.
+    virtual SuperUserHistory super_users() { return super_user_history(revisions()); }
+
+    // Both block, and a write is durable when it returns. Errors: any; not_found if there is no
+    // such record, and refused if it does not fit.
+    virtual Result<std::string> read_record(Record record) = 0;
+    virtual Result<void> write_record(Record record, const std::string& text) = 0;
 
     // What Kafka kept beside records before an operation, as JSON; older ones are forgotten. Both
     // block. Errors: any; not_found where none is kept.

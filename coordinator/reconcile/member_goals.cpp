@@ -315,4 +315,8 @@ Result<Goal> migration_goal(Goal asked, const document::Document& present, const
     return goal;
 }
 
+std::string default_removal_warning(const Goal& goal) {
+    return "/remove is null, so the default nodes are removed: " + join(goal.leaving, ", ");
+}
+
 }  // namespace ballast::coordinator

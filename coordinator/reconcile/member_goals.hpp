@@ -23,4 +23,7 @@ Result<Goal> scale_goal(Goal asked, const document::Document& present, const Clu
 Result<Goal> migration_goal(Goal asked, const document::Document& present, const ClusterView& view,
                             const Instances& instances);
 
+// For a request that removes nodes, and whose `remove` is null.
+std::string default_removal_warning(const Goal& goal);
+
 }  // namespace ballast::coordinator

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include <functional>
 #include <limits>
 #include "common/base/text.hpp"
 
@@ -22,9 +23,12 @@ std::int64_t number_of(const std::string& operation) {
 
 }  // namespace
 
+bool is_export_name(std::string_view name) {
+    return number_of(std::string(name)) > 0;
+}
+
 std::vector<std::string> beyond_newest(std::vector<std::string> operations, std::size_t most) {
-    std::erase(operations, kLiveSettings);
-    std::erase(operations, kAppliedDeclarations);
+    std::erase_if(operations, std::not_fn(is_export_name));
     std::ranges::sort(operations, std::greater(), number_of);
     operations.erase(operations.begin(), operations.begin() + static_cast<std::ptrdiff_t>(std::min(
                                                                   most, operations.size())));

@@ -12,6 +12,9 @@
 
 namespace ballast::coordinator {
 
+// Whether this stored name is that of an export: an operation's ID, or kBeforeMigration.
+bool is_export_name(std::string_view name);
+
 // Which of these operations are the oldest beyond so many; by the number behind the last "-". Pure.
 std::vector<std::string> beyond_newest(std::vector<std::string> operations, std::size_t most);
 
@@ -39,9 +42,5 @@ class KeptInventories {
 
 // In place of an operation's id: what ZooKeeper had, kept for longer than any other.
 inline constexpr std::string_view kBeforeMigration = "migration";
-// Likewise: the record of Ballast's own dynamic broker settings. It never rotates out.
-inline constexpr std::string_view kLiveSettings = "live-settings";
-// Likewise: the record of the declarations that were applied.
-inline constexpr std::string_view kAppliedDeclarations = "applied-declarations";
 
 }  // namespace ballast::coordinator

@@ -59,7 +59,9 @@ std::vector<Notice> notices_of(const DeclarationReport& report) {
                                              : "applying them would: " + summary_of(differences)),
              .next_step =
                  "check your current file with `ballast diff`, and then run `ballast apply`; in "
-                 "Kubernetes, that file is /cluster/cluster.yaml in the coordinator's pod"});
+                 "Kubernetes, that file is /cluster/cluster.yaml in the coordinator's pod",
+             // A certificate that is due for renewal is such a change too.
+             .degrades = !report.done.empty()});
         return notices;
     }
     if (!report.refused.empty()) {

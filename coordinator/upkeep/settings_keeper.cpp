@@ -22,7 +22,6 @@
 #include "coordinator/plan/failing_nodes.hpp"
 #include "coordinator/plan/generations.hpp"
 #include "coordinator/plan/rack_coverage.hpp"
-#include "coordinator/store/kept_inventories.hpp"
 #include "coordinator/upkeep/leftover_throttle.hpp"
 #include "coordinator/upkeep/settings_repair.hpp"
 #include "coordinator/upkeep/stored_settings.hpp"
@@ -205,7 +204,7 @@ net::awaitable<void> SettingsKeeper::learn_configurations(document::Document pre
 // Without a readable record, the journal and the document tell most of it.
 net::awaitable<Result<void>> SettingsKeeper::load_record() {
     const auto text = co_await run_blocking(parts_.disk, [&platform = parts_.platform] {
-        return platform.inventory_before(std::string(kLiveSettings));
+        return platform.read_record(Record::live_settings);
     });
     if (!text && text.error().kind != ErrorKind::not_found) {
         co_return std::unexpected(text.error());
@@ -395,7 +394,7 @@ net::awaitable<Result<bool>> SettingsKeeper::look() {
     if (plan.record != record_) {
         CO_TRY_VOID(co_await run_blocking(
             parts_.disk, [&platform = parts_.platform, text = write_settings_record(plan.record)] {
-                return platform.keep_inventory(std::string(kLiveSettings), text);
+                return platform.write_record(Record::live_settings, text);
             }));
         record_ = std::move(plan.record);
     }

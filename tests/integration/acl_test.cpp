@@ -44,12 +44,18 @@ void take_a_mistake_back(const TestCluster& cluster) {
 
     EXPECT_EQ(cluster.ballast("topic", {"delete", "orders", "--yes"}).exit_code, 0);
     ASSERT_TRUE(write_file_durably(with_acl, R"({"topics":{},"acls":[]})"));
-    EXPECT_EQ(cluster.ballast("import", {with_acl, "--prune"}).exit_code, 0);
+    EXPECT_EQ(cluster.ballast("import", {with_acl, "--prune"}).exit_code, 4);
+    EXPECT_EQ(cluster.ballast("import", {with_acl, "--prune", "--yes"}).exit_code, 0);
     EXPECT_THAT(exported(), ::testing::Not(HasSubstr("User:alice")));
 
     const auto shown = cluster.ballast("import", {before, "--dry-run"});
     EXPECT_THAT(shown.out, HasSubstr("create topic orders (without its records)"));
-    EXPECT_EQ(cluster.ballast("import", {before, "--yes"}).exit_code, 0);
+    const auto refused = cluster.ballast("import", {before, "--yes"});
+    EXPECT_EQ(refused.exit_code, 4);
+    EXPECT_THAT(refused.err, HasSubstr("was revoked through Ballast"));
+    EXPECT_EQ(cluster.ballast("import", {before, "--without-acls"}).exit_code, 0);
+    EXPECT_THAT(exported(), ::testing::Not(HasSubstr("User:alice")));
+    EXPECT_EQ(cluster.ballast("import", {before, "--allow-less-security"}).exit_code, 0);
     EXPECT_TRUE(eventually([&] { return exported() == good; })) << exported();
     // The roll before it has one, too, of a time without the topic.
     const auto kept = cluster.ballast("export", {"--before", "roll-1"});

@@ -60,6 +60,13 @@ groups:
         annotations:
           summary: A node's disk holds up its clients ({{ $labels.code }})
           description: Run `ballast health` to see the node, the directory, and whether the broker can be stopped.
+      - alert: BallastDeclarationsOutdated
+        expr: ballast_cluster_findings{code="DECLARATIONS_OUTDATED", severity!="info"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The declarations are not applied, and Kafka differs from them
+          description: Declared users' certificates are not renewed. Run `ballast diff`, and apply your current file.
       - alert: KafkaCoordinatorFailed
         expr: ballast_cluster_findings{code=~"GROUP_COORDINATOR_FAILED|GROUP_STATE_TOO_LARGE|SHARE_COORDINATOR_FAILED|TRANSACTION_COORDINATOR_FAILED", severity!="info"} > 0
         for: 1m

@@ -66,6 +66,7 @@ Result<AdminAnswer> change_acls(const AdminCluster& cluster, const AdminRequest&
     constexpr std::size_t kMostInEvent = 50;
     ClusterKafka kafka(cluster);
     change.context = kafka.acl_context();
+    change.source = guard::AclSource::command;
     TRY(const auto effects,
         make_requested_changes(cluster, kafka, request, {.acls = {change}}, !applies));
     const auto* const verb = change.added.empty() ? "removed" : "created";
@@ -209,6 +210,14 @@ Result<AdminAnswer> set_quotas(const AdminCluster& cluster, const AdminRequest& 
     AdminAnswer answer{.body = quota_change_json(change)};
     answer.body["dry_run"] = change.validate_only;
     add_effects(answer.body, effects);
+    for (const auto& [member, other, all] :
+         {std::tuple{"user", "client", "all users of that client ID"},
+          {"client", "user", "all clients of that user"}}) {
+        if (is_null_member(request.body, member) && request.body[other].isString()) {
+            answer.body["warnings"].append(
+                fmt::format("/{} is null, so the change applies to {}", member, all));
+        }
+    }
     if (!change.validate_only) {
         answer.event = "changed the quota for " + describe_quota_change(change);
     }

@@ -41,6 +41,7 @@ void plan_acls(DeclaredAcls acls, const Inventory& present, const AppliedRecord&
     report.has_all_acls = plan.acls.added.empty();
     for (const auto& acl : *present.acls) {
         if (acls.wanted.contains(acl)) {
+            plan.granted.insert(acl);
             continue;
         }
         const bool was_applied = applied.acls && applied.acls->contains(acl);

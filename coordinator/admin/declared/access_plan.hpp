@@ -7,7 +7,8 @@
 namespace ballast {
 
 struct AccessPlan {
-    guard::AclChange acls;  // without its context
+    guard::AclChange acls;         // without its context
+    std::set<kafka::Acl> granted;  // These are wanted, and Kafka has them.
     std::vector<guard::QuotaChange> quotas;
     // The ACLs and limits that Ballast manages. One that is removed stays here until Kafka no
     // longer has it, so this can be recorded before the changes are made.

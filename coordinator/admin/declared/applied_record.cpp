@@ -47,6 +47,11 @@ Result<void> read_history(const Json::Value& root, AppliedRecord& record) {
                                                 : static_cast<Standing>(known - kStandings.begin());
     TRY(record.accepts_marks_until, view.integer("accepts_marks_until"));
     TRY(record.removed, view.strings("removed"));
+    constexpr std::size_t kMostRemovedBefore = 2'000;  // 0.2.0 dropped the older ones silently.
+    TRY(record.has_dropped,
+        view.boolean_or("has_dropped", record.removed.size() >= kMostRemovedBefore));
+    TRY(record.doubts_grants,
+        view.boolean_or("doubts_grants", record.has_dropped || !record.gap.empty()));
     for (const auto& [name, member] : kRecordSets) {
         if (!view.has(name)) {
             return fail(ErrorKind::invalid, std::string(name) + " is missing");
@@ -68,14 +73,19 @@ Result<void> read_history(const Json::Value& root, AppliedRecord& record) {
 
 }  // namespace
 
-// The list only decides whether a preview calls a grant a repeated one, so it can forget.
 void AppliedRecord::add_removed(const std::string& name) {
-    constexpr std::size_t kMostRemoved = 2'000;
+    constexpr std::size_t kMostRemoved = 10'000;
     std::erase(removed, name);
     removed.push_back(name);
     if (removed.size() > kMostRemoved) {
-        removed.erase(removed.begin());
+        drop_older_removed();
     }
+}
+
+// Half of them go at once, because each time makes the next grant ask.
+void AppliedRecord::drop_older_removed() {
+    removed.erase(removed.begin(), removed.end() - std::ssize(removed) / 2);
+    has_dropped = doubts_grants = true;
 }
 
 std::string record_text(const AppliedRecord& record) {
@@ -88,6 +98,8 @@ std::string record_text(const AppliedRecord& record) {
     root["standing"] = std::string(kStandings.at(std::to_underlying(record.standing)));
     root["accepts_marks_until"] = Json::Int64{record.accepts_marks_until};
     root["removed"] = text_array(record.removed);
+    root["has_dropped"] = record.has_dropped;
+    root["doubts_grants"] = record.doubts_grants;
     for (const auto& [name, member] : kRecordSets) {
         root[name] = text_array({(record.*member).begin(), (record.*member).end()});
     }

@@ -61,9 +61,15 @@ struct AppliedRecord {
     // been compared with their password files since.
     std::set<std::string> doubted_users = {};
     std::set<std::string> uncompared_users = {};
-    std::vector<std::string> removed = {};  // The users and ACLs that were removed most recently.
+    // The users and ACLs that were revoked and have not been declared and present since, oldest
+    // first.
+    std::vector<std::string> removed = {};
+    bool has_dropped = false;  // That list once had no room for its oldest entries.
+    // No file has confirmed its grants since entries were dropped or the last gap began.
+    bool doubts_grants = false;
 
     void add_removed(const std::string& name);
+    void drop_older_removed();
     bool operator==(const AppliedRecord&) const = default;
 };
 

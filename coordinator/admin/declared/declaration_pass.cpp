@@ -9,6 +9,7 @@
 #include "coordinator/admin/declared/declaration_review.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
+#include "coordinator/admin/declared/revocations.hpp"
 #include "coordinator/admin/declared/topic_plan.hpp"
 #include "coordinator/admin/topics/import_plan.hpp"
 #include "coordinator/guard/acl_words.hpp"
@@ -20,9 +21,6 @@ using document::DeclaredTopic;
 using document::DeclaredUser;
 
 constexpr std::chrono::seconds kLongestPhase{15};
-
-// The lines of current declarations say exactly who has access, so they need no further mark.
-const guard::Consent kDeclaredAccess{.lockout = true, .less_security = true};
 
 struct PlannedStep {
     std::string subject;
@@ -98,6 +96,15 @@ class DeclarationPass {
     DeclarationReport& report_;
     KafkaState present_;
     std::vector<PlannedStep> steps_;
+    // These users wait for the decision about the file's changes to access.
+    struct ReturningUser {
+        PlannedStep step;
+        guard::UserChange change;
+        DeclaredUser user;
+        UserState found;
+    };
+    std::vector<ReturningUser> returning_;
+    std::set<std::string> granted_;  // These rights are declared, and Kafka has them.
     TopicNames new_topics_;
     SteadyTime deadline_;
     bool is_new_file_ = false;
@@ -135,6 +142,7 @@ class DeclarationPass {
         if (!exists.contains(true) || (record_.gap.empty() && !exists.contains(false))) {
             record_.standing = Standing::current;
             record_.gap.clear();
+            record_.doubts_grants = record_.has_dropped;
         } else {
             record_.standing = Standing::outdated;
         }
@@ -196,13 +204,15 @@ class DeclarationPass {
         }
         std::erase_if(record_.objects.topics,
                       [&](const auto& topic) { return !kept.contains(topic.first); });
+        const Revocations revocations(record_, record_.doubts_grants);
         std::set<std::string> spared;
         for (const auto& user : declared.users) {
-            if (!plan_user(user)) {
+            if (!plan_user(user, revocations)) {
                 spared.insert(user.name);
             }
         }
-        plan_access(declared, spared);
+        plan_access(declared, spared, revocations);
+        std::erase_if(record_.removed, [&](const auto& name) { return granted_.contains(name); });
         if (record_.standing == Standing::resuming) {
             record_.standing = Standing::current;
         }
@@ -302,19 +312,8 @@ class DeclarationPass {
         return {};
     }
 
-    void warn_of_new_grant(PlannedStep& step, const std::string& path, const std::string& what) {
-        const bool was_removed = std::ranges::count(record_.removed, path) != 0;
-        if (is_new_file_ && (was_removed || record_.standing == Standing::resuming)) {
-            step.effects.push_back(
-                {.object = path,
-                 .message =
-                     fmt::format("{} {} removed through Ballast, so this is a new grant", what,
-                                 was_removed ? "was" : "is missing and may have been")});
-        }
-    }
-
     // Returns false if the user is marked for deletion but stays.
-    bool plan_user(const DeclaredUser& user) {
+    bool plan_user(const DeclaredUser& user, const Revocations& revocations) {
         const auto found = kafka_.read_user(user, present_.inventory.logins);
         if (!found) {
             report_.add_failure("user " + user.name, found.error());
@@ -323,7 +322,7 @@ class DeclarationPass {
         const auto path = user_path(user.name);
         if (!user.is_deleted) {
             if (!record_.overrides.contains(path)) {
-                plan_credentials(user, *found);
+                plan_credentials(user, *found, revocations);
             }
             return true;
         }
@@ -348,7 +347,10 @@ class DeclarationPass {
             found.differs_from_file) {
             record_.revoked_passwords.insert(name);
         }
-        if (!record_.revoked_passwords.contains(name)) {
+        // A change of the password may have been recorded, and then not have reached Kafka.
+        const bool is_in_use = !found.differs_from_file && !found.needs_password &&
+                               !record_.overrides.contains(password_path(user.name));
+        if (!record_.revoked_passwords.contains(name) || is_in_use) {
             record_.overrides.erase(password_path(user.name));
             return false;
         }
@@ -357,13 +359,18 @@ class DeclarationPass {
         return true;
     }
 
-    void plan_credentials(DeclaredUser user, UserState found) {
+    void plan_credentials(DeclaredUser user, UserState found, const Revocations& revocations) {
         using enum guard::UserChange::Kind;
         if (is_password_overridden(user, found)) {
             user.password_file.clear();
             found.differs_from_file = false;
         }
         const auto subject = "user " + user.name;
+        const auto path = user_path(user.name);
+        const bool creates = !found.exists || (found.needs_password && !found.is_in_kafka);
+        if (!creates) {
+            granted_.insert(path);
+        }
         const bool sets_password = found.needs_password || found.differs_from_file;
         if (!sets_password && !found.needs_certificate) {
             return;
@@ -380,19 +387,71 @@ class DeclarationPass {
         if (sets_password) {
             step = found.exists ? step_for(subject, "set the password of", "set the password of")
                                 : step_for(subject, "create", "created");
-            step.record = [this, user] { record_.doubted_users.erase(user.name); };
+            step.record = [this, user, path] {
+                record_.doubted_users.erase(user.name);
+                std::erase(record_.removed, path);
+            };
         }
-        if (!found.exists || found.needs_password) {
-            warn_of_new_grant(step, user_path(user.name), subject);
+        if (found.differs_from_file && !found.stored_fingerprint.empty()) {
+            record_.revoked_passwords.insert(user.name + "/" + found.stored_fingerprint);
         }
         step.validate = [this, user] { return kafka_.validate(user); };
-        add(std::move(step),
-            guard::UserChange{user.name, found.exists && found.differs_from_file ? replace : issue},
-            kDeclaredAccess, user, found);
+        guard::UserChange change{.user = user.name,
+                                 .kind = found.exists && found.differs_from_file ? replace : issue,
+                                 .revoked = creates ? revocations.why_revoked(path) : ""};
+        if (change.revoked.empty()) {
+            add(std::move(step), std::move(change), {}, user, found);
+        } else {
+            step.is_urgent = true;  // Its consent counts only in this pass.
+            returning_.push_back({std::move(step), std::move(change), user, found});
+        }
     }
 
-    void plan_access(const document::Declarations& declared, const std::set<std::string>& spared) {
+    // One mark confirms all that the file gives back or opens. Without it, those parts are left
+    // out.
+    guard::Consent settle_access(guard::AclChange& acls) {
+        auto asked = guard::unconfirmed(effects_of(acls), {});
+        for (const auto& user : returning_) {
+            std::ranges::move(effects_of(user.change), std::back_inserter(asked));
+        }
+        const auto& mark = state_.declared->confirm_access;
+        // Outdated declarations are only compared, so nothing of this is sent.
+        const bool is_confirmed =
+            asked.empty() || report_.is_outdated ||
+            confirms_access(record_, asked, is_new_file_ ? mark : "", report_);
+        if (is_new_file_ && !mark.empty()) {
+            record_.marks.insert(mark);
+        }
+        guard::Consent consent;
+        if (!is_confirmed) {
+            for (const auto& acl : withhold_unconfirmed(acls)) {
+                record_.objects.acls->erase(acl);
+            }
+            return consent;
+        }
+        if (!acls.revoked.empty() || !returning_.empty()) {
+            record_.doubts_grants = false;
+        }
+        for (const auto& effect : asked) {
+            consent.effects.insert(effect.id());
+        }
+        for (auto& [step, change, user, found] : returning_) {
+            add(std::move(step), std::move(change), consent, user, found);
+        }
+        return consent;
+    }
+
+    void plan_access(const document::Declarations& declared, const std::set<std::string>& spared,
+                     const Revocations& revocations) {
         auto plan = plan_declared_access(declared, spared, present_.inventory, record_, report_);
+        auto& acls = plan.acls;
+        // What a restored record lists as applied may have been revoked since.
+        const std::set<kafka::Acl> none;
+        const auto& applied = record_.objects.acls;
+        revocations.mark(acls, applied && record_.standing == Standing::current ? *applied : none);
+        for (const auto& acl : record_.removed.empty() ? none : plan.granted) {
+            granted_.insert(acl_path(acl));
+        }
         record_.objects.acls = std::move(plan.applied.acls);
         record_.objects.quotas = std::move(plan.applied.quotas);
         for (const auto& quota : plan.quotas) {
@@ -403,27 +462,31 @@ class DeclarationPass {
                  .validate = [this, quota] { return kafka_.validate(quota); }},
                 quota, {});
         }
-        auto& acls = plan.acls;
-        if (acls.added.empty() && acls.removed.empty()) {
-            return;
+        if (!acls.added.empty() || !acls.removed.empty()) {
+            acls.context = kafka_.acl_context();
         }
-        const auto lines = describe_import({.new_acls = acls.added, .old_acls = acls.removed}, {});
-        PlannedStep step{.subject = "ACLs", .planned = lines, .done = lines, .is_urgent = true};
-        step.record = [this] { report_.has_all_acls = true; };
-        for (const auto& acl : acls.added) {
-            warn_of_new_grant(step, acl_path(acl),
-                              fmt::format("the ACL \"{}\"", describe_acl(acl)));
-        }
-        for (const auto& acl : acls.removed) {
-            record_.add_removed(acl_path(acl));
-        }
-        acls.context = kafka_.acl_context();
         for (const auto& user : declared.users) {
             if (acls.context.users && !user.is_deleted) {
                 acls.context.users->insert(user.name);
             }
         }
-        add(std::move(step), std::move(acls), kDeclaredAccess);
+        const auto missing = acls.added.size();
+        const auto consent = settle_access(acls);
+        if (acls.added.empty() && acls.removed.empty()) {
+            return;
+        }
+        const auto lines = describe_import({.new_acls = acls.added, .old_acls = acls.removed}, {});
+        PlannedStep step{.subject = "ACLs", .planned = lines, .done = lines, .is_urgent = true};
+        step.record = [this, has_all = acls.added.size() == missing, revoked = acls.revoked] {
+            report_.has_all_acls = has_all;
+            for (const auto& [acl, why] : revoked) {
+                std::erase(record_.removed, acl_path(acl));
+            }
+        };
+        for (const auto& acl : acls.removed) {
+            record_.add_removed(acl_path(acl));
+        }
+        add(std::move(step), std::move(acls), consent);
     }
 };
 
@@ -431,20 +494,33 @@ class DeclarationPass {
 
 Result<DeclarationReport> run_declaration_pass(DeclarationStore& store, KafkaAdmin& kafka,
                                                const Clock& clock, const PassOptions& options) {
-    TRY(auto state, DeclaredState::load(store));
-    TRY_VOID(state.save());  // The codes that a preview prints depend on a gap that is found now.
+    TRY(auto state, DeclaredState::load(store, options.file ? &*options.file : nullptr));
+    // The codes that a preview prints depend on a gap that is found now.
+    TRY_VOID(state.save());
+    DeclarationReport report;
     if (options.file) {
+        if (state.record.digest != digest_of(*options.file)) {
+            report.changed_entries =
+                declaration_changes(state.declared.value_or(document::Declarations{}),
+                                    *options.file)
+                    .size();
+        }
         state.accept(*options.file, clock.wall());
         TRY_VOID(options.is_preview ? Result<void>() : state.save());
     }
     if (!state.declared) {
         return std::unexpected(state.declared.error());
     }
-    DeclarationReport report;
     if (const auto done = DeclarationPass(state, kafka, clock, options, report).run(); !done) {
         report.waiting.push_back(done.error().message);
         report.reassignments.clear();
         report.has_all_acls = declared_acls(*state.declared).wanted.empty();
+    }
+    // The coordinator's own pass finishes the work and updates `health`.
+    if (options.file && !options.is_preview && report.changed_entries == 0 &&
+        !(report.done.empty() && report.waiting.empty() && report.reassignments.empty())) {
+        state.touch(clock.wall());
+        (void)state.save();  // Otherwise, that pass comes within 30 seconds.
     }
     if (!state.why_incomplete.empty()) {
         report.waiting.push_back("the applied objects are not all recorded: " +

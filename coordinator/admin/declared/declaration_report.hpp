@@ -18,7 +18,8 @@ struct DeclarationReport {
     std::vector<std::string> overrides;
     guard::Effects effects;  // of `done` and `reassignments`
     std::vector<guard::Approved<guard::ReplicationChange>> reassignments;
-    bool is_compared = false;  // Kafka could be read.
+    std::size_t changed_entries = 0;  // of a file that was applied
+    bool is_compared = false;         // Kafka could be read.
     bool is_outdated = false;
     bool has_all_acls = false;
 

@@ -51,11 +51,16 @@ Result<AdminAnswer> answer_with_pass(const AdminCluster& cluster, DeclarationSto
             fmt::format("topic {}: a rebalance will change its replication factor to {}",
                         change->topic, change->to));
     }
+    const auto changes = report.changed_entries;
     if (report.is_outdated) {
         report = {.waiting = {"the declarations may be outdated, so nothing changes until you "
                               "apply your current file"}};
     }
     AdminAnswer answer{.event = options.is_preview ? "" : summary_of(report.done)};
+    if (options.file && !options.is_preview && (changes > 0 || !answer.event.empty())) {
+        answer.event = fmt::format("changed {} of the declarations{}{}", changes,
+                                   answer.event.empty() ? "" : ": ", answer.event);
+    }
     answer.body["done"] = text_array(report.done);
     answer.body["refused"] = text_array(report.refused);
     answer.body["waiting"] = text_array(report.waiting);
@@ -76,14 +81,7 @@ Result<AdminAnswer> put_declarations(const AdminCluster& cluster, const AdminReq
     TRY(auto wanted, requested_declarations(request));
     TRY_VOID(check_not_kept_by_chart(cluster.folder, wanted));
     TRY(const auto store, open_declarations(cluster, StoreUse::changes));
-    const auto present = read_declarations(cluster.folder).value_or(document::Declarations{});
-    const auto changes = declaration_changes(present, wanted).size();
-    TRY(auto answer, answer_with_pass(cluster, *store, {.file = std::move(wanted)}));
-    if (changes > 0 || !answer.event.empty()) {
-        answer.event = fmt::format("changed {} of the declarations{}{}", changes,
-                                   answer.event.empty() ? "" : ": ", answer.event);
-    }
-    return answer;
+    return answer_with_pass(cluster, *store, {.file = std::move(wanted)});
 }
 
 Result<AdminAnswer> get_overrides(const AdminCluster& cluster, const AdminRequest& /*request*/) {

@@ -37,7 +37,8 @@ std::string digest_of(const document::Declarations& declared) {
     return sha256_hex(document::to_yaml(declared));
 }
 
-Result<DeclaredState> DeclaredState::load(DeclarationStore& store) {
+Result<DeclaredState> DeclaredState::load(DeclarationStore& store,
+                                          const document::Declarations* expected) {
     DeclaredState state(store);
     TRY(const auto file, if_stored(store.read_declarations()));
     TRY(const auto text, if_stored(store.read_record()));
@@ -48,10 +49,17 @@ Result<DeclaredState> DeclaredState::load(DeclarationStore& store) {
     for (const auto& object : state.record.deleted) {
         state.record.marks.insert(deletion_mark(object));
     }
+    // Commands write a record before anything is declared.
+    const bool has_record =
+        text && (!record || !record->digest.empty() ||
+                 record->objects != coordinator::Inventory{} || !record->deleted.empty());
     if (file) {
-        state.declared = parse_declarations(*file, kDeclarationsFile);
-        state.match_file(file->starts_with(kRecordedDeclarations), text.has_value());
-    } else if (text && state.record.digest != digest_of({})) {
+        const bool is_recorded = file->starts_with(kRecordedDeclarations);
+        const bool is_expected = is_recorded && expected != nullptr &&
+                                 file->substr(file->find('\n') + 1) == document::to_yaml(*expected);
+        state.declared = is_expected ? *expected : parse_declarations(*file, kDeclarationsFile);
+        state.match_file(is_recorded, has_record);
+    } else if (has_record && state.record.digest != digest_of({})) {
         state.declared = fail(ErrorKind::not_found, "the applied declarations are not stored");
     }
     if (state.was_restored_ || (text && !record)) {
@@ -71,6 +79,7 @@ void DeclaredState::distrust() {
     record.standing = Standing::outdated;
     record.gap = random_hex(kGapBytes);
     record.consents.clear();
+    record.doubts_grants = true;
     record.accepts_marks_until = 0;
 }
 
@@ -110,6 +119,8 @@ bool DeclaredState::is_current() const {
 
 void DeclaredState::accept(document::Declarations wanted, WallTime now) {
     record.previous_digest = std::exchange(record.digest, digest_of(wanted));
+    const bool is_repeated = declared && record.previous_digest == record.digest &&
+                             record.standing == Standing::current && has_file_;
     if (record.standing != Standing::current) {
         record.standing = record.gap.empty() ? Standing::current : Standing::resuming;
     }
@@ -129,26 +140,59 @@ void DeclaredState::accept(document::Declarations wanted, WallTime now) {
         return !marks.contains(deletion_mark(object));
     });
     end_outdated_overrides(record, wanted);
-    // The time makes the coordinator notice a file that is applied again.
-    if (has_file_ || !wanted.empty()) {
-        unsaved_file_ = fmt::format("{} Applied at {}.\n{}", kRecordedDeclarations,
-                                    to_rfc3339(now, true), document::to_yaml(wanted));
-    }
     declared = std::move(wanted);
+    if (!is_repeated) {
+        touch(now);
+    }
+}
+
+// The time makes the coordinator notice a file that is applied again.
+void DeclaredState::touch(WallTime now) {
+    if (declared && (has_file_ || !declared->empty())) {
+        unsaved_file_ = fmt::format("{} Applied at {}.\n{}", kRecordedDeclarations,
+                                    to_rfc3339(now, true), document::to_yaml(*declared));
+    }
+}
+
+// A revocation must not wait for room. First the newly applied objects stay unrecorded, then the
+// oldest revocations go, and at last all objects.
+Result<void> DeclaredState::write_what_fits() {
+    auto next = record;
+    for (;;) {
+        const auto written =
+            next == saved_ ? Result<void>() : store_->write_record(record_text(next));
+        if (written) {
+            saved_ = std::move(next);
+            return {};
+        }
+        if (written.error().kind != ErrorKind::refused) {
+            return written;
+        }
+        const bool has_objects = next.objects != coordinator::Inventory{};
+        if (has_objects && next.objects != saved_.objects) {
+            why_incomplete = written.error().message;
+            next.objects = saved_.objects;
+        } else if (!next.removed.empty()) {
+            next.drop_older_removed();
+            record.drop_older_removed();
+        } else if (has_objects) {
+            why_incomplete = written.error().message;
+            next.objects = {};
+        } else {
+            return written;
+        }
+    }
+}
+
+Result<void> DeclaredState::save_record() {
+    if (!store_->has_declarations()) {
+        unsaved_file_.reset();
+    }
+    return save();
 }
 
 Result<void> DeclaredState::save() {
-    if (record != saved_) {
-        auto next = record;
-        auto written = store_->write_record(record_text(next));
-        if (!written && written.error().kind == ErrorKind::refused) {
-            why_incomplete = written.error().message;
-            next.objects = saved_.objects;
-            written = next == saved_ ? Result<void>() : store_->write_record(record_text(next));
-        }
-        TRY_VOID(std::move(written));
-        saved_ = std::move(next);
-    }
+    TRY_VOID(record == saved_ ? Result<void>() : write_what_fits());
     if (unsaved_file_) {
         TRY_VOID(store_->write_declarations(*unsaved_file_));
         unsaved_file_.reset();
@@ -182,6 +226,7 @@ Result<void> submit_declarations(DeclarationStore& store, document::Declarations
     constexpr std::chrono::minutes kMarksCountFor{10};
     TRY(auto state, DeclaredState::load(store));
     state.accept(std::move(wanted), now);
+    state.touch(now);
     state.record.accepts_marks_until = marks_count ? unix_seconds(now + kMarksCountFor) : 0;
     return state.save();
 }

@@ -15,6 +15,8 @@ namespace ballast {
 class DeclarationStore {
   public:
     virtual ~DeclarationStore() = default;
+    // Without any, the record only remembers revocations.
+    virtual bool has_declarations() = 0;
     virtual Result<std::string> read_declarations() = 0;
     virtual Result<void> write_declarations(const std::string& text) = 0;
     virtual Result<std::string> read_record() = 0;
@@ -28,8 +30,10 @@ std::string digest_of(const document::Declarations& declared);
 
 class DeclaredState {
   public:
-    // Writes nothing. Errors: those of the store.
-    static Result<DeclaredState> load(DeclarationStore& store);
+    // Writes nothing. If `expected` is what the store has, its file is not parsed. Errors: those of
+    // the store.
+    static Result<DeclaredState> load(DeclarationStore& store,
+                                      const document::Declarations* expected = nullptr);
 
     // It has an error if the file is invalid, or if it is missing although the record has one.
     Result<document::Declarations> declared;
@@ -40,8 +44,12 @@ class DeclaredState {
 
     // Takes a newly applied file, and ends what depended on lines that it changes.
     void accept(document::Declarations wanted, WallTime now);
+    // Makes the next save() write the file again, which starts a pass of the coordinator.
+    void touch(WallTime now);
     // Writes what has changed. Errors: those of the store.
     Result<void> save();
+    // The same for a command, which never creates the file of the declarations.
+    Result<void> save_record();
     bool is_current() const;
 
   private:
@@ -53,6 +61,7 @@ class DeclaredState {
     bool has_file_ = false;
     bool was_restored_ = false;
 
+    Result<void> write_what_fits();
     void distrust();
     void match_file(bool needs_record, bool has_record);
 };

@@ -88,6 +88,10 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
         if (!given.empty()) {
             found.differs_from_file = !is_stored || files.at(kUserPassword) != given + "\n";
             found.file_fingerprint = password_fingerprint(user.name, given);
+            if (is_stored && found.differs_from_file) {
+                found.stored_fingerprint =
+                    password_fingerprint(user.name, trim(files.at(kUserPassword)));
+            }
         }
     }
     return found;

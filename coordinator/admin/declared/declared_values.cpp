@@ -3,12 +3,12 @@
 #include <fmt/format.h>
 
 #include "common/base/bytes.hpp"
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/effect.hpp"
 #include "coordinator/guard/quota_words.hpp"
-#include "coordinator/guard/risky_settings.hpp"
 
 namespace ballast {
 namespace {
@@ -66,7 +66,7 @@ std::string quota_path(const kafka::QuotaEntity& entity, const std::string& limi
 
 std::string mark_name(const std::string& path, const std::string& key, std::string_view value) {
     return fmt::format("{}/{}={}", path, key,
-                       key == guard::kDeletion ? "true" : guard::canonical_setting(value));
+                       key == guard::kDeletion ? "true" : canonical_setting(value));
 }
 
 Result<std::vector<kafka::Acl>> acls_of(const std::string& user, const document::DeclaredAcl& acl) {
@@ -138,7 +138,7 @@ document::TextMap declared_values(const document::Declarations& declared) {
         }
         const auto path = topic_path(topic.name) + "/";
         for (const auto& [key, value] : topic.config) {
-            values[path + key] = guard::canonical_setting(value);
+            values[path + key] = canonical_setting(value);
         }
         if (topic.replicas != 0) {
             values[path + guard::kReplicas] = std::to_string(topic.replicas);
@@ -176,9 +176,9 @@ std::set<std::string> marks_of(const document::DeclaredTopic& topic) {
     }
     std::set<std::string> marks;
     for (const auto& [key, value] : topic.confirm) {
-        const auto wanted = guard::canonical_setting(declared_value(topic, key));
-        if (key != guard::kDeletion && guard::canonical_setting(value.substr(
-                                           0, value.rfind(document::kBeforeCode))) == wanted) {
+        const auto wanted = canonical_setting(declared_value(topic, key));
+        if (key != guard::kDeletion &&
+            canonical_setting(value.substr(0, value.rfind(document::kBeforeCode))) == wanted) {
             marks.merge(names_of_mark(path, topic.confirm, key, wanted));
         }
     }
@@ -199,6 +199,9 @@ std::set<std::string> marks_of(const document::Declarations& declared) {
     }
     for (const auto& user : declared.users) {
         marks.merge(marks_of(user));
+    }
+    if (!declared.confirm_access.empty()) {
+        marks.insert(declared.confirm_access);
     }
     return marks;
 }

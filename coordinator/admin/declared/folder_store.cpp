@@ -16,11 +16,16 @@ bool has_file(const ClusterFolder& folder, const char* name) {
     return std::filesystem::exists(folder.root / name, error) || error;
 }
 
+bool has_had_declarations(const ClusterFolder& folder) {
+    return has_file(folder, kDeclarationsFile) || has_file(folder, kChartDeclarations);
+}
+
 class FolderStore final : public DeclarationStore {
   public:
     FolderStore(const AdminCluster& cluster, std::optional<FileLock> lock)
         : cluster_(cluster), root_(cluster.folder.root), lock_(std::move(lock)) {}
 
+    bool has_declarations() override { return has_had_declarations(cluster_.folder); }
     Result<std::string> read_declarations() override {
         return read_file(root_ / kDeclarationsFile);
     }
@@ -76,12 +81,13 @@ Result<std::unique_ptr<DeclarationStore>> open_declarations(const AdminCluster& 
 }
 
 Result<std::unique_ptr<DeclarationStore>> open_used_declarations(const AdminCluster& cluster,
-                                                                 StoreUse use) {
+                                                                 StoreUse use,
+                                                                 bool changes_access) {
     const auto& folder = cluster.folder;
     if (!cluster.applied_declarations && runs_elsewhere(folder)) {
         return fail(ErrorKind::unreachable, "the coordinator is not responding");
     }
-    if (!has_file(folder, kDeclarationsFile) && !has_file(folder, kChartDeclarations)) {
+    if (!changes_access && !has_had_declarations(folder)) {
         return nullptr;
     }
     return open_declarations(cluster, use);

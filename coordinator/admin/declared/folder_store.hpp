@@ -16,10 +16,11 @@ enum class StoreUse : std::uint8_t { reads, changes };
 Result<std::unique_ptr<DeclarationStore>> open_declarations(const AdminCluster& cluster,
                                                             StoreUse use);
 
-// The same, but it returns null if the cluster has never had declarations. Errors also:
-// unreachable, if only a coordinator on another host has them.
+// The same, but it returns null if the cluster has never had declarations, and the caller changes
+// no ACL or user. Errors also: unreachable, if only a coordinator on another host has them.
 Result<std::unique_ptr<DeclarationStore>> open_used_declarations(const AdminCluster& cluster,
-                                                                 StoreUse use);
+                                                                 StoreUse use,
+                                                                 bool changes_access = false);
 
 // As submit_declarations(), unless exactly these are stored already: a boot script passes the same
 // file at every start.

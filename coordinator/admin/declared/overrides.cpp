@@ -2,12 +2,13 @@
 
 #include <fmt/format.h>
 
+#include "common/base/setting_value.hpp"
 #include "common/base/shell_word.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/admin/declared/entry_marks.hpp"
+#include "coordinator/admin/declared/revocations.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/quota_words.hpp"
-#include "coordinator/guard/risky_settings.hpp"
 
 namespace ballast {
 
@@ -21,6 +22,7 @@ Overrides::Overrides(Result<std::unique_ptr<DeclarationStore>> store) {
         return;
     }
     store_ = *std::move(store);
+    has_declarations_ = store_->has_declarations();
     state_ = *std::move(state);
     committed_ = state_->record;
     declared_ = declared_values(state_->declared.value_or(document::Declarations{}));
@@ -36,7 +38,7 @@ void Overrides::end_consents(const std::string& name) {
 // While the declarations may be outdated, any value may be a declared one.
 void Overrides::note_value(const std::string& name, Override entry) {
     has_notes_ = true;
-    if (!state_) {
+    if (!state_ || !has_declarations_) {
         return;
     }
     end_consents(name);
@@ -62,7 +64,7 @@ void Overrides::note_value(const std::string& name, Override entry) {
 
 void Overrides::note_change(const guard::TopicChange& change) {
     for (const auto& [key, from, to] : change.settings) {
-        const auto value = guard::canonical_setting(to.value_or(kAbsent));
+        const auto value = canonical_setting(to.value_or(kAbsent));
         note_value(topic_path(change.topic) + "/" + key,
                    {.value = value,
                     .description = fmt::format("{} of topic {} is {}", key, change.topic,
@@ -85,6 +87,7 @@ void Overrides::note_change(const guard::AclChange& change) {
         note_value(acl_path(acl),
                    {.value = kAbsent,
                     .description = fmt::format("the ACL \"{}\" is removed", describe_acl(acl))});
+        has_revocations_ = true;
         if (state_) {
             state_->record.add_removed(acl_path(acl));
         }
@@ -117,6 +120,7 @@ void Overrides::note_change(const guard::UserChange& change,
                           .description = fmt::format("user {} {}", change.user,
                                                      removes ? "is deleted" : "exists")});
     }
+    has_revocations_ = has_revocations_ || change.kind != issue;
     if (!state_) {
         return;
     }
@@ -131,7 +135,8 @@ void Overrides::note_change(const guard::UserChange& change,
         }
     }
     state_->record.doubted_users.erase(change.user);
-    for (const auto& fingerprint : fingerprints) {
+    // Without declarations, no password is from a file.
+    for (const auto& fingerprint : has_declarations_ ? fingerprints : std::vector<std::string>()) {
         state_->record.revoked_passwords.insert(change.user + "/" + fingerprint);
     }
 }
@@ -145,17 +150,46 @@ void Overrides::note_reassignment(const std::string& topic, int replicas,
                 .operation = operation});
 }
 
+// An export can be older than any confirmation, so an incomplete record makes each import ask.
+void Overrides::mark_revoked(guard::AclChange& change) const {
+    const AppliedRecord unread;
+    const auto& record = state_ ? state_->record : unread;
+    Revocations(record, !failure_.empty() || record.has_dropped || !record.gap.empty())
+        .mark(change);
+}
+
+guard::Effects Overrides::ended_by(const std::function<void()>& note) {
+    if (!state_ || state_->record.overrides.empty()) {
+        return {};
+    }
+    const auto before = state_->record;
+    note();
+    const auto after = std::exchange(state_->record, before).overrides;
+    warnings_.clear();
+    guard::Effects effects;
+    for (const auto& [name, description] : listed_overrides(before)) {
+        const auto& value = before.overrides.at(name).value;
+        if (const auto now = after.find(name); now == after.end() || now->second.value != value) {
+            effects.push_back({.object = "override " + name,
+                               .from = value,
+                               .message = fmt::format("this ends an override ({})", description),
+                               .asks = true});
+        }
+    }
+    return effects;
+}
+
 Result<void> Overrides::commit(const std::function<Result<void>()>& send) {
     if (!state_ || state_->record == committed_) {
         return send();
     }
-    const auto saved = state_->save();
+    const auto saved = state_->save_record();
     failure_ = saved ? "" : saved.error().message;
     auto sent = send();
     const auto kind = sent ? ErrorKind::internal : sent.error().kind;
     if (kind == ErrorKind::refused || kind == ErrorKind::invalid || kind == ErrorKind::not_found) {
         state_->record = committed_;
-        (void)state_->save();  // If the override stays, `health` reports it.
+        (void)state_->save_record();  // If the override stays, `health` reports it.
     }
     committed_ = state_->record;
     return sent;
@@ -168,8 +202,9 @@ guard::Effects Overrides::warnings() const {
     return {{.object = "the declarations",
              .message = fmt::format(
                  "no override can be recorded ({}); if this changes a declared value, the "
-                 "coordinator will set it back, so change the declaration too",
-                 failure_)}};
+                 "coordinator will set it back, so change the declaration too{}",
+                 failure_,
+                 has_revocations_ ? ". An old file or export can also undo this revocation" : "")}};
 }
 
 std::string record_reassignments(Overrides overrides, const std::map<std::string, int>& factors,
@@ -207,6 +242,7 @@ Result<void> drop_overrides(AppliedRecord& record, const std::vector<std::string
     }
     for (const auto& name : names) {
         record.overrides.erase(name);
+        std::erase(record.removed, name);
         std::erase_if(record.revoked_passwords, [&](const std::string& revoked) {
             return password_path(revoked.substr(0, revoked.rfind('/'))) == name;
         });

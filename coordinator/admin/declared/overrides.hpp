@@ -24,6 +24,11 @@ class Overrides {
     void note_change(const guard::UserChange& change, const std::vector<std::string>& fingerprints);
     void note_reassignment(const std::string& topic, int replicas, const std::string& operation);
 
+    // What an import must confirm: the ACLs that bring a right back, and the overrides that `note`
+    // would end. Neither of these two changes the record.
+    void mark_revoked(guard::AclChange& change) const;
+    guard::Effects ended_by(const std::function<void()>& note);
+
     // Stores what was noted, and then calls `send`. If that is refused, the notes are taken back.
     Result<void> commit(const std::function<Result<void>()>& send);
 
@@ -36,7 +41,9 @@ class Overrides {
     AppliedRecord committed_;
     document::TextMap declared_;
     std::string failure_;
+    bool has_declarations_ = false;
     bool has_notes_ = false;
+    bool has_revocations_ = false;
     guard::Effects warnings_;
 
     void note_value(const std::string& name, Override entry);

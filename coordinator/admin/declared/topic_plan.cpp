@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "common/base/setting_value.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
-#include "coordinator/guard/risky_settings.hpp"
 
 namespace ballast {
 namespace {
@@ -16,8 +16,7 @@ using document::TextMap;
 
 bool has_setting(const TextMap& settings, const std::string& key, std::string_view value) {
     const auto found = settings.find(key);
-    return found != settings.end() &&
-           guard::canonical_setting(found->second) == guard::canonical_setting(value);
+    return found != settings.end() && canonical_setting(found->second) == canonical_setting(value);
 }
 
 InventoryTopic applied_topic(const AppliedRecord& record, const std::string& name) {

@@ -1,6 +1,7 @@
 // Reads and sets the schedule of the coordinator's backups.
 #include <fmt/format.h>
 #include "common/base/json.hpp"
+#include "common/base/json_null.hpp"
 #include "common/base/units.hpp"
 #include "coordinator/admin/admin_route.hpp"
 #include "coordinator/state/backup_schedule.hpp"
@@ -48,6 +49,10 @@ Result<AdminAnswer> put_backup_schedule(const AdminCluster& cluster, const Admin
             store_private_file(cluster.folder.root / kBackupScheduleFile, to_json(request.body)));
     }
     TRY(auto answer, get_backup_schedule(cluster, request));
+    if (!schedule.directory.empty() && is_null_member(request.body, "passphrase")) {
+        answer.body["warnings"].append(
+            "/passphrase is null, so the backups, which contain the CA key, are not encrypted");
+    }
     answer.event = schedule.directory.empty()
                        ? "turned scheduled backups off"
                        : fmt::format("scheduled a backup to {} every {}",

@@ -34,7 +34,7 @@ Result<std::vector<guard::LaggingPartition>> lagging_with_default_minimum(
 
 Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Inventory& present,
                                     const coordinator::InventoryChanges& changes) {
-    ChangeSet set{.quotas = changes.quotas};
+    ChangeSet set{.quotas = changes.quotas, .is_import = true};
     for (const auto& [name, topic] : changes.new_topics) {
         set.new_topics.push_back({.name = name,
                                   .partitions = topic.partitions,
@@ -45,6 +45,7 @@ Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Invent
         TRY(const auto topic, kafka.describe(name));
         TRY(set.topics.emplace_back(),
             plan_change(topic, {wanted.partitions, wanted.config, wanted.unset}));
+        set.topics.back().is_imported = true;
     }
     for (const auto& [name, operation, value] : changes.brokers) {
         set.brokers.resize(1);
@@ -61,7 +62,8 @@ Result<ChangeSet> import_change_set(KafkaAdmin& kafka, const coordinator::Invent
         set.acls.push_back({.added = changes.new_acls,
                             .removed = changes.old_acls,
                             .present = {present.acls->begin(), present.acls->end()},
-                            .context = kafka.acl_context()});
+                            .context = kafka.acl_context(),
+                            .source = guard::AclSource::import});
     }
     return set;
 }

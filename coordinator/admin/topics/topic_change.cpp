@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "common/base/plural.hpp"
+#include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
-#include "coordinator/guard/risky_settings.hpp"
 
 namespace ballast {
 namespace {
@@ -60,7 +60,7 @@ Result<TopicChange> plan_change(const TopicDescription& topic, const TopicAlterO
     for (const auto& [name, value] : options.config) {
         const auto own = topic.config.find(name);
         if (own == topic.config.end() ||
-            guard::canonical_setting(own->second) != guard::canonical_setting(value)) {
+            canonical_setting(own->second) != canonical_setting(value)) {
             change.settings.push_back(
                 {.name = name, .from = value_or(topic.in_force, name), .to = value});
         }

@@ -22,10 +22,13 @@ using UserChangeKind = guard::UserChange::Kind;
 
 Result<AdminAnswer> change_user(const AdminCluster& cluster, const AdminRequest& request,
                                 const guard::UserChange& change, RequiredCredentials required) {
-    const auto& [name, kind] = change;
-    TRY(const auto consent, consent_of(request));
+    const auto& name = change.user;
+    const auto kind = change.kind;
+    TRY(auto consent, consent_of(request));
+    add_own_consent(consent, effects_of(change));
     TRY(const auto approved, guard::approve(change, consent));
-    Overrides overrides(open_used_declarations(cluster, StoreUse::changes));
+    Overrides overrides(
+        open_used_declarations(cluster, StoreUse::changes, kind == UserChangeKind::remove));
     // Two requests at once could leave one password in Kafka and another in the file.
     TRY(const auto lock, lock_state(cluster.folder));
     overrides.note_change(change, kind == UserChangeKind::replace

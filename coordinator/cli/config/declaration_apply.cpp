@@ -50,15 +50,23 @@ Result<void> check_declarations_current(const Coordinator& coordinator) {
     return {};
 }
 
+std::string declaration_change_line(const document::DeclarationChange& change) {
+    const auto& [key, before, after] = change;
+    const auto* const gone =
+        key == "confirmAccess" ? "(not declared)" : "(not declared; it is kept in Kafka)";
+    return fmt::format("{}: {} -> {}", key, before.empty() ? "(not declared)" : before,
+                       after.empty() ? gone : after);
+}
+
 Json::Value declaration_diff(const document::Declarations& from, const document::Declarations& to) {
     const auto or_null = [](const std::string& text) {
         return text.empty() ? Json::Value() : Json::Value(text);
     };
     Json::Value changes(Json::arrayValue);
-    for (const auto& [key, before, after] : declaration_changes(from, to)) {
+    for (const auto& change : declaration_changes(from, to)) {
+        const auto& [key, before, after] = change;
         auto& entry = changes.append(Json::objectValue);
-        entry["what"] = fmt::format("{}: {} -> {}", key, before.empty() ? "(not declared)" : before,
-                                    after.empty() ? "(not declared; it is kept in Kafka)" : after);
+        entry["what"] = declaration_change_line(change);
         entry["key"] = key;
         entry["old"] = or_null(before);
         entry["new"] = or_null(after);

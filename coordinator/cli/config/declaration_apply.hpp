@@ -38,4 +38,6 @@ int report_refusals(const Json::Value& report, Terminal& terminal);
 int send_declarations(const Coordinator& coordinator, const document::Declarations& wanted,
                       Terminal& terminal, bool is_repeated = false);
 
+std::string declaration_change_line(const document::DeclarationChange& change);
+
 }  // namespace ballast::cli

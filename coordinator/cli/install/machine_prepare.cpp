@@ -13,6 +13,7 @@
 #include "coordinator/cli/install/journal_copy.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/plan/document_steps.hpp"
+#include "coordinator/plan/super_users.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
 #include "coordinator/platform/hosts/bundle_keys.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
@@ -194,7 +195,10 @@ Result<void> review_bundles(const PrepareInputs& inputs, const BundleSource& sou
     const auto& current = *source.current;
     const auto& bundled = made.layout.document;
     if (inputs.confirm) {
-        TRY_VOID(inputs.confirm(coordinator::compare_documents(current, bundled, {})));
+        auto change = coordinator::compare_documents(current, bundled, {});
+        // The revisions are on the coordinator's host, so any added super user may be a former one.
+        coordinator::judge_super_users(change, current, bundled, {});
+        TRY_VOID(inputs.confirm(change));
     }
     made.delivered = document::differences(current, bundled);
     auto wanted = source.wanted;

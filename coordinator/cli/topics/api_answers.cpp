@@ -76,13 +76,33 @@ bool effect_blocks_writes(const Json::Value& effect) {
     return effect["kind"] == "locks_clients_out" && effect["key"] == guard::kMinIsrKey;
 }
 
+// A coordinator of 0.2.0 does not say which effects need a consent.
+bool effect_asks(const Json::Value& effect) {
+    return effect["needs_consent"].asBool() || effect["kind"] == "loses_records" ||
+           effect_blocks_writes(effect);
+}
+
 }  // namespace
+
+bool weakens_security(const Json::Value& plan) {
+    const auto& effects = plan["effects"];
+    return std::any_of(effects.begin(), effects.end(), [](const Json::Value& effect) {
+        return effect["kind"] == "weakens_security";
+    });
+}
 
 std::string harm_to_confirm(const Json::Value& plan) {
     const auto& effects = plan["effects"];
     const bool blocks = std::any_of(effects.begin(), effects.end(), effect_blocks_writes);
     if (plan["losses"].empty()) {
-        return blocks ? "Writes may fail." : "";
+        const bool asks =
+            std::any_of(effects.begin(), effects.end(), [](const Json::Value& effect) {
+                return effect["kind"] != "weakens_security" && effect_asks(effect);
+            });
+        if (blocks) {
+            return "Writes may fail.";
+        }
+        return asks ? "This prunes ACLs, adds partitions or ends an override, as shown above." : "";
     }
     return blocks ? "Records may be lost, and writes may fail." : "Records may be lost.";
 }
@@ -91,7 +111,7 @@ void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes) 
     // A coordinator of an earlier release lists no effects.
     request["accept_loss"] = has_yes || (!plan["losses"].empty() && plan["effects"].empty());
     for (const auto& effect : plan["effects"]) {
-        if (effect["kind"] == "loses_records" || effect_blocks_writes(effect)) {
+        if (effect_asks(effect)) {
             request["accept_effects"].append(effect["id"]);
         }
     }

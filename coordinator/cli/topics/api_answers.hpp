@@ -34,6 +34,8 @@ void print_each_warning(Terminal& terminal, const Json::Value& warnings);
 
 // Returns what the user must confirm before the plan is applied, or an empty text.
 std::string harm_to_confirm(const Json::Value& plan);
+// That needs a flag of its own, so check it before accept_losses().
+bool weakens_security(const Json::Value& plan);
 
 // Adds the consent to a request. Without --yes, it covers only the harm that `plan` has shown.
 void accept_losses(Json::Value& request, const Json::Value& plan, bool has_yes);

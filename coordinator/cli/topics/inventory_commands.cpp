@@ -56,6 +56,9 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
     }
     AdminCall call{.method = "POST", .path = "/v1/plan/import"};
     call.body["inventory"] = to_json_value(*wanted);
+    if (read.flag("without-acls")) {
+        call.body["inventory"].removeMember("acls");
+    }
     call.body["prune"] = read.flag("prune");
     const auto plan = call_all_pages(
         choice, call,
@@ -78,6 +81,14 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
     print_each_warning(terminal, (*plan)["losses"]);
     if (is_dry_run || !(*plan)["has_changes"].asBool()) {
         return kExitDone;
+    }
+    if (weakens_security(*plan) && !read.flag("allow-less-security")) {
+        return report_error(
+            terminal,
+            {ErrorKind::refused,
+             "nothing was changed: this import gives clients access that was revoked or is denied",
+             "LESS_SECURITY"},
+            "add --without-acls to import everything else, or --allow-less-security to accept it");
     }
     const auto harm = harm_to_confirm(*plan);
     if (!harm.empty() && !read.flag("yes") && !terminal.confirm(harm, "yes")) {
@@ -127,12 +138,18 @@ CommandSpec import_inventory_spec() {
         .text =
             "Compares FILE with the cluster, shows the differences and applies them. Missing "
             "topics are recreated empty. Anything that is not in FILE is kept, unless you add "
-            "--prune. Replication throttles are never changed.",
+            "--prune. Replication throttles are never changed.\nThe command asks before it loses "
+            "records, adds partitions, prunes ACLs or ends an override.",
         .arguments = {{.value = value(ValueKind::file, "FILE"),
                        .help = "The output of `ballast export`, or - for standard input"}},
         .options = {{.name = "prune",
                      .value = flag(),
                      .help = "Also remove quotas, ACLs and configs that are not in FILE"},
+                    {.name = "without-acls", .value = flag(), .help = "Leave all ACLs as they are"},
+                    {.name = "allow-less-security",
+                     .value = flag(),
+                     .help = "Allow revoked ACLs to return, and deny ACLs or a resource's last ACL "
+                             "to be pruned"},
                     dry_run(),
                     {.name = "yes", .value = flag(), .help = "Do not ask for confirmation"},
                     result_output()},

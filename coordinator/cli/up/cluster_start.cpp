@@ -16,10 +16,12 @@
 #include "coordinator/cli/up/offline_change.hpp"
 #include "coordinator/pki/certificates.hpp"
 #include "coordinator/plan/revision_text.hpp"
+#include "coordinator/plan/super_users.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
 #include "coordinator/platform/local/program_folder.hpp"
 #include "coordinator/state/birth.hpp"
 #include "coordinator/state/cluster_id.hpp"
+#include "coordinator/state/declarations_file.hpp"
 #include "coordinator/state/helm_release.hpp"
 #include "coordinator/state/replication_choice.hpp"
 #include "coordinator/state/revisions.hpp"
@@ -184,9 +186,22 @@ Result<coordinator::DocumentChange> ClusterStart::change() const {
         return coordinator::change_on_nodes(overruled_, wanted_);
     }
     // Its refusals concern a running cluster; plan() has those of a stopped one.
-    return present_ && !plan_.differences.empty()
-               ? coordinator::compare_documents(*present_, wanted_, {})
-               : coordinator::DocumentChange{};
+    if (!present_ || plan_.differences.empty()) {
+        return coordinator::DocumentChange{};
+    }
+    auto change = coordinator::compare_documents(*present_, wanted_, {});
+    change.warnings.clear();  // They also concern a running cluster.
+    judge_super_users(change, *present_, wanted_,
+                      coordinator::super_user_history(read_revisions(place_.folder)));
+    return change;
+}
+
+std::vector<document::DeclarationChange> ClusterStart::declaration_changes() const {
+    if (is_new_ || !wanted_.declared.is_given || starts() == 0) {
+        return {};
+    }
+    return document::declaration_changes(
+        read_declarations(place_.folder).value_or(document::Declarations{}), wanted_.declared);
 }
 
 const NodePlan* ClusterStart::plan_of(const std::string& name) const {

@@ -49,6 +49,8 @@ class ClusterStart {
     // The differences that plan() accepts, with their risks. Errors: those of
     // check_base_revision(), io.
     Result<coordinator::DocumentChange> change() const;
+    // What the file changes in the declarations of an existing cluster.
+    std::vector<document::DeclarationChange> declaration_changes() const;
     // All that keeps this machine from running the nodes that are to be started; empty when there
     // are none to start.
     std::vector<Finding> preflight();

@@ -13,6 +13,7 @@
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
+#include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
@@ -137,6 +138,16 @@ int Up::decide() {
         terminal_.write("  changes to the cluster configuration:\n");
         for (const auto& difference : change->differences) {
             terminal_.write("    " + with_risks(difference) + "\n");
+        }
+    }
+    for (const auto& warning : change->warnings) {
+        print_warning(terminal_, printable(warning));
+    }
+    if (const auto declared = start_.declaration_changes(); !declared.empty()) {
+        terminal_.write(
+            "  changes to the declarations (`ballast health` reports any that are refused):\n");
+        for (const auto& entry : declared) {
+            terminal_.write("    " + printable(declaration_change_line(entry)) + "\n");
         }
     }
     for (const auto& note : start_.plan().notes) {

@@ -93,6 +93,10 @@ class AttachedPlatform final : public Platform {
     }
 
     Result<Journal> open_journal() override { return files_->open_journal(); }
+    Result<std::string> read_record(Record record) override { return files_->read_record(record); }
+    Result<void> write_record(Record record, const std::string& text) override {
+        return files_->write_record(record, text);
+    }
     Result<void> keep_inventory(const std::string& operation, const std::string& text) override {
         return files_->keep_inventory(operation, text);
     }

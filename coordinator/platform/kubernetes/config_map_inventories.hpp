@@ -6,6 +6,7 @@
 
 #include "common/base/result.hpp"
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
+#include "coordinator/store/records.hpp"
 
 namespace ballast::coordinator {
 
@@ -19,5 +20,11 @@ Result<void> keep_inventory(const KubernetesApi& api, const std::string& cluster
                             const std::string& operation, const std::string& text);
 Result<std::string> kept_inventory(const KubernetesApi& api, const std::string& cluster,
                                    const std::string& operation);
+
+// The records share that object, and exports give way to them. Errors: as above.
+Result<void> write_config_map_record(const KubernetesApi& api, const std::string& cluster,
+                                     Record record, const std::string& text);
+Result<std::string> read_config_map_record(const KubernetesApi& api, const std::string& cluster,
+                                           Record record);
 
 }  // namespace ballast::coordinator

@@ -45,6 +45,8 @@
 namespace ballast::coordinator {
 namespace {
 
+constexpr const char* kSuperUsers = "super-users";
+
 namespace net = boost::asio;
 
 // A new pod's network may come a moment after the pod.
@@ -204,12 +206,42 @@ class KubernetesPlatform final : public Platform {
     // Into the mark, which each pod that is made anew reads.
     Result<void> accept_document(const document::Document& document,
                                  const RevisionNote& /*note*/) override {
-        TRY_VOID(run_here(patch_mark(*api_, in_.cluster, to_data(document))));
+        auto data = to_data(document);
+        const auto before = this->document();
+        if (auto users = super_users_of(before.value_or(document)); !users.empty()) {
+            auto history = super_users();
+            if (!history.is_complete) {
+                return fail(ErrorKind::unreachable, "the former super users could not be read");
+            }
+            users.merge(history.ever);
+            data[kSuperUsers] = join(std::vector(users.begin(), users.end()), "\n");
+        }
+        TRY_VOID(run_here(patch_mark(*api_, in_.cluster, std::move(data))));
         return use_document(document);
     }
 
     Result<std::vector<Revision>> revisions() override {
         return kept_by_chart("run `helm history` to list the revisions");
+    }
+
+    // Helm has the revisions, so NAME-born lists everyone who has been a super user.
+    SuperUserHistory super_users() override {
+        const auto mark = run_here(api_->find(kConfigMaps, mark_of(in_.cluster)));
+        SuperUserHistory history{.is_complete = mark.has_value()};
+        const auto listed = mark.value_or(Json::Value())["data"][kSuperUsers].asString();
+        for (const auto user : split(listed, '\n')) {
+            history.ever.emplace(user);
+        }
+        history.ever.erase("");
+        return history;
+    }
+
+    Result<std::string> read_record(Record record) override {
+        return read_config_map_record(*api_, in_.cluster, record);
+    }
+
+    Result<void> write_record(Record record, const std::string& text) override {
+        return write_config_map_record(*api_, in_.cluster, record, text);
     }
 
     Result<void> keep_inventory(const std::string& operation, const std::string& text) override {

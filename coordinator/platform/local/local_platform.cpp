@@ -90,6 +90,17 @@ class LocalPlatform final : public Platform {
 
     Result<std::vector<Revision>> revisions() override { return read_revisions(cluster()); }
 
+    Result<std::string> read_record(Record record) override {
+        constexpr std::size_t kLargestRecord = std::size_t{64} << 20U;
+        return read_file(record_file(record), kLargestRecord);
+    }
+
+    Result<void> write_record(Record record, const std::string& text) override {
+        const auto file = record_file(record);
+        TRY_VOID(make_folders(file.parent_path(), kPrivateFolder));
+        return write_file_durably(file, text, kPrivateFile);
+    }
+
     Result<void> keep_inventory(const std::string& operation, const std::string& text) override {
         return inventories_.keep(operation, text);
     }
@@ -135,18 +146,22 @@ class LocalPlatform final : public Platform {
         return {};
     }
 
+    std::filesystem::path record_file(Record record) const {
+        return folder_ / "inventories" / (std::string(key_of(record)) + ".json");
+    }
+
     // The epoch is saved last, so that all of this is repeated after a crash.
     Result<void> import_journal(Journal& journal, KeptOperations moved, const Json::Value& root) {
         ++moved.epoch;  // the copy on the previous host is the older one from now on
         TRY(const auto settings, JsonView(root).string_or("live_settings", ""));
         if (!settings.empty()) {
-            TRY_VOID(inventories_.keep(kLiveSettings, settings));
+            TRY_VOID(write_record(Record::live_settings, settings));
         }
         TRY_VOID(note_restored_declarations(cluster()));
         TRY(const auto declared, JsonView(root).string_or("applied_declarations", ""));
         // A record that is still here is newer than that of a backup.
-        if (!declared.empty() && !inventories_.read(kAppliedDeclarations)) {
-            TRY_VOID(inventories_.keep(kAppliedDeclarations, declared));
+        if (!declared.empty() && !read_record(Record::applied_declarations)) {
+            TRY_VOID(write_record(Record::applied_declarations, declared));
         }
         if (root.isMember(kOwnedFilesMember)) {
             TRY(const auto files, decode_owned_files(root[kOwnedFilesMember]));

@@ -6,6 +6,7 @@
 
 #include "common/agent_api/at_once.hpp"
 #include "common/base/json.hpp"
+#include "common/base/json_null.hpp"
 #include "common/base/text.hpp"
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
@@ -316,6 +317,9 @@ Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Val
     TRY(auto prepared, checked_by_platform(context, std::move(goal)));
     if (!prepared.refusal) {
         TRY(prepared.details, scale_details(context, prepared.goal));
+        if (is_null_member(request, "remove") && !prepared.goal.leaving.empty()) {
+            prepared.details["warnings"].append(default_removal_warning(prepared.goal));
+        }
     }
     return prepared;
 }

@@ -7,6 +7,7 @@
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/agents/setting_rules.hpp"
+#include "coordinator/guard/effect.hpp"
 #include "coordinator/operations/next_document.hpp"
 #include "coordinator/plan/change_gate.hpp"
 #include "coordinator/plan/document_steps.hpp"
@@ -173,6 +174,13 @@ net::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::strin
     CO_TRY_VOID(check_against(revisions, against, *present));
     CO_TRY(const auto wanted, read_wanted(text, *present));
     auto change = co_await change_to(parts, *present, wanted);
+    if (!added_super_users(*present, wanted).empty()) {
+        SuperUserHistory history;
+        if (parts.super_users) {
+            history = co_await parts.super_users();
+        }
+        judge_super_users(change, *present, wanted, history);
+    }
     ReviewedChange reviewed{.present = *present, .wanted = wanted, .change = std::move(change)};
     if (revisions) {
         reviewed.base = find_older_base(*revisions, base, reviewed);
@@ -257,6 +265,11 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
     if (change.nodes.empty()) {
         co_return refused(
             {ErrorKind::refused, "the cluster already uses this configuration", "NOTHING_TO_DO"});
+    }
+    if (const auto may = guard::check_session_limits(
+            {.adds_super_user = request.is_session && !added_super_users(present, wanted).empty()});
+        !may) {
+        co_return refused(may.error());
     }
     CO_TRY_VOID(check_consent(change, work));
     take_settings(change, request);

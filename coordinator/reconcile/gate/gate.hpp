@@ -12,6 +12,8 @@
 #include "coordinator/model/disk_use.hpp"
 #include "coordinator/model/revision.hpp"
 #include "coordinator/operations/operation_runner.hpp"
+#include "coordinator/plan/super_users.hpp"
+#include "coordinator/store/records.hpp"
 
 namespace ballast::coordinator {
 
@@ -32,6 +34,10 @@ struct GateParts {
     std::function<boost::asio::awaitable<Result<void>>(document::Document)> may_apply = {};
     // As Platform::revisions().
     std::function<boost::asio::awaitable<Result<std::vector<Revision>>>()> revisions = {};
+    // As Platform::super_users().
+    std::function<boost::asio::awaitable<SuperUserHistory>()> super_users = {};
+    // As Platform::read_record().
+    std::function<boost::asio::awaitable<Result<std::string>>(Record)> record = {};
     // As Platform::inventory_before().
     std::function<boost::asio::awaitable<Result<std::string>>(std::string operation)> inventory =
         {};

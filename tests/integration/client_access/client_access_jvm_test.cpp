@@ -123,7 +123,7 @@ class ClientAccess : public testing::TestWithParam<const char*> {
         works("acl",
               {"remove", "*", "all", "--topic", "*", "--group", "*", "--transactional-id", "*"});
         EXPECT_TRUE(eventually([&] { return !works("acl", {"list"}).out.contains("User:*"); }));
-        works("import", {exported});
+        works("import", {exported, "--allow-less-security"});
         EXPECT_TRUE(eventually([&] { return works("acl", {"list"}).out.contains("topic *"); }));
 
         const auto with_host = [](const char* verb) {

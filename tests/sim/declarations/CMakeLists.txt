@@ -1,5 +1,5 @@
 # The unit tests of the declarations use the model too.
-ballast_library(declarations_model IO SOURCES kafka_model.cpp DEPS ballast_admin)
+ballast_library(declarations_model IO SOURCES kafka_model.cpp DEPS ballast_admin ballast_coordinator_plan)
 
 ballast_executable(declarations_simulation IO SOURCES history.cpp main.cpp
   DEPS ballast_declarations_model CLI11::CLI11)

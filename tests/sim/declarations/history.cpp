@@ -32,19 +32,12 @@ struct Intent {
 struct File {
     Declarations declared;
     std::map<std::string, std::shared_ptr<Intent>> intents;
+    std::shared_ptr<Intent> access = {};  // of `confirmAccess`
 };
 
-std::set<std::string> rights_in(const Declarations& declared) {
-    std::set<std::string> rights;
-    for (const auto& user : declared.users) {
-        if (!user.is_deleted) {
-            rights.insert("user " + user.name);
-            for (const auto& acl : user.acls) {
-                rights.insert(describe_acl(read_acl(user.name, acl.topics.front())));
-            }
-        }
-    }
-    return rights;
+bool declares_user(const Declarations& declared, const std::string& name) {
+    return std::ranges::any_of(
+        declared.users, [&](const auto& user) { return user.name == name && !user.is_deleted; });
 }
 
 template <class Entry>
@@ -63,24 +56,34 @@ class History {
         kafka_.on_right = [this](const auto& right, bool is_granted) {
             judge_right(right, is_granted);
         };
+        kafka_.on_access = [this] { judge_access(); };
         kafka_.password_files = {{"u", "u1"}, {"v", "v1"}};
+        kafka_.configuration.authorization.allow_everyone = one_in(2);
+        kafka_.hides_open_resources = plant == Plant::ignores_open_resources;
+        kafka_.hides_replaced_passwords = plant == Plant::forgets_replaced_passwords;
+        allowed_ = allowed_now();
     }
 
     Outcome run() {
         const std::vector<void (History::*)()> actions{
-            &History::edit_topic,     &History::edit_topic,     &History::edit_topic,
-            &History::edit_user,      &History::edit_user,      &History::apply_old_file,
-            &History::apply_old_file, &History::follow_advice,  &History::pass,
-            &History::pass,           &History::alter_topic,    &History::change_access,
-            &History::import,         &History::use_other_tool, &History::lose_state};
+            &History::edit_topic,     &History::edit_topic,         &History::edit_topic,
+            &History::edit_user,      &History::edit_user,          &History::apply_old_file,
+            &History::apply_old_file, &History::follow_advice,      &History::pass,
+            &History::pass,           &History::alter_topic,        &History::change_access,
+            &History::import,         &History::use_other_tool,     &History::lose_state,
+            &History::confirm_access, &History::change_super_users, &History::change_password_file};
         for (int step = 0; step < 60 && outcome_.violation.empty(); ++step) {
             kafka_.steps_left = one_in(7) ? 1 + static_cast<int>(random_() % 12) : -1;
             kafka_.is_reachable = !one_in(20);
             kafka_.allows_deletion = !one_in(6);
-            is_command_ = has_yes_ = false;
+            is_command_ = has_yes_ = has_flag_ = false;
+            access_consent_.reset();
             tell(fmt::format("--- killed after {}, reachable: {}", kafka_.steps_left,
                              kafka_.is_reachable));
             (this->*any(actions))();
+            if (std::exchange(has_used_consent_, false) && access_consent_) {
+                access_consent_->is_fresh = false;
+            }
             plant_bug();
             backups_.push_back(kafka_.files);
         }
@@ -100,8 +103,17 @@ class History {
     bool is_command_ = false;
     bool has_yes_ = false;
     std::map<std::string, std::shared_ptr<Intent>> consents_;  // by the state that they replace
-    std::map<std::string, bool> revoked_;  // true: an apply with its line is a new grant
-    std::set<std::string> emergencies_;    // the states that only an operator may end
+    // A command names its right, or has --allow-less-security.
+    bool has_flag_ = false;
+    std::shared_ptr<Intent> access_consent_;  // that of the file in this step, if it is fresh
+    bool has_used_consent_ = false;
+    std::map<std::string, bool> revoked_;  // true: the record of it was lost
+    // The operator has answered for the lost record, or nothing shows that there was one.
+    bool may_forget_ = false;
+    std::set<std::pair<std::string, std::string>> allowed_;  // users and topics
+    std::set<std::string> just_granted_;
+    std::set<std::string> ever_super_;
+    std::set<std::string> emergencies_;  // the states that only an operator may end
 
     bool one_in(unsigned count) { return random_() % count == 0; }
     template <class T>
@@ -162,19 +174,64 @@ class History {
               "expired");
     }
 
+    bool use_access_consent() {
+        has_used_consent_ = true;
+        return has_flag_ || access_consent_;
+    }
+
     void judge_right(const std::string& right, bool is_granted) {
         tell((is_granted ? "granted: " : "revoked: ") + right);
-        if (is_granted) {
-            check(revoked_.erase(right) == 0 || is_command_, "revived");
+        if (!is_granted) {
+            check(is_command_ || !right.starts_with("user ") || use_consent(right), "locked out");
+            revoked_[right] = false;
+            ++outcome_.revocations;
             return;
         }
-        check(is_command_ || !right.starts_with("user ") || use_consent(right), "locked out");
-        revoked_[right] = !rights_in(stored()).contains(right);
-        ++outcome_.revocations;
+        just_granted_.insert(right);
+        const auto revoked = revoked_.extract(right);
+        if (revoked && right.starts_with("password")) {
+            check(revoked.mapped(), "password revived");
+        } else if (revoked) {
+            check((revoked.mapped() && may_forget_) || use_access_consent(), "revived");
+        }
+    }
+
+    std::set<std::pair<std::string, std::string>> allowed_now() const {
+        std::set<std::pair<std::string, std::string>> allowed;
+        for (const auto* const user : {"u", "v", "ANONYMOUS"}) {
+            for (const auto& topic : kTopics) {
+                if (kafka_.allows(user, topic)) {
+                    allowed.emplace(user, topic);
+                }
+            }
+        }
+        return allowed;
+    }
+
+    // Whoever can do more than before has an ACL that judge_right() has seen, is a super user for
+    // the first time, or needs a consent.
+    void judge_access() {
+        const auto& supers = kafka_.configuration.authorization.super_users;
+        const auto before = std::exchange(allowed_, allowed_now());
+        for (const auto& [user, topic] : allowed_) {
+            const bool is_new_super =
+                std::ranges::count(supers, user) > 0 && !ever_super_.contains(user);
+            if (!before.contains({user, topic}) && !is_new_super &&
+                !just_granted_.contains(describe_acl(read_acl(user, topic)))) {
+                check(use_access_consent(), user == "ANONYMOUS" ? "opened" : "regained");
+            }
+        }
+        just_granted_.clear();
+        ever_super_.insert(supers.begin(), supers.end());
     }
 
     // A mark is a consent only until its file has once been applied undisturbed.
     void give_consents(const File& file) {
+        if (file.access && file.access->is_fresh) {
+            access_consent_ = file.access;
+            file.access->is_fresh = !is_undisturbed();
+            may_forget_ = true;
+        }
         for (const auto& [name, intent] : file.intents) {
             if (intent->is_fresh && (intent->only.empty() || intent->only == state_of(*intent))) {
                 consents_[state_of(*intent)] = intent;
@@ -195,14 +252,6 @@ class History {
         tell("apply:\n" + to_yaml(file.declared));
         files_.push_back(file);
         emergencies_.clear();
-        const auto rights = rights_in(file.declared);
-        std::erase_if(revoked_, [&](const auto& right) {
-            return right.second &&
-                   (rights.contains(right.first) || right.first.starts_with("password"));
-        });
-        for (auto& [right, may_return] : revoked_) {
-            may_return = !rights.contains(right) && !right.starts_with("password");
-        }
         const auto before = kafka_.files.record;
         if (may_submit && one_in(4)) {  // as Helm and `ballast up --file` do
             tell("submitted");
@@ -300,6 +349,9 @@ class History {
             if (!one_in(3)) {
                 user.acls.push_back({.operations = {"read"}, .topics = {topic}});
             }
+            if (one_in(6)) {
+                user.acls.push_back({.operations = {"read"}, .topics = {topic}, .deny = true});
+            }
         }
         if (user.is_deleted) {
             write_mark(file, name, "delete");
@@ -344,6 +396,52 @@ class History {
         check(advice_in(apply(file, false)).empty() || !is_undisturbed(), "pasted");
     }
 
+    // It is a consent also if the coordinator is killed meanwhile.
+    bool drops(const std::string& name) {
+        const auto dropped = kafka_.drop(name);
+        return dropped || dropped.error().kind != ErrorKind::not_found;
+    }
+
+    void confirm_access() {
+        auto file = files_.back();
+        const auto code_in = [](const DeclarationReport& report) {
+            const std::string key = "`confirmAccess: ";
+            for (const auto& line : report.refused) {
+                if (const auto at = line.find(key); at != std::string::npos) {
+                    return line.substr(at + key.size(), line.size() - at - key.size() - 1);
+                }
+            }
+            return std::string();
+        };
+        const auto code = code_in(run_pass({.file = file.declared, .is_preview = true}));
+        if (!code.empty()) {
+            file.declared.confirm_access = code;
+            file.access = std::make_shared<Intent>();
+            check(code_in(apply(file, !is_undisturbed())).empty() || !is_undisturbed(), "pasted");
+        }
+    }
+
+    void change_super_users() {
+        const auto users = any<Texts>({{}, {}, {"u"}, {"v"}, {"u", "v"}});
+        has_flag_ = one_in(3);
+        tell(fmt::format("{} super users, confirmed: {}", users.size(), has_flag_));
+        if (plant_ == Plant::forgets_super_users) {
+            kafka_.revisions.clear();
+        }
+        const bool is_first = std::ranges::none_of(
+            users, [&](const std::string& user) { return ever_super_.contains(user); });
+        check(kafka_.set_super_users(users, has_flag_) || !is_first, "first grant refused");
+    }
+
+    void change_password_file() {
+        kafka_.password_files["u"] = any<std::string>({"u1", "u2", "u3"});
+        tell("the password file has " + kafka_.password_files["u"]);
+        if (one_in(8) && drops(password_path("u"))) {
+            std::erase_if(revoked_,
+                          [](const auto& one) { return one.first.starts_with("password"); });
+        }
+    }
+
     void alter_topic() {
         const auto name = any(kTopics);
         const auto key = any(kKeys);
@@ -362,27 +460,22 @@ class History {
     void change_access() {
         using enum guard::UserChange::Kind;
         const auto user = any(kUsers);
-        const auto acl = read_acl(user, any(kTopics));
-        is_command_ = true;
+        const auto acl = read_acl(user, any(kTopics), one_in(5));
+        is_command_ = has_flag_ = true;
         tell("a command changes " + describe_acl(acl));
         if (one_in(2)) {
             const bool exists = kafka_.acls->contains(acl);
-            revoked_.erase(describe_acl(acl));
             (void)kafka_.command({.acls = {exists ? guard::AclChange{.removed = {acl}}
                                                   : guard::AclChange{.added = {acl}}}},
                                  false);
         } else if (one_in(5)) {
-            revoked_.erase(describe_acl(acl));
-            (void)kafka_.drop(acl_path(acl));
+            if (drops(acl_path(acl))) {
+                revoked_.erase(describe_acl(acl));
+            }
         } else if (!kafka_.logins.contains(user)) {
-            revoked_.erase("user " + user);
             (void)kafka_.change_user({user, issue});
-        } else if (!rights_in(stored()).contains("user " + user)) {
-            (void)kafka_.change_user({user, remove});
-        } else if (const auto leaked = kafka_.logins.at(user);
-                   kafka_.change_user({user, replace}) &&
-                   leaked == kafka_.password_files.at(user)) {
-            revoked_["password " + leaked] = false;
+        } else {
+            (void)kafka_.change_user({user, declares_user(stored(), user) ? replace : remove});
         }
     }
 
@@ -400,13 +493,11 @@ class History {
         const auto changes = coordinator::compare(present->inventory, wanted, one_in(2));
         is_command_ = true;
         has_yes_ = one_in(2);
-        tell(fmt::format("import, confirmed: {}", has_yes_));
+        has_flag_ = one_in(3);
+        tell(fmt::format("import, confirmed: {}, less security: {}", has_yes_, has_flag_));
         emergencies_.clear();
-        for (const auto& acl : changes.new_acls) {
-            revoked_.erase(describe_acl(acl));
-        }
         (void)kafka_.command(import_change_set(kafka_, present->inventory, changes).value(),
-                             has_yes_);
+                             has_yes_, has_flag_ || plant_ == Plant::accepts_imported_acls);
     }
 
     void use_other_tool() {
@@ -415,8 +506,6 @@ class History {
         emergencies_.clear();
         if (!kafka_.topics.contains(name) || one_in(4)) {
             kafka_.create_topic(name);
-        } else if (one_in(5)) {
-            kafka_.password_files["u"] = any<std::string>({"u1", "u2"});
         } else if (one_in(5)) {
             kafka_.topics[name].replicas = 3;
         } else {
@@ -444,9 +533,11 @@ class History {
         }
         consents_.clear();
         submitted_.reset();
-        for (auto& [right, may_return] : revoked_) {
-            may_return = true;
+        for (auto& [right, is_forgotten] : revoked_) {
+            is_forgotten = true;
         }
+        may_forget_ = !files.declarations && !files.record && !files.was_restored &&
+                      plant_ != Plant::trusts_restored_files;
     }
 
     void plant_bug() {

@@ -12,6 +12,10 @@ enum class Plant : std::uint8_t {
     trusts_missing_record,
     trusts_restored_files,
     passes_unreadable_values,
+    accepts_imported_acls,
+    ignores_open_resources,
+    forgets_super_users,
+    forgets_replaced_passwords,
 };
 
 struct Outcome {

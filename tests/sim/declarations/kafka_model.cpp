@@ -2,7 +2,11 @@
 
 #include <cstring>
 
+#include "coordinator/admin/guarded_request.hpp"
+#include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_words.hpp"
+#include "coordinator/plan/change_gate.hpp"
+#include "coordinator/plan/super_users.hpp"
 
 namespace ballast::sim {
 namespace {
@@ -26,6 +30,7 @@ class MemoryStore final : public DeclarationStore {
   public:
     explicit MemoryStore(KafkaModel& model) : model_(model) {}
 
+    bool has_declarations() override { return model_.files.declarations.has_value(); }
     Result<std::string> read_declarations() override { return read(model_.files.declarations); }
     Result<std::string> read_record() override { return read(model_.files.record); }
     Result<void> write_declarations(const std::string& text) override {
@@ -96,8 +101,27 @@ unsigned ModelTopic::kept_records() const {
     return kept << 3U | ((1U << static_cast<unsigned>(replicas)) - 1);  // the copies
 }
 
-kafka::Acl read_acl(const std::string& user, const std::string& topic) {
-    return acls_of({.user = user, .operations = {"read"}, .topics = {topic}}).value().at(0);
+kafka::Acl read_acl(const std::string& user, const std::string& topic, bool denies) {
+    return acls_of({.denies = denies, .user = user, .operations = {"read"}, .topics = {topic}})
+        .value()
+        .at(0);
+}
+
+bool KafkaModel::allows(const std::string& user, const std::string& topic) const {
+    const auto& authorization = configuration.authorization;
+    if (std::ranges::count(authorization.super_users, user) > 0) {
+        return true;
+    }
+    if (std::ranges::count(*acls, topic, &kafka::Acl::name) == 0) {
+        return authorization.allow_everyone;
+    }
+    return acls->contains(read_acl(user, topic)) && !acls->contains(read_acl(user, topic, true));
+}
+
+guard::AclContext KafkaModel::acl_context() {
+    guard::AclContext context{.document = configuration};
+    context.document->authorization.allow_everyone &= !hides_open_resources;
+    return context;
 }
 
 std::unique_ptr<DeclarationStore> KafkaModel::store() {
@@ -121,9 +145,32 @@ Result<DeclarationReport> KafkaModel::pass(const PassOptions& options) {
     return run_declaration_pass(*store(), *this, SystemClock(), options);
 }
 
-Result<guard::Effects> KafkaModel::command(const ChangeSet& changes, bool accepts_loss) {
-    return make_changes(*this, Overrides(files.declarations ? store() : nullptr), changes,
-                        {.loss = accepts_loss, .lockout = true}, false);
+Result<guard::Effects> KafkaModel::command(ChangeSet changes, bool accepts_loss,
+                                           bool allows_less_security) {
+    guard::Consent consent{.loss = accepts_loss, .less_security = allows_less_security};
+    for (auto& change : changes.acls) {
+        if (!changes.is_import) {
+            change.source = guard::AclSource::command;
+            add_own_consent(consent, effects_of(change));
+        }
+    }
+    const bool has_store = files.declarations || !changes.acls.empty();
+    return make_changes(*this, Overrides(has_store ? store() : nullptr), changes, consent, false);
+}
+
+Result<void> KafkaModel::set_super_users(std::vector<std::string> users,
+                                         bool allows_less_security) {
+    using namespace coordinator;
+    const auto number = static_cast<int>(revisions.size()) + 1;
+    revisions.push_back({.number = number, .id = "id", .note = {}, .text = to_yaml(configuration)});
+    auto wanted = configuration;
+    wanted.authorization.super_users = std::move(users);
+    auto change = compare_documents(configuration, wanted, {});
+    judge_super_users(change, configuration, wanted, super_user_history(revisions));
+    TRY_VOID(check_confirmed(change, {.less_security = allows_less_security}));
+    configuration = std::move(wanted);
+    on_access();
+    return {};
 }
 
 Result<guard::Effects> KafkaModel::alter(const std::string& topic, const TopicAlterOptions& options,
@@ -143,7 +190,7 @@ Result<void> KafkaModel::change_user(const guard::UserChange& change) {
             replaced.push_back(known->at(user));
         }
     }
-    Overrides overrides(files.declarations ? store() : nullptr);
+    Overrides overrides(files.declarations || change.kind == remove ? store() : nullptr);
     overrides.note_change(change, replaced);
     return overrides.commit([&]() -> Result<void> {
         TRY_VOID(reach());
@@ -206,7 +253,9 @@ Result<UserState> KafkaModel::read_user(const document::DeclaredUser& user,
         .needs_password = needs_another_mechanism || !is_stored || !logins.contains(user.name),
         .differs_from_file =
             !given.empty() && (!is_stored || files.passwords.at(user.name) != given),
-        .file_fingerprint = given};
+        .file_fingerprint = given,
+        .stored_fingerprint =
+            is_stored && !hides_replaced_passwords ? files.passwords.at(user.name) : ""};
 }
 
 Result<void> KafkaModel::validate(const guard::TopicCreation& change) {
@@ -275,13 +324,16 @@ Result<void> KafkaModel::send(const Approved<guard::AclChange>& change) {
     TRY_VOID(reach());
     return write([&] {
         for (const auto& acl : change->added) {
-            acls->insert(acl);
-            on_right(describe_acl(acl), true);
+            if (acls->insert(acl).second && !is_deny(acl)) {
+                on_right(describe_acl(acl), true);
+            }
         }
         for (const auto& acl : change->removed) {
-            acls->erase(acl);
-            on_right(describe_acl(acl), false);
+            if (acls->erase(acl) != 0 && !is_deny(acl)) {
+                on_right(describe_acl(acl), false);
+            }
         }
+        on_access();
     });
 }
 
@@ -299,6 +351,9 @@ Result<void> KafkaModel::send(const Approved<guard::QuotaChange>& change) {
 void KafkaModel::set_login(const std::string& user, const std::string& password) {
     if (!logins.contains(user)) {
         on_right("user " + user, true);
+    } else if (const auto old = logins[user];
+               old != password && files.declarations && files.passwords[user] == old) {
+        on_right("password " + old, false);  // Ballast can remember only one that it knows.
     }
     logins[user] = files.passwords[user] =
         password.empty() ? "generated-" + std::to_string(++serial_) : password;

@@ -7,6 +7,7 @@
 #include "coordinator/admin/change_set.hpp"
 #include "coordinator/admin/declared/declaration_pass.hpp"
 #include "coordinator/admin/topics/topic_change.hpp"
+#include "coordinator/model/revision.hpp"
 
 namespace ballast::sim {
 
@@ -39,12 +40,18 @@ class KafkaModel final : public KafkaAdmin {
     TextMap logins;  // passwords by user
     std::optional<std::set<kafka::Acl>> acls = std::set<kafka::Acl>();
     coordinator::Quotas quotas;
+    // It has the authorizer's settings. Each earlier one is a revision.
+    document::Document configuration{.authorization = {.is_on = true}};
+    std::vector<coordinator::Revision> revisions;
     TextMap password_files;  // by user
     CoordinatorFiles files;
     int lagging_replicas = 0;  // So many replicas of each partition are not in sync.
     bool is_reachable = true;
     bool allows_deletion = true;
     bool needs_another_mechanism = false;
+    // These plant bugs: they hide from Ballast what it needs to know.
+    bool hides_open_resources = false;
+    bool hides_replaced_passwords = false;
     std::size_t largest_record = std::string::npos;
     // The coordinator is killed after this many steps, of which each write has two.
     int steps_left = -1;
@@ -54,12 +61,18 @@ class KafkaModel final : public KafkaAdmin {
                                                                                          auto) {};
     std::function<void(const std::string& right, bool is_granted)> on_right = [](auto&, auto) {};
 
+    std::function<void()> on_access = [] {};  // after each change of the ACLs or super users
+
+    // Whether Kafka's authorizer lets the user read the topic.
+    bool allows(const std::string& user, const std::string& topic) const;
     void create_topic(const std::string& name) { topics[name] = {.id = ++serial_}; }
     std::unique_ptr<DeclarationStore> store();
 
     // These do what the routes do.
     Result<DeclarationReport> pass(const PassOptions& options = {});
-    Result<guard::Effects> command(const ChangeSet& changes, bool accepts_loss);
+    Result<guard::Effects> command(ChangeSet changes, bool accepts_loss,
+                                   bool allows_less_security = false);
+    Result<void> set_super_users(std::vector<std::string> users, bool allows_less_security);
     Result<guard::Effects> alter(const std::string& topic, const TopicAlterOptions& options,
                                  bool accepts_loss);
     Result<void> change_user(const guard::UserChange& change);
@@ -69,7 +82,7 @@ class KafkaModel final : public KafkaAdmin {
     Result<TopicDescription> describe(const std::string& topic) override;
     Result<UserState> read_user(const document::DeclaredUser& user,
                                 const std::set<std::string>& listed) override;
-    guard::AclContext acl_context() override { return {}; }
+    guard::AclContext acl_context() override;
     Result<void> validate(const guard::TopicCreation& change) override;
     Result<void> validate(const guard::TopicChange& change) override;
     Result<void> validate(const guard::BrokerChange& /*change*/) override { return reach(); }
@@ -95,6 +108,6 @@ class KafkaModel final : public KafkaAdmin {
     void remove_login(const std::string& user);
 };
 
-kafka::Acl read_acl(const std::string& user, const std::string& topic);
+kafka::Acl read_acl(const std::string& user, const std::string& topic, bool denies = false);
 
 }  // namespace ballast::sim

@@ -21,7 +21,12 @@ int find_plants() {
           {Plant::trusts_missing_record, "deleted", "a missing record counts as an empty one"},
           {Plant::trusts_restored_files, "revived", "restored declarations count as current"},
           {Plant::passes_unreadable_values, "expired",
-           "an unreadable retention counts as unlimited"}}) {
+           "an unreadable retention counts as unlimited"},
+          {Plant::accepts_imported_acls, "revived", "an import is its own consent to ACLs"},
+          {Plant::ignores_open_resources, "opened", "a file may remove a resource's last ACL"},
+          {Plant::forgets_super_users, "regained", "a removed super user counts as a new one"},
+          {Plant::forgets_replaced_passwords, "password revived",
+           "a password that its file replaced is forgotten"}}) {
         planted = plant;
         std::uint64_t seed = 1;
         while (seed < kMostSeeds && run_history(seed, plant, false).violation != invariant) {

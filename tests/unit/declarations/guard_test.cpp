@@ -41,7 +41,7 @@ TEST(Guard, BindsAConsentToTheTopicAndTheReplacedValue) {
     const TopicChange change{.topic = "a", .id = {{1}}, .settings = {{"retention.ms", "9", "1"}}};
     const Consent consent{.effects = {effects_of(change).at(0).id()}};
     EXPECT_TRUE(approve(change, consent));
-    EXPECT_FALSE(approve(change, {.lockout = true, .less_security = true}));
+    EXPECT_FALSE(approve(change, {.less_security = true}));
     auto other = change;
     other.id = {{2}};
     EXPECT_FALSE(approve(other, consent));
@@ -67,7 +67,7 @@ TEST(Guard, AsksBeforeAHigherMinimumBlocksWrites) {
                                                     {"3", "2", 1, false}}) {
         const TopicChange change{
             .topic = "a", .settings = {{kMinIsrKey, from, to}}, .lagging = {{"a-0", in_sync}}};
-        const auto open = unconfirmed(effects_of(change), {.lockout = true, .less_security = true});
+        const auto open = unconfirmed(effects_of(change), {.less_security = true});
         ASSERT_EQ(std::ranges::any_of(open, &Effect::blocks_writes), blocks)
             << from << " " << to.value_or("");
         EXPECT_TRUE(approve(change, {.loss = true}));
@@ -77,13 +77,45 @@ TEST(Guard, AsksBeforeAHigherMinimumBlocksWrites) {
 
 TEST(Guard, LetsNoSessionOpenAResourceToEveryone) {
     AclChange change{.removed = {sim::read_acl("u", "a")},
-                     .context = {.document = document::Document{}}};
+                     .context = {.document = document::Document{}},
+                     .source = AclSource::command};
     change.present = change.removed;
-    const Consent session{.lockout = true, .less_security = true, .is_session = true};
+    const Consent session{.less_security = true, .is_session = true};
     EXPECT_TRUE(approve(change, session));
     change.context.document->authorization.allow_everyone = true;
     EXPECT_EQ(approve(change, session).error().code, "SESSION_NOT_ALLOWED");
     EXPECT_TRUE(approve(change, {.less_security = true}));
+}
+
+TEST(Guard, AsksForWhatAFileOrAnImportDoesNotName) {
+    using enum AclSource;
+    const auto allow = sim::read_acl("u", "a");
+    const auto deny = sim::read_acl("u", "a", true);
+    const auto asks = [](AclChange change, AclSource source) {
+        change.source = source;
+        change.context.document = document::Document{};
+        return !approve(change, {});
+    };
+    for (const auto source : {file, import, command}) {
+        EXPECT_FALSE(asks({.added = {allow, deny}}, source));
+        EXPECT_EQ(asks({.removed = {allow}}, source), source == import);
+        EXPECT_EQ(asks({.removed = {deny}}, source), source != command);
+    }
+    EXPECT_FALSE(approve(AclChange{.removed = {allow}}, {.loss = true}))
+        << "without the configuration, any resource may open";
+}
+
+TEST(Guard, WarnsOfSettingsThatOnlyAffectNewRecords) {
+    const auto warns = [](const char* key, const char* from, const SettingValue& to) {
+        const TopicChange change{.topic = "a", .settings = {{key, from, to}}};
+        EXPECT_TRUE(approve(change, {}));
+        return !effects_of(change).empty();
+    };
+    EXPECT_TRUE(warns("message.timestamp.type", "LogAppendTime", "CreateTime"));
+    EXPECT_TRUE(warns("message.timestamp.type", "LogAppendTime", std::nullopt));
+    EXPECT_FALSE(warns("message.timestamp.type", "CreateTime", "LogAppendTime"));
+    EXPECT_TRUE(warns("max.message.bytes", "5000", " 20"));
+    EXPECT_FALSE(warns("max.message.bytes", "5000", "6000"));
 }
 
 TEST(Guard, KeepsTheAclsOfAResourceInOneRequest) {

@@ -1,4 +1,5 @@
 #include "coordinator/plan/change_gate.hpp"
+#include "coordinator/plan/super_users.hpp"
 
 #include <gmock/gmock.h>
 
@@ -37,6 +38,38 @@ TEST(ChangeGate, NeedsAConfirmationForEachRiskAndNamesItsKeys) {
     EXPECT_THAT(weaker.error().message, HasSubstr("tls.replication"));
 
     EXPECT_TRUE(check_confirmed(doubly_risky_change(), {.loss = true, .less_security = true}));
+}
+
+TEST(SuperUsers, NeedAConsentOnlyIfTheyMayHaveBeenRemoved) {
+    using document::Document;
+    const auto with = [](std::vector<std::string> users) {
+        return Document{.authorization = {.is_on = true, .super_users = std::move(users)}};
+    };
+    const auto with_own = [](const char* key, const char* value) {
+        Document document;
+        document.kafka.config = {{"authorizer.class.name", "Own"}, {key, value}};
+        return document;
+    };
+    const auto judge = [](const Document& from, const Document& to, bool is_complete = true) {
+        auto change = compare_documents(from, to, {});
+        judge_super_users(change, from, to, {.ever = {"User:leaver"}, .is_complete = is_complete});
+        return change.is_less_secure() ? "asks" : change.warnings.empty() ? "" : "warns";
+    };
+    EXPECT_STREQ(judge(with({}), with({"new"})), "warns");
+    EXPECT_STREQ(judge(with({}), with({"new"}), false), "asks");
+    EXPECT_STREQ(judge(with({}), with({"leaver"})), "asks");
+    EXPECT_STREQ(judge(with({"leaver"}), with({"User:leaver"})), "");
+    EXPECT_STREQ(judge(with({"leaver"}), with({})), "");
+    EXPECT_STREQ(judge({}, with({"leaver"})), "");
+    EXPECT_STREQ(
+        judge(with_own("super.users", "User:a"), with_own("super.users", "User:a; User:leaver")),
+        "asks");
+    const auto* const key = "allow.everyone.if.no.acl.found";
+    EXPECT_STREQ(judge(with_own(key, "false"), with_own(key, " TRUE")), "asks");
+    const std::vector<Revision> newest{
+        {.number = 101, .id = "id", .note = {}, .text = to_yaml(with({"a"}))}};
+    EXPECT_FALSE(super_user_history(newest).is_complete);
+    EXPECT_TRUE(super_user_history(newest).ever.contains("User:a"));
 }
 
 }  // namespace

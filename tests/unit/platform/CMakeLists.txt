@@ -8,3 +8,5 @@ set_source_files_properties(chart_wish_test.cpp pod_decisions_test.cpp
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_compile_definitions(platform_test
   PRIVATE BALLAST_OWNED="${PROJECT_SOURCE_DIR}/tests/unit/stored/owned")
+target_compile_definitions(platform_test
+  PRIVATE BALLAST_REVOKED="${PROJECT_SOURCE_DIR}/tests/unit/stored/revoked")

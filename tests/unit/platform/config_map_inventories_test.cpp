@@ -1,4 +1,6 @@
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
+#include "common/net/run_here.hpp"
+#include "coordinator/admin/declared/applied_record.hpp"
 
 #include <gmock/gmock.h>
 
@@ -40,6 +42,37 @@ TEST(ConfigMapInventories, GiveWayWhereAnObjectHasNoRoom) {
     EXPECT_THAT(refused.error().message, HasSubstr("`ballast export`"));
 }
 
+TEST(ConfigMapInventories, NeverTakeTheRoomOfARecord) {
+    const FakeKubernetes server;
+    const auto api = server.api();
+    const std::string large(600U << 10U, 'x');
+    const auto declared = Record::applied_declarations;
+    EXPECT_EQ(read_config_map_record(api, "demo", declared).error().kind, ErrorKind::not_found);
+    ASSERT_TRUE(keep_inventory(api, "demo", "roll-1", large));
+    ASSERT_TRUE(write_config_map_record(api, "demo", declared, large));
+    EXPECT_FALSE(kept_inventory(api, "demo", "roll-1"));
+    EXPECT_EQ(keep_inventory(api, "demo", "roll-2", large).error().kind, ErrorKind::refused);
+    EXPECT_FALSE(write_config_map_record(api, "demo", Record::live_settings, large));
+    for (int number = 3; number < 10; ++number) {
+        ASSERT_TRUE(keep_inventory(api, "demo", "roll-" + std::to_string(number), "small"));
+    }
+    EXPECT_EQ(read_config_map_record(api, "demo", declared), large);
+}
+
+TEST(ConfigMapInventories, HaveTheRecordWhereTheLastReleaseWroteIt) {
+    const FakeKubernetes server;
+    const auto api = server.api();
+    auto object = new_config_map("demo", "demo-inventories");
+    object["data"]["applied-declarations"] =
+        read_file(std::filesystem::path(BALLAST_REVOKED) / kDeclarationsRecord).value();
+    ASSERT_TRUE(run_here(
+        api.ask({.verb = KubernetesVerb::create, .resource = kConfigMaps, .body = object})));
+    const auto text = read_config_map_record(api, "demo", Record::applied_declarations).value();
+    const auto record = parse_applied_record(text).value();
+    EXPECT_EQ(record.removed.size(), 2U);
+    EXPECT_FALSE(record.doubts_grants);
+}
+
 TEST(MovedCoordinator, TakesTheSettingsRecordOnce) {
     const ::ballast::test::TemporaryFolder cluster;
     const auto folder = cluster.path() / "coordinator";
@@ -52,10 +85,10 @@ TEST(MovedCoordinator, TakesTheSettingsRecordOnce) {
                platform->open_journal();
     };
     ASSERT_TRUE(install());
-    EXPECT_EQ(platform->inventory_before("live-settings"), "moved");
-    ASSERT_TRUE(platform->keep_inventory("live-settings", "newer"));
+    EXPECT_EQ(platform->read_record(Record::live_settings), "moved");
+    ASSERT_TRUE(platform->write_record(Record::live_settings, "newer"));
     ASSERT_TRUE(install());
-    EXPECT_EQ(platform->inventory_before("live-settings"), "newer");
+    EXPECT_EQ(platform->read_record(Record::live_settings), "newer");
 }
 
 }  // namespace

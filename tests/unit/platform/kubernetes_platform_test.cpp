@@ -117,12 +117,12 @@ class KubernetesPlatformTest : public ::testing::Test {
         if (!prepared) {
             return {prepared.error().message};
         }
-        const std::string record(kAppliedDeclarations);
+        const auto record = Record::applied_declarations;
         const AdminCluster stored{
             .folder = folder_,
-            .applied_declarations = [&] { return kept->inventory_before(record); },
+            .applied_declarations = [&] { return kept->read_record(record); },
             .keep_applied_declarations =
-                [&](const std::string& text) { return kept->keep_inventory(record, text); }};
+                [&](const std::string& text) { return kept->write_record(record, text); }};
         std::optional<std::vector<std::string>> words;
         boost::asio::io_context io{1};
         boost::asio::thread_pool disk{1};

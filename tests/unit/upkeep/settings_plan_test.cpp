@@ -326,8 +326,7 @@ TEST(UpkeepSettings, RecordIsCheckedAndNeverRotatesOut) {
         EXPECT_FALSE(read_settings_record(text)) << text;
     }
     EXPECT_TRUE(read_settings_record(R"({"cluster_id":"a","later":1})"));
-    EXPECT_THAT(beyond_newest({std::string(kLiveSettings), "roll-1", "roll-2"}, 1),
-                ElementsAre("roll-1"));
+    EXPECT_THAT(beyond_newest({"live-settings", "roll-1", "roll-2"}, 1), ElementsAre("roll-1"));
 }
 
 TEST(UpkeepDocumentChange, RemovingMinIsrSetsTheDefaultAndOnlyLoweringItAsks) {

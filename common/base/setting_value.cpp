@@ -1,0 +1,51 @@
+#include "common/base/setting_value.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+#include <vector>
+
+#include "common/base/text.hpp"
+
+namespace ballast {
+namespace {
+
+// Java's String.trim() also removes control characters.
+std::string_view java_trim(std::string_view text) {
+    const auto is_blank = [](char c) { return static_cast<unsigned char>(c) <= ' '; };
+    while (!text.empty() && is_blank(text.front())) {
+        text.remove_prefix(1);
+    }
+    while (!text.empty() && is_blank(text.back())) {
+        text.remove_suffix(1);
+    }
+    return text;
+}
+
+}  // namespace
+
+std::string canonical_setting(std::string_view value) {
+    value = java_trim(value);
+    if (auto word = to_lower(value); word == "true" || word == "false") {
+        return word;
+    }
+    const auto digits =
+        value.starts_with('+') && !value.starts_with("+-") ? value.substr(1) : value;
+    if (const auto whole = parse_integer(digits)) {
+        return std::to_string(*whole);
+    }
+    // Only ratios are fractions. Kafka reads no duration or size from "1e3" or "-1.0".
+    double ratio = 0;
+    const auto* const end = digits.data() + digits.size();
+    if (const auto read = std::from_chars(digits.data(), end, ratio);
+        read.ec == std::errc{} && read.ptr == end && ratio >= 0 && ratio <= 1) {
+        return fmt::format("{}", ratio);
+    }
+    std::vector<std::string> items;
+    for (const auto item : split(value, ',')) {
+        items.emplace_back(java_trim(item));
+    }
+    return join(items, ",");
+}
+
+}  // namespace ballast
