@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Three combined nodes are repaired by Helm, recover a lost majority, and then move to dedicated controllers
-# while clients work.
+# and to inter-broker TLS while clients work.
 # Exit code 77, "skipped", where tests/k8s/build was not run.
 #
 # quorum_test.sh [STEP...]: only these steps, on the node and images that are there.
@@ -15,7 +15,7 @@ source "$here/release.sh"
 source "$here/quorum_recovery.sh"
 newest=4.4.0
 values=(--values "$here/cluster_test.yaml" --set kafka.version="$newest" --set authorization.allowEveryoneIfNoAclFound=true)
-steps=(combined repair recover_quorum dedicated no_way_back)
+steps=(combined repair recover_quorum dedicated no_way_back encrypted plaintext)
 pods=4
 
 combined() {
@@ -64,6 +64,35 @@ no_way_back() {
   check_role kafka-0
   check "the values with controllers apply again" helm_waits upgrade --set controllers.replicas=3
   check "the cluster is healthy" settled
+}
+
+check_listener() { # NAME:PROTOCOL, as the only controller listener
+  local node
+  for node in kafka-0 controller-100; do
+    # shellcheck disable=SC2016  # for the shell in the pod
+    check "$node uses only $1" prints "AGENT:SASL_PLAINTEXT,$1(,EXTERNAL.*)?$" kube exec "demo-$node" -- \
+      sh -c 'grep ^listener.security.protocol.map "$(tr "\0" "\n" <"/proc/$(pidof java)/cmdline" | grep server.properties)"'
+  done
+}
+
+encrypted() {
+  start_clients --rate 60
+  HELM_TIMEOUT=1200s check "helm upgrade switches to TLS" helm_waits upgrade --set controllers.replicas=3,tls.replication=true
+  check_listener CONTROLLER2:SASL_SSL
+  check "the cluster is healthy" settled
+  check "no record failed" clients_noticed_nothing
+  cat "$work/said"
+}
+
+plaintext() {
+  start_clients --rate 60
+  check "helm upgrade alone does not turn TLS off" fails_with 'weakens security' helm_waits upgrade --set controllers.replicas=3
+  check "the command that it names does" ballast apply /cluster/cluster.yaml --allow-less-security --wait
+  check_listener CONTROLLER:SASL_PLAINTEXT
+  check "the release is then current" helm_waits upgrade --set controllers.replicas=3
+  check "the cluster is healthy" settled
+  check "no record failed" clients_noticed_nothing
+  cat "$work/said"
 }
 
 run_steps "$newest" "$@"
