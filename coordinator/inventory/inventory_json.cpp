@@ -6,6 +6,8 @@
 #include <limits>
 
 #include "common/base/json.hpp"
+#include "common/base/json_null.hpp"
+#include "common/base/plural.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -214,6 +216,15 @@ Result<Inventory> parse_inventory(std::string_view text) {
         TRY(inventory.acls, read_acls(root["acls"]));
     }
     return inventory;
+}
+
+std::string null_host_warning(const Json::Value& inventory) {
+    const auto& acls = inventory["acls"];
+    const auto open = std::count_if(acls.begin(), acls.end(),
+                                    [](const auto& acl) { return is_null_member(acl, "host"); });
+    return open == 0 ? ""
+                     : fmt::format("the host of {} in the file is null, which means every host",
+                                   counted(open, "ACL"));
 }
 
 }  // namespace ballast::coordinator

@@ -26,4 +26,7 @@ Json::Value to_json_value(const Inventory& inventory);
 // Errors: invalid, with the place in the text.
 Result<Inventory> parse_inventory(std::string_view text);
 
+// It is empty unless an ACL of this export has a null host.
+std::string null_host_warning(const Json::Value& inventory);
+
 }  // namespace ballast::coordinator

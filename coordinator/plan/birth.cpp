@@ -15,7 +15,8 @@ Result<bool> judge_birth(const ClusterView& view, Role role) {
             continue;
         }
         // An agent of 0.2.0 on a host reports every broker as one that has served.
-        if (role == Role::zookeeper && node.role == Role::kafka && node.born && !node.symptoms) {
+        if (role == Role::zookeeper && node.role == Role::kafka && node.born && !node.symptoms &&
+            view.own.deployment != Deployment::kubernetes) {
             continue;
         }
         witnesses.push_back({.name = node.name,

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include "common/base/text.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/super_users.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -111,7 +112,10 @@ DocumentChange change_on_nodes(const NodeStates& nodes, const document::Document
         if (node.state.generation != newest) {
             continue;
         }
-        for (auto& difference : compare_documents(node.document, wanted, {}).differences) {
+        auto change = compare_documents(node.document, wanted, {});
+        // The histories disagree, so a super user whom this node lacks may have been removed.
+        judge_super_users(change, node.document, wanted, {});
+        for (auto& difference : change.differences) {
             if (listed.insert(difference.what).second) {
                 all.differences.push_back(std::move(difference));
             }

@@ -12,6 +12,9 @@ enum class Record : std::uint8_t {
     applied_declarations,  // What was applied, overridden and revoked.
 };
 
+// The code of a refused write that would succeed with a smaller record.
+inline constexpr const char* kRecordTooLarge = "RECORD_TOO_LARGE";
+
 // For compatibility, records are stored beside the exports, under these names.
 inline constexpr std::array kRecordKeys{"live-settings", "applied-declarations"};
 

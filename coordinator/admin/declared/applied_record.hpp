@@ -61,8 +61,8 @@ struct AppliedRecord {
     // been compared with their password files since.
     std::set<std::string> doubted_users = {};
     std::set<std::string> uncompared_users = {};
-    // The users and ACLs that were revoked and have not been declared and present since, oldest
-    // first.
+    // The users and ACLs that were revoked and have not been declared and present since, and the
+    // passwords that their files have replaced, oldest first.
     std::vector<std::string> removed = {};
     bool has_dropped = false;  // That list once had no room for its oldest entries.
     // No file has confirmed its grants since entries were dropped or the last gap began.

@@ -87,6 +87,12 @@ class DeclarationPass {
         return save();
     }
 
+    // Declarations that no pass has seen yet must be judged before a file replaces them.
+    Result<void> judge_first() {
+        TRY(present_, kafka_.read(scope_of(*state_.declared, record_)));
+        return judge_unproven();
+    }
+
   private:
     DeclaredState& state_;
     AppliedRecord& record_;
@@ -145,6 +151,7 @@ class DeclarationPass {
             record_.doubts_grants = record_.has_dropped;
         } else {
             record_.standing = Standing::outdated;
+            record_.doubts_grants = true;
         }
         return save();
     }
@@ -347,10 +354,15 @@ class DeclarationPass {
             found.differs_from_file) {
             record_.revoked_passwords.insert(name);
         }
-        // A change of the password may have been recorded, and then not have reached Kafka.
-        const bool is_in_use = !found.differs_from_file && !found.needs_password &&
-                               !record_.overrides.contains(password_path(user.name));
-        if (!record_.revoked_passwords.contains(name) || is_in_use) {
+        const auto replaced = replaced_password(user.name) + found.file_fingerprint;
+        if (record_.consents.erase(password_path(user.name) + kDropped) != 0) {
+            record_.revoked_passwords.erase(name);
+            std::erase(record_.removed, replaced);
+        }
+        // A replacement may have been recorded, and then not have reached Kafka.
+        const bool was_replaced = (found.differs_from_file || found.needs_password) &&
+                                  std::ranges::count(record_.removed, replaced) != 0;
+        if (!record_.revoked_passwords.contains(name) && !was_replaced) {
             record_.overrides.erase(password_path(user.name));
             return false;
         }
@@ -393,7 +405,7 @@ class DeclarationPass {
             };
         }
         if (found.differs_from_file && !found.stored_fingerprint.empty()) {
-            record_.revoked_passwords.insert(user.name + "/" + found.stored_fingerprint);
+            add_replaced_password(record_, user.name, found.stored_fingerprint);
         }
         step.validate = [this, user] { return kafka_.validate(user); };
         guard::UserChange change{.user = user.name,
@@ -498,6 +510,11 @@ Result<DeclarationReport> run_declaration_pass(DeclarationStore& store, KafkaAdm
     // The codes that a preview prints depend on a gap that is found now.
     TRY_VOID(state.save());
     DeclarationReport report;
+    if (options.file && state.declared && state.record.standing == Standing::unproven) {
+        // If Kafka cannot be read, they count as outdated.
+        (void)DeclarationPass(state, kafka, clock, options, report).judge_first();
+    }
+    const bool had_all_revocations = !state.record.has_dropped || !state.record.doubts_grants;
     if (options.file) {
         if (state.record.digest != digest_of(*options.file)) {
             report.changed_entries =
@@ -521,6 +538,9 @@ Result<DeclarationReport> run_declaration_pass(DeclarationStore& store, KafkaAdm
         !(report.done.empty() && report.waiting.empty() && report.reassignments.empty())) {
         state.touch(clock.wall());
         (void)state.save();  // Otherwise, that pass comes within 30 seconds.
+    }
+    if (had_all_revocations && state.record.has_dropped && state.record.doubts_grants) {
+        report.effects.push_back(dropped_revocations());
     }
     if (!state.why_incomplete.empty()) {
         report.waiting.push_back("the applied objects are not all recorded: " +

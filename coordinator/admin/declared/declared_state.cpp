@@ -9,6 +9,7 @@
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/guard/effect.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "coordinator/store/records.hpp"
 
 namespace ballast {
 namespace {
@@ -148,7 +149,7 @@ void DeclaredState::accept(document::Declarations wanted, WallTime now) {
 
 // The time makes the coordinator notice a file that is applied again.
 void DeclaredState::touch(WallTime now) {
-    if (declared && (has_file_ || !declared->empty())) {
+    if (declared && (has_file_ || !declared->empty() || !declared->confirm_access.empty())) {
         unsaved_file_ = fmt::format("{} Applied at {}.\n{}", kRecordedDeclarations,
                                     to_rfc3339(now, true), document::to_yaml(*declared));
     }
@@ -162,10 +163,13 @@ Result<void> DeclaredState::write_what_fits() {
         const auto written =
             next == saved_ ? Result<void>() : store_->write_record(record_text(next));
         if (written) {
+            record.removed = next.removed;
+            record.has_dropped = next.has_dropped;
+            record.doubts_grants = next.doubts_grants;
             saved_ = std::move(next);
             return {};
         }
-        if (written.error().kind != ErrorKind::refused) {
+        if (written.error().code != coordinator::kRecordTooLarge) {
             return written;
         }
         const bool has_objects = next.objects != coordinator::Inventory{};
@@ -174,7 +178,6 @@ Result<void> DeclaredState::write_what_fits() {
             next.objects = saved_.objects;
         } else if (!next.removed.empty()) {
             next.drop_older_removed();
-            record.drop_older_removed();
         } else if (has_objects) {
             why_incomplete = written.error().message;
             next.objects = {};

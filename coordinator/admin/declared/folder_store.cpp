@@ -106,13 +106,13 @@ Result<void> submit_if_changed(const ClusterFolder& folder, const document::Decl
 Result<void> store_chart_declarations(const AdminCluster& cluster,
                                       const document::Declarations& declared, ChartValues values) {
     TRY(const auto store, open_declarations(cluster, StoreUse::changes));
+    const auto text = document::to_yaml(declared);
     // A new pod first gets the file that the previous one had.
-    if (values != ChartValues::changed && !declared.empty()) {
-        TRY_VOID(store->write_declarations(
-            fmt::format("{}\n{}", values == ChartValues::unchanged ? kRecordedDeclarations : "",
-                        document::to_yaml(declared))));
+    if (values != ChartValues::changed && !text.empty()) {
+        TRY_VOID(store->write_declarations(fmt::format(
+            "{}\n{}", values == ChartValues::unchanged ? kRecordedDeclarations : "", text)));
     }
-    if (values == ChartValues::unchanged && !declared.empty()) {
+    if (values == ChartValues::unchanged && !text.empty()) {
         TRY(auto state, DeclaredState::load(*store));
         return state.save();
     }

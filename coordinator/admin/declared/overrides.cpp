@@ -135,8 +135,7 @@ void Overrides::note_change(const guard::UserChange& change,
         }
     }
     state_->record.doubted_users.erase(change.user);
-    // Without declarations, no password is from a file.
-    for (const auto& fingerprint : has_declarations_ ? fingerprints : std::vector<std::string>()) {
+    for (const auto& fingerprint : fingerprints) {
         state_->record.revoked_passwords.insert(change.user + "/" + fingerprint);
     }
 }
@@ -154,7 +153,8 @@ void Overrides::note_reassignment(const std::string& topic, int replicas,
 void Overrides::mark_revoked(guard::AclChange& change) const {
     const AppliedRecord unread;
     const auto& record = state_ ? state_->record : unread;
-    Revocations(record, !failure_.empty() || record.has_dropped || !record.gap.empty())
+    Revocations(record, !failure_.empty() || record.has_dropped || record.doubts_grants ||
+                            !record.gap.empty())
         .mark(change);
 }
 
@@ -185,6 +185,11 @@ Result<void> Overrides::commit(const std::function<Result<void>()>& send) {
     }
     const auto saved = state_->save_record();
     failure_ = saved ? "" : saved.error().message;
+    if (const auto& record = state_->record;
+        record.has_dropped && record.doubts_grants &&
+        !(committed_.has_dropped && committed_.doubts_grants)) {
+        warnings_.push_back(dropped_revocations());
+    }
     auto sent = send();
     const auto kind = sent ? ErrorKind::internal : sent.error().kind;
     if (kind == ErrorKind::refused || kind == ErrorKind::invalid || kind == ErrorKind::not_found) {
@@ -243,9 +248,9 @@ Result<void> drop_overrides(AppliedRecord& record, const std::vector<std::string
     for (const auto& name : names) {
         record.overrides.erase(name);
         std::erase(record.removed, name);
-        std::erase_if(record.revoked_passwords, [&](const std::string& revoked) {
-            return password_path(revoked.substr(0, revoked.rfind('/'))) == name;
-        });
+        if (name.starts_with(user_path("")) && name.ends_with("/password")) {
+            record.consents[name + kDropped] = "";
+        }
     }
     return {};
 }

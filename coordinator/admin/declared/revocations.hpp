@@ -25,6 +25,17 @@ class Revocations {
     std::string doubt_;
 };
 
+// A fingerprint follows this text in AppliedRecord::removed.
+std::string replaced_password(const std::string& user);
+// Only the newest 20 of a user are kept, so that regular rotations do not fill the record.
+void add_replaced_password(AppliedRecord& record, const std::string& user,
+                           const std::string& fingerprint);
+// After a password's path, it names the consent with which the next pass takes the one in its file.
+inline constexpr const char* kDropped = "=dropped";
+
+// The warning for the change that has filled the record.
+guard::Effect dropped_revocations();
+
 // Returns whether `given`, the file's `confirmAccess`, is the unused code of exactly these effects.
 // Otherwise, it adds a refusal with that code.
 bool confirms_access(const AppliedRecord& record, const guard::Effects& effects,

@@ -7,8 +7,6 @@
 #include <utility>
 
 #include "common/base/json.hpp"
-#include "common/base/json_null.hpp"
-#include "common/base/plural.hpp"
 #include "coordinator/admin/cluster_kafka.hpp"
 #include "coordinator/admin/guarded_request.hpp"
 #include "coordinator/admin/topics/import_plan.hpp"
@@ -84,12 +82,9 @@ Result<AdminAnswer> import_or_plan(const AdminCluster& cluster, const AdminReque
     answer.body["summary"] = text_array(describe_import(changes, plans));
     answer.body["losses"] = text_array(losses);
     answer.body["warnings"] = text_array(changes.postponed);
-    const auto& acls = request.body["inventory"]["acls"];
-    if (const auto open = std::count_if(
-            acls.begin(), acls.end(), [](const auto& acl) { return is_null_member(acl, "host"); });
-        open > 0) {
-        answer.body["warnings"].append(fmt::format(
-            "the host of {} in the file is null, which means every host", counted(open, "ACL")));
+    if (const auto warning = coordinator::null_host_warning(request.body["inventory"]);
+        !warning.empty()) {
+        answer.body["warnings"].append(warning);
     }
     add_effects(answer.body, effects);
     answer.body["has_changes"] = !changes.is_empty();

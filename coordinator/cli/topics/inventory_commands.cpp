@@ -29,11 +29,17 @@ Result<Json::Value> exported(const std::string& before, const ClusterChoice& cho
     return call_admin(choice, {.path = "/v1/export"});
 }
 
-Result<Inventory> read_inventory_file(const std::string& file) {
+Result<Inventory> read_inventory_file(const std::string& file, Terminal& terminal) {
     TRY(const auto text, read_input(file));
     auto inventory = coordinator::parse_inventory(text);
-    return inventory ? std::move(inventory)
-                     : std::unexpected(in_context(inventory.error(), shown_name(file)));
+    if (!inventory) {
+        return std::unexpected(in_context(inventory.error(), shown_name(file)));
+    }
+    const auto root = parse_json(text, {.bytes = text.size()}).value_or(Json::Value());
+    if (const auto warning = coordinator::null_host_warning(root); !warning.empty()) {
+        print_warning(terminal, warning);
+    }
+    return inventory;
 }
 
 int run_export(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -50,7 +56,7 @@ int run_export(const Reader& read, const ClusterChoice& choice, Terminal& termin
 
 int run_import(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
     const bool is_dry_run = read.flag("dry-run");
-    const auto wanted = read_inventory_file(read.argument());
+    const auto wanted = read_inventory_file(read.argument(), terminal);
     if (!wanted) {
         return report_error(terminal, wanted.error());
     }
@@ -86,7 +92,8 @@ int run_import(const Reader& read, const ClusterChoice& choice, Terminal& termin
         return report_error(
             terminal,
             {ErrorKind::refused,
-             "nothing was changed: this import gives clients access that was revoked or is denied",
+             "nothing was changed: this import gives clients access that is denied, or was or may "
+             "have been revoked",
              "LESS_SECURITY"},
             "add --without-acls to import everything else, or --allow-less-security to accept it");
     }

@@ -47,7 +47,8 @@ Result<void> store_entry(const KubernetesApi& api, const std::string& cluster,
                                 name, text.size() >> 10U,
                                 is_export_name(key)
                                     ? "; run `ballast export` to save the inventory to a file"
-                                    : ""));
+                                    : ""),
+                    kRecordTooLarge);
     }
     auto object = present.isNull() ? new_config_map(cluster, name) : Json::Value();
     object["data"][key] = text;

@@ -7,6 +7,7 @@
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/plan/change_gate.hpp"
 #include "coordinator/plan/super_users.hpp"
+#include "coordinator/store/records.hpp"
 
 namespace ballast::sim {
 namespace {
@@ -38,7 +39,7 @@ class MemoryStore final : public DeclarationStore {
     }
     Result<void> write_record(const std::string& text) override {
         if (text.size() > model_.largest_record) {
-            return fail(ErrorKind::refused, "it is too large");
+            return fail(ErrorKind::refused, "it is too large", coordinator::kRecordTooLarge);
         }
         return model_.write([&] { model_.files.record = text; });
     }

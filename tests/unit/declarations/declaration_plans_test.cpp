@@ -329,6 +329,36 @@ TEST_F(DeclaredObjects, APasswordThatItsFileReplacedDoesNotReturn) {
     ASSERT_TRUE(kafka_.drop(password_path("u")));
     pass();
     EXPECT_EQ(kafka_.logins.at("u"), "leaked");
+    kafka_.password_files["u"] = "third";
+    pass();
+    kafka_.password_files["u"] = "fresh";
+    pass();
+    ASSERT_TRUE(kafka_.drop(password_path("u")));
+    pass();
+    kafka_.password_files["u"] = "leaked";
+    pass();
+    EXPECT_EQ(kafka_.logins.at("u"), "fresh") << "a drop is for the one password in the file";
+}
+
+TEST_F(DeclaredObjects, TheRefusalNamesAnOpenedResourceAmongManyGrants) {
+    kafka_.configuration.authorization.allow_everyone = true;
+    const std::string other = "\nacls: [{user: v, operations: read, topics: '*'}]";
+    declare(reader_of("b, c, d, e, f, g, h") + other);
+    declare(reader_of("payroll") + other);
+    ASSERT_TRUE(kafka_.command({.acls = {{.removed = {sim::read_acl("v", "*")}}}}, false));
+    declare(reader_of("b, c, d, e, f, g, h"));
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("the last ACL on topic payroll")));
+    EXPECT_THAT(report_.effects, SizeIs(8));
+}
+
+TEST_F(DeclaredObjects, ABundleDoubtsItsGrantsOnlyIfTheClusterIsNotNew) {
+    const auto text = "topics: [{name: b}]\n" + reader_of("b");
+    kafka_.files = {.declarations = text};
+    EXPECT_THAT(declare(text), SizeIs(3)) << "it is applied before the first pass";
+    const std::string acls = "acls: [{user: u, operations: read, topics: [b, c]}]";
+    kafka_.files = {.declarations = acls};
+    EXPECT_THAT(declare(acls), IsEmpty());
+    EXPECT_THAT(report_.refused, ElementsAre(HasSubstr("may have been revoked")));
 }
 
 TEST_F(DeclaredObjects, AnImportAsksAlsoInAClusterWithoutDeclarations) {
