@@ -5,42 +5,19 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
-#include "coordinator/admin/declared/access_plan.hpp"
+#include "coordinator/admin/declared/access_steps.hpp"
 #include "coordinator/admin/declared/declaration_review.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
 #include "coordinator/admin/declared/revocations.hpp"
 #include "coordinator/admin/declared/topic_plan.hpp"
-#include "coordinator/admin/topics/import_plan.hpp"
-#include "coordinator/guard/acl_words.hpp"
 
 namespace ballast {
 namespace {
 
 using document::DeclaredTopic;
-using document::DeclaredUser;
 
 constexpr std::chrono::seconds kLongestPhase{15};
-
-struct PlannedStep {
-    std::string subject;
-    std::vector<std::string> planned = {};
-    std::vector<std::string> done = {};
-    std::function<Result<void>()> validate = [] { return Result<void>(); };
-    std::function<void()> record = [] {};  // after the change
-    // The marks whose consents end before the change is sent, so that a crash cannot repeat it.
-    std::set<std::string> spends = {};
-    bool is_urgent = false;
-    guard::Effects effects = {};
-    std::function<Result<void>()> send = {};
-};
-
-PlannedStep step_for(const std::string& subject, std::string_view verb, std::string_view past,
-                     std::string_view details = "") {
-    return {.subject = subject,
-            .planned = {fmt::format("{} {}{}", verb, subject, details)},
-            .done = {fmt::format("{} {}{}", past, subject, details)}};
-}
 
 // An ACL that is no longer declared is reported for as long as Kafka has it.
 ReadScope scope_of(const document::Declarations& declared, const AppliedRecord& record) {
@@ -61,7 +38,8 @@ class DeclarationPass {
           kafka_(kafka),
           clock_(clock),
           options_(options),
-          report_(report) {}
+          report_(report),
+          steps_(state.record, kafka, report) {}
 
     Result<void> run() {
         TRY(present_, kafka_.read(scope_of(*state_.declared, record_)));
@@ -75,7 +53,7 @@ class DeclarationPass {
         plan();
         TRY_VOID(save());
         deadline_ = clock_.steady() + kLongestPhase;
-        for (const auto& step : steps_) {
+        for (const auto& step : steps_.all()) {
             if (const auto done = take(step); !done) {
                 report_.add_failure(step.subject, done.error());
             }
@@ -101,16 +79,7 @@ class DeclarationPass {
     const PassOptions& options_;
     DeclarationReport& report_;
     KafkaState present_;
-    std::vector<PlannedStep> steps_;
-    // These users wait for the decision about the file's changes to access.
-    struct ReturningUser {
-        PlannedStep step;
-        guard::UserChange change;
-        DeclaredUser user;
-        UserState found;
-    };
-    std::vector<ReturningUser> returning_;
-    std::set<std::string> granted_;  // These rights are declared, and Kafka has them.
+    PassSteps steps_;
     TopicNames new_topics_;
     SteadyTime deadline_;
     bool is_new_file_ = false;
@@ -179,21 +148,6 @@ class DeclarationPass {
         return {};
     }
 
-    template <class Change, class... Details>
-    void add(PlannedStep step, Change change, const guard::Consent& consent,
-             const Details&... details) {
-        std::ranges::move(guard::effects_of(change), std::back_inserter(step.effects));
-        auto approved = guard::approve(std::move(change), consent);
-        if (!approved) {
-            report_.add_failure(step.subject, approved.error());
-            return;
-        }
-        step.send = [this, approval = *std::move(approved), details...] {
-            return kafka_.send(approval, details...);
-        };
-        steps_.push_back(std::move(step));
-    }
-
     void plan() {
         const auto& declared = *state_.declared;
         deadline_ = clock_.steady() + kLongestPhase;
@@ -211,38 +165,10 @@ class DeclarationPass {
         }
         std::erase_if(record_.objects.topics,
                       [&](const auto& topic) { return !kept.contains(topic.first); });
-        const Revocations revocations(record_, record_.doubts_grants);
-        std::set<std::string> spared;
-        for (const auto& user : declared.users) {
-            if (!plan_user(user, revocations)) {
-                spared.insert(user.name);
-            }
-        }
-        plan_access(declared, spared, revocations);
-        std::erase_if(record_.removed, [&](const auto& name) { return granted_.contains(name); });
+        plan_access_steps(steps_, declared, present_.inventory, is_new_file_);
         if (record_.standing == Standing::resuming) {
             record_.standing = Standing::current;
         }
-    }
-
-    // Returns false if the object stays.
-    template <class Change, class... Details>
-    bool plan_deletion(EntryMarks& marks, bool exists, std::set<std::string> spends, Change change,
-                       const Details&... details) {
-        const auto effect = guard::effects_of(change).front();
-        const auto& object = effect.object;
-        const bool deletes = exists && marks.confirms(effect, record_.deleted.contains(object));
-        const auto consent = marks.finish(report_);
-        if (deletes) {
-            auto step = step_for(object, "delete", "deleted");
-            step.spends = std::move(spends);
-            step.record = [this, object] { record_.deleted.insert(object); };
-            record_.deleted.erase(object);
-            add(std::move(step), std::move(change), consent, details...);
-        } else if (!exists) {
-            record_.deleted.insert(object);
-        }
-        return deletes || !exists;
     }
 
     Result<void> plan_topic(const DeclaredTopic& topic) {
@@ -256,9 +182,9 @@ class DeclarationPass {
         if (topic.is_deleted) {
             // A deletion by ID can be repeated safely, so its consent lasts until the ID is gone.
             const auto id = exists ? listed->second.id : kafka::Uuid{};
-            plan_deletion(marks, exists,
-                          id == kafka::Uuid{} ? marks_of(topic) : std::set<std::string>(),
-                          guard::TopicDeletion{topic.name, id});
+            steps_.plan_deletion(marks, exists,
+                                 id == kafka::Uuid{} ? marks_of(topic) : std::set<std::string>(),
+                                 guard::TopicDeletion{topic.name, id});
             return {};
         }
         if (exists) {
@@ -278,7 +204,7 @@ class DeclarationPass {
                                                   .replicas = std::max(1, topic.replicas),
                                                   .config = topic.config};
         };
-        add(std::move(step), creation, {});
+        steps_.add(std::move(step), creation, {});
         return {};
     }
 
@@ -315,190 +241,8 @@ class DeclarationPass {
         for (const auto& effect : effects_of(plan.change)) {
             step.spends.insert(mark_name(topic_path(topic.name), effect.key, effect.to));
         }
-        add(std::move(step), plan.change, consent);
+        steps_.add(std::move(step), plan.change, consent);
         return {};
-    }
-
-    // Returns false if the user is marked for deletion but stays.
-    bool plan_user(const DeclaredUser& user, const Revocations& revocations) {
-        const auto found = kafka_.read_user(user, present_.inventory.logins);
-        if (!found) {
-            report_.add_failure("user " + user.name, found.error());
-            return !user.is_deleted;
-        }
-        const auto path = user_path(user.name);
-        if (!user.is_deleted) {
-            if (!record_.overrides.contains(path)) {
-                plan_credentials(user, *found, revocations);
-            }
-            return true;
-        }
-        const auto& acls = record_.objects.acls;
-        const auto principal = "User:" + user.name;
-        const bool has_acls = acls && !record_.deleted.contains("user " + user.name) &&
-                              std::ranges::count(*acls, principal, &kafka::Acl::principal) != 0;
-        EntryMarks marks(record_, is_new_file_, path, marks_of(user), user.confirm);
-        const bool goes = plan_deletion(
-            marks, found->exists || has_acls, marks_of(user),
-            guard::UserChange{user.name, guard::UserChange::Kind::remove}, user, *found);
-        if (goes && found->exists) {
-            record_.add_removed(path);
-        }
-        return goes;
-    }
-
-    // After a restore, a password that differs from its file may have been rotated since.
-    bool is_password_overridden(const DeclaredUser& user, const UserState& found) {
-        const auto name = user.name + "/" + found.file_fingerprint;
-        if (record_.uncompared_users.erase(user.name) != 0 && found.is_in_kafka &&
-            found.differs_from_file) {
-            record_.revoked_passwords.insert(name);
-        }
-        const auto replaced = replaced_password(user.name) + found.file_fingerprint;
-        if (record_.consents.erase(password_path(user.name) + kDropped) != 0) {
-            record_.revoked_passwords.erase(name);
-            std::erase(record_.removed, replaced);
-        }
-        // A replacement may have been recorded, and then not have reached Kafka.
-        const bool was_replaced = (found.differs_from_file || found.needs_password) &&
-                                  std::ranges::count(record_.removed, replaced) != 0;
-        if (!record_.revoked_passwords.contains(name) && !was_replaced) {
-            record_.overrides.erase(password_path(user.name));
-            return false;
-        }
-        auto& entry = record_.overrides[password_path(user.name)] = password_override(user.name);
-        entry.declared = user.password_file;
-        return true;
-    }
-
-    void plan_credentials(DeclaredUser user, UserState found, const Revocations& revocations) {
-        using enum guard::UserChange::Kind;
-        if (is_password_overridden(user, found)) {
-            user.password_file.clear();
-            found.differs_from_file = false;
-        }
-        const auto subject = "user " + user.name;
-        const auto path = user_path(user.name);
-        const bool creates = !found.exists || (found.needs_password && !found.is_in_kafka);
-        if (!creates) {
-            granted_.insert(path);
-        }
-        const bool sets_password = found.needs_password || found.differs_from_file;
-        if (!sets_password && !found.needs_certificate) {
-            return;
-        }
-        if (found.needs_password && !found.differs_from_file && found.is_in_kafka &&
-            record_.doubted_users.contains(user.name)) {
-            report_.refused.push_back(fmt::format(
-                "user {0}: Kafka may have a newer password than the restored coordinator; run "
-                "`ballast user rotate {0}`, or put a new password into its passwordFile",
-                user.name));
-            return;
-        }
-        auto step = step_for(subject, "issue a certificate to", "issued a certificate to");
-        if (sets_password) {
-            step = found.exists ? step_for(subject, "set the password of", "set the password of")
-                                : step_for(subject, "create", "created");
-            step.record = [this, user, path] {
-                record_.doubted_users.erase(user.name);
-                std::erase(record_.removed, path);
-            };
-        }
-        if (found.differs_from_file && !found.stored_fingerprint.empty()) {
-            add_replaced_password(record_, user.name, found.stored_fingerprint);
-        }
-        step.validate = [this, user] { return kafka_.validate(user); };
-        guard::UserChange change{.user = user.name,
-                                 .kind = found.exists && found.differs_from_file ? replace : issue,
-                                 .revoked = creates ? revocations.why_revoked(path) : ""};
-        if (change.revoked.empty()) {
-            add(std::move(step), std::move(change), {}, user, found);
-        } else {
-            step.is_urgent = true;  // Its consent counts only in this pass.
-            returning_.push_back({std::move(step), std::move(change), user, found});
-        }
-    }
-
-    // One mark confirms all that the file gives back or opens. Without it, those parts are left
-    // out.
-    guard::Consent settle_access(guard::AclChange& acls) {
-        auto asked = guard::unconfirmed(effects_of(acls), {});
-        for (const auto& user : returning_) {
-            std::ranges::move(effects_of(user.change), std::back_inserter(asked));
-        }
-        const auto& mark = state_.declared->confirm_access;
-        // Outdated declarations are only compared, so nothing of this is sent.
-        const bool is_confirmed =
-            asked.empty() || report_.is_outdated ||
-            confirms_access(record_, asked, is_new_file_ ? mark : "", report_);
-        if (is_new_file_ && !mark.empty()) {
-            record_.marks.insert(mark);
-        }
-        guard::Consent consent;
-        if (!is_confirmed) {
-            for (const auto& acl : withhold_unconfirmed(acls)) {
-                record_.objects.acls->erase(acl);
-            }
-            return consent;
-        }
-        if (!acls.revoked.empty() || !returning_.empty()) {
-            record_.doubts_grants = false;
-        }
-        for (const auto& effect : asked) {
-            consent.effects.insert(effect.id());
-        }
-        for (auto& [step, change, user, found] : returning_) {
-            add(std::move(step), std::move(change), consent, user, found);
-        }
-        return consent;
-    }
-
-    void plan_access(const document::Declarations& declared, const std::set<std::string>& spared,
-                     const Revocations& revocations) {
-        auto plan = plan_declared_access(declared, spared, present_.inventory, record_, report_);
-        auto& acls = plan.acls;
-        // What a restored record lists as applied may have been revoked since.
-        const std::set<kafka::Acl> none;
-        const auto& applied = record_.objects.acls;
-        revocations.mark(acls, applied && record_.standing == Standing::current ? *applied : none);
-        for (const auto& acl : record_.removed.empty() ? none : plan.granted) {
-            granted_.insert(acl_path(acl));
-        }
-        record_.objects.acls = std::move(plan.applied.acls);
-        record_.objects.quotas = std::move(plan.applied.quotas);
-        for (const auto& quota : plan.quotas) {
-            const auto lines = describe_import({.quotas = {quota}}, {});
-            add({.subject = lines.front(),
-                 .planned = lines,
-                 .done = lines,
-                 .validate = [this, quota] { return kafka_.validate(quota); }},
-                quota, {});
-        }
-        if (!acls.added.empty() || !acls.removed.empty()) {
-            acls.context = kafka_.acl_context();
-        }
-        for (const auto& user : declared.users) {
-            if (acls.context.users && !user.is_deleted) {
-                acls.context.users->insert(user.name);
-            }
-        }
-        const auto missing = acls.added.size();
-        const auto consent = settle_access(acls);
-        if (acls.added.empty() && acls.removed.empty()) {
-            return;
-        }
-        const auto lines = describe_import({.new_acls = acls.added, .old_acls = acls.removed}, {});
-        PlannedStep step{.subject = "ACLs", .planned = lines, .done = lines, .is_urgent = true};
-        step.record = [this, has_all = acls.added.size() == missing, revoked = acls.revoked] {
-            report_.has_all_acls = has_all;
-            for (const auto& [acl, why] : revoked) {
-                std::erase(record_.removed, acl_path(acl));
-            }
-        };
-        for (const auto& acl : acls.removed) {
-            record_.add_removed(acl_path(acl));
-        }
-        add(std::move(step), std::move(acls), consent);
     }
 };
 

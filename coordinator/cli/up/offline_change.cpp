@@ -4,7 +4,10 @@
 
 #include <algorithm>
 
+#include "common/base/display_width.hpp"
+#include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/config/document_file.hpp"
+#include "coordinator/cli/output/errors.hpp"
 #include "coordinator/plan/stale_revision.hpp"
 
 namespace ballast::cli {
@@ -38,6 +41,27 @@ std::string with_risks(const coordinator::DocumentChange::Difference& difference
     return fmt::format("{}{}{}", difference.what,
                        difference.may_lose ? "  (records may be lost)" : "",
                        difference.less_secure ? "  (less secure)" : "");
+}
+
+void show_offline_change(const coordinator::DocumentChange& change,
+                         const std::vector<document::DeclarationChange>& declared,
+                         Terminal& terminal) {
+    if (!change.differences.empty()) {
+        terminal.write("  changes to the cluster configuration:\n");
+    }
+    for (const auto& difference : change.differences) {
+        terminal.write("    " + with_risks(difference) + "\n");
+    }
+    for (const auto& warning : change.warnings) {
+        print_warning(terminal, printable(warning));
+    }
+    if (!declared.empty()) {
+        terminal.write(
+            "  changes to the declarations (`ballast health` reports any that are refused):\n");
+    }
+    for (const auto& entry : declared) {
+        terminal.write("    " + printable(declaration_change_line(entry)) + "\n");
+    }
 }
 
 Result<void> confirm_offline_change(const coordinator::DocumentChange& change, ConfirmFlags flags,

@@ -21,6 +21,10 @@ Result<void> check_base_revision(const std::vector<coordinator::Revision>& revis
 // The difference, followed by its risks in parentheses.
 std::string with_risks(const coordinator::DocumentChange::Difference& difference);
 
+void show_offline_change(const coordinator::DocumentChange& change,
+                         const std::vector<document::DeclarationChange>& declared,
+                         Terminal& terminal);
+
 // Errors: those of confirm_change(), followed by the risky differences.
 Result<void> confirm_offline_change(const coordinator::DocumentChange& change, ConfirmFlags flags,
                                     Terminal& terminal);

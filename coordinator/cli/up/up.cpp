@@ -13,7 +13,6 @@
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/bootstrap.hpp"
 #include "coordinator/cli/client/clean_stop.hpp"
-#include "coordinator/cli/config/declaration_apply.hpp"
 #include "coordinator/cli/frame/interrupts.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
@@ -134,22 +133,7 @@ int Up::decide() {
     if (!change) {
         return fail_with(change.error());
     }
-    if (!change->differences.empty()) {
-        terminal_.write("  changes to the cluster configuration:\n");
-        for (const auto& difference : change->differences) {
-            terminal_.write("    " + with_risks(difference) + "\n");
-        }
-    }
-    for (const auto& warning : change->warnings) {
-        print_warning(terminal_, printable(warning));
-    }
-    if (const auto declared = start_.declaration_changes(); !declared.empty()) {
-        terminal_.write(
-            "  changes to the declarations (`ballast health` reports any that are refused):\n");
-        for (const auto& entry : declared) {
-            terminal_.write("    " + printable(declaration_change_line(entry)) + "\n");
-        }
-    }
+    show_offline_change(*change, start_.declaration_changes(), terminal_);
     for (const auto& note : start_.plan().notes) {
         terminal_.write("  note: " + suggest_for(start_.name(), note) + "\n");
     }

@@ -33,6 +33,7 @@
 #include "coordinator/platform/kubernetes/cluster_secrets.hpp"
 #include "coordinator/platform/kubernetes/config_map_inventories.hpp"
 #include "coordinator/platform/kubernetes/config_map_journal.hpp"
+#include "coordinator/platform/kubernetes/former_super_users.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/own_pod.hpp"
 #include "coordinator/platform/kubernetes/pod_folder.hpp"
@@ -44,8 +45,6 @@
 
 namespace ballast::coordinator {
 namespace {
-
-constexpr const char* kSuperUsers = "super-users";
 
 namespace net = boost::asio;
 
@@ -207,15 +206,7 @@ class KubernetesPlatform final : public Platform {
     Result<void> accept_document(const document::Document& document,
                                  const RevisionNote& /*note*/) override {
         auto data = to_data(document);
-        const auto before = this->document();
-        if (auto users = super_users_of(before.value_or(document)); !users.empty()) {
-            auto history = super_users();
-            if (!history.is_complete) {
-                return fail(ErrorKind::unreachable, "the former super users could not be read");
-            }
-            users.merge(history.ever);
-            data[kSuperUsers] = join(std::vector(users.begin(), users.end()), "\n");
-        }
+        TRY_VOID(add_super_users(data, *api_, in_.cluster, this->document().value_or(document)));
         TRY_VOID(run_here(patch_mark(*api_, in_.cluster, std::move(data))));
         return use_document(document);
     }
@@ -224,17 +215,7 @@ class KubernetesPlatform final : public Platform {
         return kept_by_chart("run `helm history` to list the revisions");
     }
 
-    // Helm has the revisions, so NAME-born lists everyone who has been a super user.
-    SuperUserHistory super_users() override {
-        const auto mark = run_here(api_->find(kConfigMaps, mark_of(in_.cluster)));
-        SuperUserHistory history{.is_complete = mark.has_value()};
-        const auto listed = mark.value_or(Json::Value())["data"][kSuperUsers].asString();
-        for (const auto user : split(listed, '\n')) {
-            history.ever.emplace(user);
-        }
-        history.ever.erase("");
-        return history;
-    }
+    SuperUserHistory super_users() override { return listed_super_users(*api_, in_.cluster); }
 
     Result<std::string> read_record(Record record) override {
         return read_config_map_record(*api_, in_.cluster, record);

@@ -8,43 +8,17 @@
 #include "coordinator/admin/topics/import_plan.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/state/declarations_file.hpp"
+#include "tests/sim/declarations/declared_file.hpp"
 #include "tests/sim/declarations/kafka_model.hpp"
 
 namespace ballast::sim {
 namespace {
 
-using document::Declarations;
 using Texts = std::vector<std::string>;
 
-const Texts kTopics{"a", "b"};
 const Texts kUsers{"u", "v"};
 const Texts kKeys{"retention.ms",        "retention.ms",   "retention.bytes",
                   "delete.retention.ms", "cleanup.policy", "max.message.bytes"};
-
-// What the operator meant by writing a mark. Copies of the file share it.
-struct Intent {
-    std::string object;
-    std::string key;
-    bool is_fresh = true;
-    std::string only = {};  // A pasted code is for the state in which it was printed.
-};
-
-struct File {
-    Declarations declared;
-    std::map<std::string, std::shared_ptr<Intent>> intents;
-    std::shared_ptr<Intent> access = {};  // of `confirmAccess`
-};
-
-bool declares_user(const Declarations& declared, const std::string& name) {
-    return std::ranges::any_of(
-        declared.users, [&](const auto& user) { return user.name == name && !user.is_deleted; });
-}
-
-template <class Entry>
-Entry& entry_of(std::vector<Entry>& entries, const std::string& name) {
-    const auto found = std::ranges::find(entries, name, &Entry::name);
-    return found == entries.end() ? entries.emplace_back(Entry{.name = name}) : *found;
-}
 
 class History {
   public:
@@ -56,12 +30,12 @@ class History {
         kafka_.on_right = [this](const auto& right, bool is_granted) {
             judge_right(right, is_granted);
         };
-        kafka_.on_access = [this] { judge_access(); };
+        kafka_.on_access = [this] { report(access_.judge_access()); };
         kafka_.password_files = {{"u", "u1"}, {"v", "v1"}};
         kafka_.configuration.authorization.allow_everyone = one_in(2);
         kafka_.hides_open_resources = plant == Plant::ignores_open_resources;
         kafka_.hides_replaced_passwords = plant == Plant::forgets_replaced_passwords;
-        allowed_ = allowed_now();
+        access_.allowed = access_.allowed_now();
     }
 
     Outcome run() {
@@ -76,14 +50,11 @@ class History {
             kafka_.steps_left = one_in(7) ? 1 + static_cast<int>(random_() % 12) : -1;
             kafka_.is_reachable = !one_in(20);
             kafka_.allows_deletion = !one_in(6);
-            is_command_ = has_yes_ = has_flag_ = false;
-            access_consent_.reset();
+            is_command_ = has_yes_ = false;
             tell(fmt::format("--- killed after {}, reachable: {}", kafka_.steps_left,
                              kafka_.is_reachable));
             (this->*any(actions))();
-            if (std::exchange(has_used_consent_, false) && access_consent_) {
-                access_consent_->is_fresh = false;
-            }
+            access_.end_step();
             plant_bug();
             backups_.push_back(kafka_.files);
         }
@@ -103,16 +74,7 @@ class History {
     bool is_command_ = false;
     bool has_yes_ = false;
     std::map<std::string, std::shared_ptr<Intent>> consents_;  // by the state that they replace
-    // A command names its right, or has --allow-less-security.
-    bool has_flag_ = false;
-    std::shared_ptr<Intent> access_consent_;  // that of the file in this step, if it is fresh
-    bool has_used_consent_ = false;
-    std::map<std::string, bool> revoked_;  // true: the record of it was lost
-    // The operator has answered for the lost record, or nothing shows that there was one.
-    bool may_forget_ = false;
-    std::set<std::pair<std::string, std::string>> allowed_;  // users and topics
-    std::set<std::string> just_granted_;
-    std::set<std::string> ever_super_;
+    AccessJudge access_{kafka_};
     std::set<std::string> emergencies_;  // the states that only an operator may end
 
     bool one_in(unsigned count) { return random_() % count == 0; }
@@ -131,6 +93,7 @@ class History {
             outcome_.violation = invariant;
         }
     }
+    void report(const char* broken) { check(broken == nullptr, broken); }
     Declarations stored() const {
         return parse_declarations(kafka_.files.declarations.value_or(""), "").value();
     }
@@ -174,63 +137,23 @@ class History {
               "expired");
     }
 
-    bool use_access_consent() {
-        has_used_consent_ = true;
-        return has_flag_ || access_consent_;
-    }
-
     void judge_right(const std::string& right, bool is_granted) {
         tell((is_granted ? "granted: " : "revoked: ") + right);
-        if (!is_granted) {
-            check(is_command_ || !right.starts_with("user ") || use_consent(right), "locked out");
-            revoked_[right] = false;
-            ++outcome_.revocations;
+        if (is_granted) {
+            report(access_.judge_grant(right));
             return;
         }
-        just_granted_.insert(right);
-        const auto revoked = revoked_.extract(right);
-        if (revoked && right.starts_with("password")) {
-            check(revoked.mapped(), "password revived");
-        } else if (revoked) {
-            check((revoked.mapped() && may_forget_) || use_access_consent(), "revived");
-        }
-    }
-
-    std::set<std::pair<std::string, std::string>> allowed_now() const {
-        std::set<std::pair<std::string, std::string>> allowed;
-        for (const auto* const user : {"u", "v", "ANONYMOUS"}) {
-            for (const auto& topic : kTopics) {
-                if (kafka_.allows(user, topic)) {
-                    allowed.emplace(user, topic);
-                }
-            }
-        }
-        return allowed;
-    }
-
-    // Whoever can do more than before has an ACL that judge_right() has seen, is a super user for
-    // the first time, or needs a consent.
-    void judge_access() {
-        const auto& supers = kafka_.configuration.authorization.super_users;
-        const auto before = std::exchange(allowed_, allowed_now());
-        for (const auto& [user, topic] : allowed_) {
-            const bool is_new_super =
-                std::ranges::count(supers, user) > 0 && !ever_super_.contains(user);
-            if (!before.contains({user, topic}) && !is_new_super &&
-                !just_granted_.contains(describe_acl(read_acl(user, topic)))) {
-                check(use_access_consent(), user == "ANONYMOUS" ? "opened" : "regained");
-            }
-        }
-        just_granted_.clear();
-        ever_super_.insert(supers.begin(), supers.end());
+        check(is_command_ || !right.starts_with("user ") || use_consent(right), "locked out");
+        access_.revoked[right] = false;
+        ++outcome_.revocations;
     }
 
     // A mark is a consent only until its file has once been applied undisturbed.
     void give_consents(const File& file) {
         if (file.access && file.access->is_fresh) {
-            access_consent_ = file.access;
+            access_.consent = file.access;
             file.access->is_fresh = !is_undisturbed();
-            may_forget_ = true;
+            access_.may_forget = true;
         }
         for (const auto& [name, intent] : file.intents) {
             if (intent->is_fresh && (intent->only.empty() || intent->only == state_of(*intent))) {
@@ -423,21 +346,21 @@ class History {
 
     void change_super_users() {
         const auto users = any<Texts>({{}, {}, {"u"}, {"v"}, {"u", "v"}});
-        has_flag_ = one_in(3);
-        tell(fmt::format("{} super users, confirmed: {}", users.size(), has_flag_));
+        access_.has_flag = one_in(3);
+        tell(fmt::format("{} super users, confirmed: {}", users.size(), access_.has_flag));
         if (plant_ == Plant::forgets_super_users) {
             kafka_.revisions.clear();
         }
         const bool is_first = std::ranges::none_of(
-            users, [&](const std::string& user) { return ever_super_.contains(user); });
-        check(kafka_.set_super_users(users, has_flag_) || !is_first, "first grant refused");
+            users, [&](const std::string& user) { return access_.ever_super.contains(user); });
+        check(kafka_.set_super_users(users, access_.has_flag) || !is_first, "first grant refused");
     }
 
     void change_password_file() {
         kafka_.password_files["u"] = any<std::string>({"u1", "u2", "u3"});
         tell("the password file has " + kafka_.password_files["u"]);
         if (one_in(8) && drops(password_path("u"))) {
-            std::erase_if(revoked_,
+            std::erase_if(access_.revoked,
                           [](const auto& one) { return one.first.starts_with("password"); });
         }
     }
@@ -461,7 +384,7 @@ class History {
         using enum guard::UserChange::Kind;
         const auto user = any(kUsers);
         const auto acl = read_acl(user, any(kTopics), one_in(5));
-        is_command_ = has_flag_ = true;
+        is_command_ = access_.has_flag = true;
         tell("a command changes " + describe_acl(acl));
         if (one_in(2)) {
             const bool exists = kafka_.acls->contains(acl);
@@ -470,7 +393,7 @@ class History {
                                  false);
         } else if (one_in(5)) {
             if (drops(acl_path(acl))) {
-                revoked_.erase(describe_acl(acl));
+                access_.revoked.erase(describe_acl(acl));
             }
         } else if (!kafka_.logins.contains(user)) {
             (void)kafka_.change_user({user, issue});
@@ -493,11 +416,11 @@ class History {
         const auto changes = coordinator::compare(present->inventory, wanted, one_in(2));
         is_command_ = true;
         has_yes_ = one_in(2);
-        has_flag_ = one_in(3);
-        tell(fmt::format("import, confirmed: {}, less security: {}", has_yes_, has_flag_));
+        access_.has_flag = one_in(3);
+        tell(fmt::format("import, confirmed: {}, less security: {}", has_yes_, access_.has_flag));
         emergencies_.clear();
         (void)kafka_.command(import_change_set(kafka_, present->inventory, changes).value(),
-                             has_yes_, has_flag_ || plant_ == Plant::accepts_imported_acls);
+                             has_yes_, access_.has_flag || plant_ == Plant::accepts_imported_acls);
     }
 
     void use_other_tool() {
@@ -533,11 +456,11 @@ class History {
         }
         consents_.clear();
         submitted_.reset();
-        for (auto& [right, is_forgotten] : revoked_) {
+        for (auto& [right, is_forgotten] : access_.revoked) {
             is_forgotten = true;
         }
-        may_forget_ = !files.declarations && !files.record && !files.was_restored &&
-                      plant_ != Plant::trusts_restored_files;
+        access_.may_forget = !files.declarations && !files.record && !files.was_restored &&
+                             plant_ != Plant::trusts_restored_files;
     }
 
     void plant_bug() {

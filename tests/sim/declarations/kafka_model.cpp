@@ -167,7 +167,9 @@ Result<void> KafkaModel::set_super_users(std::vector<std::string> users,
     auto wanted = configuration;
     wanted.authorization.super_users = std::move(users);
     auto change = compare_documents(configuration, wanted, {});
-    judge_super_users(change, configuration, wanted, super_user_history(revisions));
+    if (!added_super_users(configuration, wanted).empty()) {
+        judge_super_users(change, configuration, wanted, super_user_history(revisions));
+    }
     TRY_VOID(check_confirmed(change, {.less_security = allows_less_security}));
     configuration = std::move(wanted);
     on_access();

@@ -5,6 +5,8 @@
 #include <gmock/gmock.h>
 
 #include "common/base/files.hpp"
+#include "coordinator/platform/kubernetes/former_super_users.hpp"
+#include "coordinator/platform/kubernetes/pod_keeper.hpp"
 #include "coordinator/platform/local/local_platform.hpp"
 #include "tests/unit/cli_cluster/temporary_folder.hpp"
 #include "tests/unit/platform/fake_kubernetes.hpp"
@@ -71,6 +73,23 @@ TEST(ConfigMapInventories, HaveTheRecordWhereTheLastReleaseWroteIt) {
     const auto record = parse_applied_record(text).value();
     EXPECT_EQ(record.removed.size(), 2U);
     EXPECT_FALSE(record.doubts_grants);
+}
+
+TEST(FormerSuperUsers, AreThoseOfEveryReplacedConfiguration) {
+    const FakeKubernetes server;
+    const auto api = server.api();
+    ASSERT_TRUE(run_here(api.ask({.verb = KubernetesVerb::create,
+                                  .resource = kConfigMaps,
+                                  .body = new_config_map("demo", mark_of("demo"))})));
+    for (const auto* const user : {"leaver", "admin"}) {
+        Json::Value data;
+        ASSERT_TRUE(add_super_users(data, api, "demo",
+                                    {.authorization = {.is_on = true, .super_users = {user}}}));
+        ASSERT_TRUE(run_here(patch_mark(api, "demo", data)));
+    }
+    const auto history = listed_super_users(api, "demo");
+    EXPECT_TRUE(history.is_complete);
+    EXPECT_THAT(history.ever, testing::ElementsAre("User:admin", "User:leaver"));
 }
 
 TEST(MovedCoordinator, TakesTheSettingsRecordOnce) {

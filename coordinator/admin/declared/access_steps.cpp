@@ -1,0 +1,252 @@
+#include "coordinator/admin/declared/access_steps.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "coordinator/admin/declared/access_plan.hpp"
+#include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/admin/declared/overrides.hpp"
+#include "coordinator/admin/declared/revocations.hpp"
+#include "coordinator/admin/topics/import_plan.hpp"
+
+namespace ballast {
+namespace {
+
+using document::DeclaredUser;
+
+// Its steps run after it is gone, so they must not refer to it.
+class AccessPlanner {
+  public:
+    AccessPlanner(PassSteps& steps, const document::Declarations& declared,
+                  const coordinator::Inventory& present, bool is_new_file)
+        : steps_(steps),
+          record_(steps.record()),
+          kafka_(steps.kafka()),
+          report_(steps.report()),
+          declared_(declared),
+          present_(present),
+          is_new_file_(is_new_file),
+          revocations_(record_, record_.doubts_grants) {}
+
+    void plan() {
+        std::set<std::string> spared;
+        for (const auto& user : declared_.users) {
+            if (!plan_user(user)) {
+                spared.insert(user.name);
+            }
+        }
+        plan_access(spared);
+        std::erase_if(record_.removed, [&](const auto& name) { return granted_.contains(name); });
+    }
+
+  private:
+    PassSteps& steps_;
+    AppliedRecord& record_;
+    KafkaAdmin& kafka_;
+    DeclarationReport& report_;
+    const document::Declarations& declared_;
+    const coordinator::Inventory& present_;
+    bool is_new_file_;
+    Revocations revocations_;
+    // These users wait for the decision about the file's changes to access.
+    struct ReturningUser {
+        PlannedStep step;
+        guard::UserChange change;
+        DeclaredUser user;
+        UserState found;
+    };
+    std::vector<ReturningUser> returning_;
+    std::set<std::string> granted_;  // These rights are declared, and Kafka has them.
+
+    // Returns false if the user is marked for deletion but stays.
+    bool plan_user(const DeclaredUser& user) {
+        const auto found = kafka_.read_user(user, present_.logins);
+        if (!found) {
+            report_.add_failure("user " + user.name, found.error());
+            return !user.is_deleted;
+        }
+        const auto path = user_path(user.name);
+        if (!user.is_deleted) {
+            if (!record_.overrides.contains(path)) {
+                plan_credentials(user, *found);
+            }
+            return true;
+        }
+        const auto& acls = record_.objects.acls;
+        const auto principal = "User:" + user.name;
+        const bool has_acls = acls && !record_.deleted.contains("user " + user.name) &&
+                              std::ranges::count(*acls, principal, &kafka::Acl::principal) != 0;
+        EntryMarks marks(record_, is_new_file_, path, marks_of(user), user.confirm);
+        const bool goes = steps_.plan_deletion(
+            marks, found->exists || has_acls, marks_of(user),
+            guard::UserChange{user.name, guard::UserChange::Kind::remove}, user, *found);
+        if (goes && found->exists) {
+            record_.add_removed(path);
+        }
+        return goes;
+    }
+
+    // After a restore, a password that differs from its file may have been rotated since.
+    bool is_password_overridden(const DeclaredUser& user, const UserState& found) {
+        const auto name = user.name + "/" + found.file_fingerprint;
+        if (record_.uncompared_users.erase(user.name) != 0 && found.is_in_kafka &&
+            found.differs_from_file) {
+            record_.revoked_passwords.insert(name);
+        }
+        const auto replaced = replaced_password(user.name) + found.file_fingerprint;
+        if (record_.consents.erase(password_path(user.name) + kDropped) != 0) {
+            record_.revoked_passwords.erase(name);
+            std::erase(record_.removed, replaced);
+        }
+        // A replacement may have been recorded, and then not have reached Kafka.
+        const bool was_replaced = (found.differs_from_file || found.needs_password) &&
+                                  std::ranges::count(record_.removed, replaced) != 0;
+        if (!record_.revoked_passwords.contains(name) && !was_replaced) {
+            record_.overrides.erase(password_path(user.name));
+            return false;
+        }
+        auto& entry = record_.overrides[password_path(user.name)] = password_override(user.name);
+        entry.declared = user.password_file;
+        return true;
+    }
+
+    void plan_credentials(DeclaredUser user, UserState found) {
+        using enum guard::UserChange::Kind;
+        if (is_password_overridden(user, found)) {
+            user.password_file.clear();
+            found.differs_from_file = false;
+        }
+        const auto subject = "user " + user.name;
+        const auto path = user_path(user.name);
+        const bool creates = !found.exists || (found.needs_password && !found.is_in_kafka);
+        if (!creates) {
+            granted_.insert(path);
+        }
+        const bool sets_password = found.needs_password || found.differs_from_file;
+        if (!sets_password && !found.needs_certificate) {
+            return;
+        }
+        if (found.needs_password && !found.differs_from_file && found.is_in_kafka &&
+            record_.doubted_users.contains(user.name)) {
+            report_.refused.push_back(fmt::format(
+                "user {0}: Kafka may have a newer password than the restored coordinator; run "
+                "`ballast user rotate {0}`, or put a new password into its passwordFile",
+                user.name));
+            return;
+        }
+        auto step = step_for(subject, "issue a certificate to", "issued a certificate to");
+        if (sets_password) {
+            step = found.exists ? step_for(subject, "set the password of", "set the password of")
+                                : step_for(subject, "create", "created");
+            step.record = [&record = record_, user, path] {
+                record.doubted_users.erase(user.name);
+                std::erase(record.removed, path);
+            };
+        }
+        if (found.differs_from_file && !found.stored_fingerprint.empty()) {
+            add_replaced_password(record_, user.name, found.stored_fingerprint);
+        }
+        step.validate = [&kafka = kafka_, user] { return kafka.validate(user); };
+        guard::UserChange change{.user = user.name,
+                                 .kind = found.exists && found.differs_from_file ? replace : issue,
+                                 .revoked = creates ? revocations_.why_revoked(path) : ""};
+        if (change.revoked.empty()) {
+            steps_.add(std::move(step), std::move(change), {}, user, found);
+        } else {
+            step.is_urgent = true;  // Its consent counts only in this pass.
+            returning_.push_back({std::move(step), std::move(change), user, found});
+        }
+    }
+
+    // One mark confirms all that the file gives back or opens. Without it, those parts are left
+    // out.
+    guard::Consent settle_access(guard::AclChange& acls) {
+        auto asked = guard::unconfirmed(effects_of(acls), {});
+        for (const auto& user : returning_) {
+            std::ranges::move(effects_of(user.change), std::back_inserter(asked));
+        }
+        const auto& mark = declared_.confirm_access;
+        // Outdated declarations are only compared, so nothing of this is sent.
+        const bool is_confirmed =
+            asked.empty() || report_.is_outdated ||
+            confirms_access(record_, asked, is_new_file_ ? mark : "", report_);
+        if (is_new_file_ && !mark.empty()) {
+            record_.marks.insert(mark);
+        }
+        guard::Consent consent;
+        if (!is_confirmed) {
+            for (const auto& acl : withhold_unconfirmed(acls)) {
+                record_.objects.acls->erase(acl);
+            }
+            return consent;
+        }
+        if (!acls.revoked.empty() || !returning_.empty()) {
+            record_.doubts_grants = false;
+        }
+        for (const auto& effect : asked) {
+            consent.effects.insert(effect.id());
+        }
+        for (auto& [step, change, user, found] : returning_) {
+            steps_.add(std::move(step), std::move(change), consent, user, found);
+        }
+        return consent;
+    }
+
+    void plan_access(const std::set<std::string>& spared) {
+        auto plan = plan_declared_access(declared_, spared, present_, record_, report_);
+        auto& acls = plan.acls;
+        // What a restored record lists as applied may have been revoked since.
+        const std::set<kafka::Acl> none;
+        const auto& applied = record_.objects.acls;
+        revocations_.mark(acls, applied && record_.standing == Standing::current ? *applied : none);
+        for (const auto& acl : record_.removed.empty() ? none : plan.granted) {
+            granted_.insert(acl_path(acl));
+        }
+        record_.objects.acls = std::move(plan.applied.acls);
+        record_.objects.quotas = std::move(plan.applied.quotas);
+        for (const auto& quota : plan.quotas) {
+            const auto lines = describe_import({.quotas = {quota}}, {});
+            steps_.add({.subject = lines.front(),
+                        .planned = lines,
+                        .done = lines,
+                        .validate = [&kafka = kafka_, quota] { return kafka.validate(quota); }},
+                       quota, {});
+        }
+        if (!acls.added.empty() || !acls.removed.empty()) {
+            acls.context = kafka_.acl_context();
+        }
+        for (const auto& user : declared_.users) {
+            if (acls.context.users && !user.is_deleted) {
+                acls.context.users->insert(user.name);
+            }
+        }
+        const auto missing = acls.added.size();
+        const auto consent = settle_access(acls);
+        if (acls.added.empty() && acls.removed.empty()) {
+            return;
+        }
+        const auto lines = describe_import({.new_acls = acls.added, .old_acls = acls.removed}, {});
+        PlannedStep step{.subject = "ACLs", .planned = lines, .done = lines, .is_urgent = true};
+        step.record = [&steps = steps_, has_all = acls.added.size() == missing,
+                       revoked = acls.revoked] {
+            steps.report().has_all_acls = has_all;
+            for (const auto& [acl, why] : revoked) {
+                std::erase(steps.record().removed, acl_path(acl));
+            }
+        };
+        for (const auto& acl : acls.removed) {
+            record_.add_removed(acl_path(acl));
+        }
+        steps_.add(std::move(step), std::move(acls), consent);
+    }
+};
+
+}  // namespace
+
+void plan_access_steps(PassSteps& steps, const document::Declarations& declared,
+                       const coordinator::Inventory& present, bool is_new_file) {
+    AccessPlanner(steps, declared, present, is_new_file).plan();
+}
+
+}  // namespace ballast

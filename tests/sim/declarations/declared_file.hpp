@@ -1,0 +1,27 @@
+// A file of declarations as the operator of a history writes it.
+#pragma once
+
+#include "tests/sim/declarations/access_judge.hpp"
+
+namespace ballast::sim {
+
+using document::Declarations;
+
+struct File {
+    Declarations declared;
+    std::map<std::string, std::shared_ptr<Intent>> intents;
+    std::shared_ptr<Intent> access = {};  // of `confirmAccess`
+};
+
+inline bool declares_user(const Declarations& declared, const std::string& name) {
+    return std::ranges::any_of(
+        declared.users, [&](const auto& user) { return user.name == name && !user.is_deleted; });
+}
+
+template <class Entry>
+Entry& entry_of(std::vector<Entry>& entries, const std::string& name) {
+    const auto found = std::ranges::find(entries, name, &Entry::name);
+    return found == entries.end() ? entries.emplace_back(Entry{.name = name}) : *found;
+}
+
+}  // namespace ballast::sim
