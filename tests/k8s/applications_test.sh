@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(install_declared pod_settings application roll_back rotate_ca rotate_password)
+steps=(install_declared pod_settings application roll_back revoke rotate_ca rotate_password)
 values=(--values "$here/applications_test.yaml")
 pods=4
 
@@ -91,6 +91,17 @@ roll_back() {
     helm_waits upgrade --set 'topics[1].name=unwanted,kafka.config.log\.retention\.hours=1'
   check "the first values apply again" helm_waits upgrade
   check "and the refused ones have created nothing" lacks unwanted ballast topic list
+}
+
+revoke() {
+  local code
+  check "an ACL is revoked" helm_waits upgrade --set 'users[1].acls[0].operations={describe}'
+  check "the earlier values do not grant it again" fails_with . helm_waits upgrade
+  check "health has the line that confirms it" says 'revoked through Ballast.*confirmAccess: access@' ballast health
+  check "and the ACL stays revoked" lacks write ballast acl list --user shop
+  code=$({ ballast health || true; } | grep -o -m1 'access@[0-9a-f]*')
+  check "with that line, the values apply" helm_waits upgrade --set "confirmAccess=$code"
+  check "and the ACL is back" says write ballast acl list --user shop
 }
 
 secret_value() {
