@@ -343,6 +343,9 @@ int Up::cancel() {
 
 void Up::explain(const NodeWatch& node) {
     print_problem(terminal_, fmt::format("{}: {}", node.name, describe(node)));
+    if (node.report && node.report->state == "HELD" && !node.report->next_step.empty()) {
+        terminal_.write_error("    next: " + printable(node.report->next_step) + "\n");
+    }
     const auto folder = start_.folder().node(node.name);
     if (!node.report || node.report->run_wanted()) {
         const auto outcomes = processes_.run({{{start_.agent_binary(), "logs", "--node-dir",
