@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(install_declared pod_settings application roll_back revoke rotate_ca rotate_password)
+steps=(install_declared pod_settings application roll_back revoke super_user rotate_ca rotate_password)
 values=(--values "$here/applications_test.yaml")
 pods=4
 
@@ -102,6 +102,15 @@ revoke() {
   code=$({ ballast health || true; } | grep -o -m1 'access@[0-9a-f]*')
   check "with that line, the values apply" helm_waits upgrade --set "confirmAccess=$code"
   check "and the ACL is back" says write ballast acl list --user shop
+}
+
+super_user() {
+  check "a super user is added" helm_waits upgrade --set 'authorization.superUsers={leaver}'
+  check "and removed" helm_waits upgrade
+  kube delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" >/dev/null
+  check "a new coordinator does not let the earlier values bring it back" \
+    fails_with 'allow-less-security' helm_waits upgrade --set 'authorization.superUsers={leaver}'
+  check "the current values apply again" helm_waits upgrade
 }
 
 secret_value() {

@@ -160,6 +160,17 @@ TEST_F(HostBundles, ANewListenerIsInTheCertificatesBeforeItIsApplied) {
     EXPECT_THAT(document_in(after).value().kafka.listeners, IsEmpty());
 }
 
+TEST_F(HostBundles, ASuperUserNeedsAConsentWhileNoHostAnswers) {
+    write_config("authorization: {superUsers: []}\n");
+    prepare();
+    write_config("authorization: {superUsers: [leaver]}\n");
+    inputs_.confirm = [](const coordinator::DocumentChange& change) -> Result<void> {
+        return fail(ErrorKind::refused, change.is_less_secure() ? change.warnings.back() : "");
+    };
+    EXPECT_THAT(prepare_machines(inputs_).error().message,
+                HasSubstr("User:leaver becomes a super user"));
+}
+
 TEST_F(HostBundles, StartupKeysAreDeliveredOnceConfirmed) {
     EXPECT_EQ(install(prepare()), "");
     write_config("logging: {format: json}\n");
