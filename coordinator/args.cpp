@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 
 #include "common/base/build_info.hpp"
+#include "common/base/units.hpp"
 
 namespace ballast::coordinator {
 
@@ -43,6 +44,19 @@ std::expected<RunVerb, int> parse_arguments(int argc, char** argv) {
             },
             "In Kubernetes: maintenance window in which chart changes start, in UTC, such as \"Sat "
             "02:00-05:00\"")
+        ->needs(cluster);
+    command
+        ->add_option_function<std::string>(
+            "--throttle",
+            [&](const std::string& text) {
+                const auto rate = parse_size(text);
+                if (!rate) {
+                    throw CLI::ValidationError("--throttle", rate.error().message);
+                }
+                run.throttle = *rate;
+            },
+            "In Kubernetes: bytes per second for each broker when the chart moves replicas, such "
+            "as 50M")
         ->needs(cluster);
     auto* const hook = app.add_subcommand(
         "await-status", "In Kubernetes: wait until the coordinator has judged the chart's values");

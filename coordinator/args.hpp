@@ -16,6 +16,7 @@ struct RunVerb {
     std::filesystem::path cluster_files;
     std::string rack_label;            // as in PodInputs
     std::optional<TimeWindow> window;  // likewise
+    std::int64_t throttle = 0;         // as in Coordinator::Inputs
     bool awaits_status = false;        // `await-status` instead of `run`
 };
 

@@ -40,6 +40,7 @@ class Coordinator {
         std::string version;
         CoordinatorPlacement placement = {};
         Deployment deployment = Deployment::local;
+        std::int64_t chart_throttle = 0;  // as Goal::throttle, for scaling that the chart starts
     };
 
     explicit Coordinator(Inputs inputs);

@@ -6,11 +6,24 @@
 #include "common/base/json.hpp"
 #include "common/document/pools.hpp"
 #include "coordinator/coordinator.hpp"
-#include "coordinator/reconcile/gate/staged_gate.hpp"
 
 namespace ballast::coordinator {
 
 namespace net = boost::asio;
+
+namespace {
+
+Json::Value chart_scale_request(Role role, int count, std::int64_t throttle) {
+    Json::Value body;
+    body["role"] = std::string(to_string(role));
+    body["replicas"] = count;
+    if (throttle > 0) {
+        body["throttle"] = Json::Int64{throttle};
+    }
+    return body;
+}
+
+}  // namespace
 
 net::awaitable<Result<Operation>> Coordinator::begin_for_chart(OperationRequest wanted,
                                                                std::string body) {
@@ -34,14 +47,12 @@ net::awaitable<Result<Operation>> Coordinator::begin_unasked(OperationRequest wa
 net::awaitable<Result<Operation>> Coordinator::scale_for_chart(Role role, int count,
                                                                std::string key) {
     return begin_for_chart({.work = {.kind = OperationKind::scale}, .key = std::move(key)},
-                           scale_body(role, count));
+                           to_json(chart_scale_request(role, count, in_.chart_throttle)));
 }
 
 net::awaitable<Result<Operation>> Coordinator::scale_pools_for_chart(const document::Kafka& wanted,
                                                                      std::string key) {
-    Json::Value body;
-    body["role"] = "kafka";
-    body["replicas"] = broker_count(wanted);
+    auto body = chart_scale_request(Role::kafka, broker_count(wanted), in_.chart_throttle);
     body["pools"] = to_json_value(wanted.pools);
     return begin_for_chart({.work = {.kind = OperationKind::scale}, .key = std::move(key)},
                            to_json(body));

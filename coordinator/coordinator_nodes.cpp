@@ -8,6 +8,7 @@
 #include "coordinator/admin/admin_cluster.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/coordinator.hpp"
+#include "coordinator/operations/move_survey.hpp"
 
 namespace ballast::coordinator {
 
@@ -71,6 +72,9 @@ boost::asio::awaitable<Result<void>> Coordinator::administer(AdminWork work) {
     auto cluster = stored_cluster();
     if (const auto* const active = std::as_const(operations_).book().active()) {
         cluster.active_operation = active->id;
+        if (active->moves.all) {
+            cluster.planned_factors = planned_factors(active->moves);
+        }
     }
     for (const auto& node : in_.identity.nodes) {
         cluster.nodes.push_back({.cluster = cluster.name,

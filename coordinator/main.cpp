@@ -85,6 +85,7 @@ Result<Coordinator::Inputs> load(const RunVerb& verb) {
     inputs.identity = *std::move(identity);
     inputs.tokens = folder / "token";
     inputs.deployment = deployment_of(verb);
+    inputs.chart_throttle = verb.throttle;
     if (const auto placement = load_placement(folder.parent_path());
         placement.address == inputs.identity.address) {
         inputs.placement = placement;

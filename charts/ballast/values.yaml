@@ -97,7 +97,9 @@ healing: {}  # {deadBrokerAfter: 30m} re-replicates the partitions of one dead b
 # quotas: []
 # confirmAccess: ""            # the code of a refused change to access; it counts once
 
-operations: {window: ""}       # maintenance window for changed values, in UTC, e.g. "Sat 02:00-05:00"
+operations:
+  window: ""                   # maintenance window for changed values, in UTC, e.g. "Sat 02:00-05:00"
+  throttle: auto               # for each broker while scaling moves replicas, e.g. 50MB/s
 
 coordinator:
   resources:

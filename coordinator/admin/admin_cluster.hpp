@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,8 @@ struct AdminCluster {
     std::function<Result<void>(const std::string&)> keep_applied_declarations = {};
     std::string active_operation =
         {};  // Its ID when the call began. Only the coordinator knows it.
+    // By topic, where that operation has Kafka list the old and the new replicas together.
+    std::map<std::string, std::int32_t> planned_factors = {};
 };
 
 std::vector<BrokerAgent> broker_agents(const AdminCluster& cluster);

@@ -64,7 +64,9 @@ Result<KafkaState> ClusterKafka::read(const ReadScope& scope) {
     const auto ask = [&](kafka::Exchange& exchange, kafka::CallLimit limit) {
         return read_scope(exchange, scope, limit);
     };
-    return ask_any_broker<KafkaState>(broker_agents(cluster_), ask, kLargeRequest);
+    TRY(auto state, ask_any_broker<KafkaState>(broker_agents(cluster_), ask, kLargeRequest));
+    coordinator::set_factors(state.inventory, cluster_.planned_factors);
+    return state;
 }
 
 Result<TopicDescription> ClusterKafka::describe(const std::string& topic) {

@@ -74,6 +74,13 @@ void refuse_sessions(ApiOperation& operation, const Access& access) {
 
 }  // namespace
 
+Response no_view() {
+    auto refused =
+        http::error_response(503, "NO_VIEW", "the coordinator has not read the cluster state yet");
+    refused.headers.emplace_back("Retry-After", "1");
+    return refused;
+}
+
 net::awaitable<Response> answer_now(Response response) {
     co_return response;
 }

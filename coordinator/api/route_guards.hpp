@@ -8,6 +8,9 @@
 
 namespace ballast::coordinator {
 
+// The answer while the coordinator has no view of the cluster.
+http::Response no_view();
+
 // Makes the route refuse an invalid query, and a browser session if it has a `session_refusal`.
 // A replaced coordinator only reports its health. `parts` must outlive the route.
 void guard_route(ApiOperation& operation, const ApiParts& parts);

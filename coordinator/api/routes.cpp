@@ -11,6 +11,7 @@
 #include "coordinator/api/client_load_routes.hpp"
 #include "coordinator/api/document_routes.hpp"
 #include "coordinator/api/log_routes.hpp"
+#include "coordinator/api/may_stop_route.hpp"
 #include "coordinator/api/node_routes.hpp"
 #include "coordinator/api/openapi.hpp"
 #include "coordinator/api/operation_requests.hpp"
@@ -42,13 +43,6 @@ Moment now_of(const ApiParts& parts) {
 }
 
 using OfView = Response (*)(const ClusterView&, Moment, const Request&);
-
-Response no_view() {
-    auto refused =
-        http::error_response(503, "NO_VIEW", "the coordinator has not read the cluster state yet");
-    refused.headers.emplace_back("Retry-After", "1");
-    return refused;
-}
 
 Response answer_over_view(ApiParts& parts, OfView answer, const Request& request) {
     const auto view = parts.view();
@@ -102,13 +96,6 @@ Response get_topics(const ClusterView& view, Moment moment, const Request& reque
                        .unavailable = flag(request, "unavailable"),
                        .limit = static_cast<std::size_t>(integer_or(request, "limit", 100)),
                        .after = text_of(request, "after")}));
-}
-
-Response get_may_stop(const ClusterView& view, Moment moment, const Request& request) {
-    const auto result = may_stop(view, texts_of(request, "node"),
-                                 {.spare = static_cast<int>(integer_or(request, "spare", 0)),
-                                  .allow_unavailable = flag(request, "allow_unavailable")});
-    return http::json_response(may_stop_answer(view, moment, result));
 }
 
 // Nothing: it is a node of the cluster.
@@ -268,30 +255,6 @@ ApiOperation topics(ApiParts& parts) {
     return operation;
 }
 
-ApiOperation may_stop(ApiParts& parts) {
-    auto operation =
-        get_view(parts, "/v1/may-stop", get_may_stop, "mayStop",
-                 "Checks whether the given nodes can be stopped safely now, all at the same time",
-                 "MayStop");
-    operation.route.handler = over_caught_up_view(parts, get_may_stop);
-    using enum ParameterType;
-    operation.query = {
-        {.name = "node",
-         .type = names,
-         .description = "The name of a node. Repeat the parameter for each node.",
-         .required = true},
-        {.name = "spare",
-         .type = integer,
-         .description = "The number of additional broker failures that every partition must "
-                        "tolerate while the nodes are down.",
-         .most = kMostSpare},
-        {.name = "allow_unavailable",
-         .type = boolean,
-         .description =
-             "Allow downtime for partitions that have too few replicas to tolerate any restart."}};
-    return operation;
-}
-
 ApiOperation plan(ApiParts& parts) {
     auto operation = get_view(parts, "/v1/plan", post_plan, "plan",
                               "Plans the batches of a rolling restart without starting it", "Plan");
@@ -424,7 +387,7 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
             "Lists brokers, controllers and ZooKeeper servers with their last reported state",
             "Nodes"),
         topics(parts),
-        may_stop(parts),
+        make_may_stop_row(parts),
         departures(parts),
         rack(parts),
         birth(parts),

@@ -93,6 +93,14 @@ net::awaitable<Result<void>> add_topics(kafka::Exchange& exchange, const kafka::
     co_return Result<void>{};
 }
 
+void set_factors(Inventory& inventory, const std::map<std::string, std::int32_t>& factors) {
+    for (const auto& [name, factor] : factors) {
+        if (const auto topic = inventory.topics.find(name); topic != inventory.topics.end()) {
+            topic->second.replicas = factor;
+        }
+    }
+}
+
 net::awaitable<Result<void>> add_access(kafka::Exchange& exchange, Inventory& inventory,
                                         kafka::CallLimit limit) {
     CO_TRY(const auto quotas, co_await exchange.ask(ApiKey::describe_client_quotas,

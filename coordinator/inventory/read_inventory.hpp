@@ -23,6 +23,9 @@ boost::asio::awaitable<Result<void>> add_topics(kafka::Exchange& exchange,
 boost::asio::awaitable<Result<void>> add_access(kafka::Exchange& exchange, Inventory& inventory,
                                                 kafka::CallLimit limit);
 
+// Replaces the replication factors of those topics that the inventory has.
+void set_factors(Inventory& inventory, const std::map<std::string, std::int32_t>& factors);
+
 boost::asio::awaitable<Result<ElrState>> read_elr_state(kafka::Exchange& exchange,
                                                         kafka::CallLimit limit);
 

@@ -72,6 +72,7 @@ void note_move_answer(MoveAttention& moving, const Order& order, const Result<Or
         moving.cancel_problem = problem;
     } else if (order.kind == OrderKind::move || order.kind == OrderKind::move_on_disks) {
         moving.problem = refused ? problem : std::string();
+        moving.is_list_invalid = !answer && answer.error().code == "INVALID_REPLICA_ASSIGNMENT";
     } else if (order.kind == OrderKind::limit || order.kind == OrderKind::limit_topics) {
         if (!answer) {
             moving.throttle_problem = problem;

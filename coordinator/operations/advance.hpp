@@ -121,6 +121,10 @@ struct MoveAttention {
     SteadyTime cancelled{};               // when reassignments were cancelled last
     std::optional<SteadyTime> abandoned;  // when a cancel stopped moving replicas back
     std::optional<SteadyTime> settled;    // the first snapshot in which a cancel had nothing to do
+    // Kafka refuses a replica list that names a cordoned or an unregistered broker.
+    bool is_list_invalid = false;             // It has refused the last order for that reason.
+    std::optional<SteadyTime> invalid_since;  // without a break
+    bool replaces_at_once = false;            // One reassignment adds and removes the replicas.
 };
 
 // What is known beside the journal while changed replica orders are restored.

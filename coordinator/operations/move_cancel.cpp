@@ -108,7 +108,7 @@ std::string describe_remains(const Moves& moves, const MoveSurvey& survey) {
         const auto& move = (*moves.all)[i];
         const auto place = survey.place(i);
         if (place != MovePlace::there && place != MovePlace::elsewhere) {
-            (place == MovePlace::waits ? moved : running)
+            (place == MovePlace::waits || place == MovePlace::doubled ? moved : running)
                 .add(fmt::format("{}-{}", move.topic, move.partition));
         }
     }

@@ -6,6 +6,7 @@
 
 #include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/operations/drained_brokers.hpp"
+#include "coordinator/operations/replica_orders.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -18,6 +19,24 @@ bool has_same(Ids one, Ids other) {
     return one == other;
 }
 
+Ids with_both(Ids first, const Ids& second) {
+    for (const auto id : second) {
+        if (std::ranges::count(first, id) == 0) {
+            first.push_back(id);
+        }
+    }
+    return first;
+}
+
+bool replaces_replicas(const Ids& from, const Ids& to) {
+    return copies_made(from, to) > 0 && copies_made(to, from) > 0;
+}
+
+bool has_both_sets(const Ids& replicas, const PartitionMove& move) {
+    return replaces_replicas(move.from, move.to) &&
+           has_same(replicas, with_both(move.from, move.to));
+}
+
 bool is_adding(const PartitionView& partition, const Ids& all, std::int32_t id) {
     const auto at = static_cast<unsigned>(std::ranges::find(all, id) - all.begin());
     return (partition.adding >> at & 1U) != 0;
@@ -28,6 +47,16 @@ bool is_adding(const PartitionView& partition, const Ids& all, std::int32_t id) 
 std::int64_t copies_made(const Ids& from, const Ids& to) {
     return std::ranges::count_if(
         to, [&](std::int32_t id) { return std::ranges::find(from, id) == from.end(); });
+}
+
+std::map<std::string, std::int32_t> planned_factors(const Moves& moves) {
+    std::map<std::string, std::int32_t> factors;
+    for (const auto& move : *moves.all) {
+        if (replaces_replicas(move.from, move.to)) {
+            factors.try_emplace(move.topic, std::ssize(moves.back ? move.from : move.to));
+        }
+    }
+    return factors;
 }
 
 MoveSurvey::MoveSurvey(const Moves& moves, const ClusterView& view)
@@ -49,6 +78,22 @@ MoveSurvey::MoveSurvey(const Moves& moves, const ClusterView& view)
 Ids MoveSurvey::target(const PartitionMove& move) const {
     const auto& planned = moves_.back ? move.from : move.to;
     return move.topic == kafka::kCanaryTopic ? planned : avoiding_drained(planned, drained_);
+}
+
+Ids MoveSurvey::first_target(std::size_t move) const {
+    const auto wanted = target((*moves_.all)[move]);
+    const auto present = replica_ids(table_, in_table_[move].value_or(0));
+    return replaces_replicas(present, wanted) ? with_both(present, wanted) : wanted;
+}
+
+Ids MoveSurvey::out_of_sync(std::size_t move, Ids brokers) const {
+    const auto partition = table_.at(in_table_[move].value_or(0));
+    for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
+        if ((partition.isr >> i & 1U) != 0) {
+            std::erase(brokers, table_.brokers()[partition.replicas[i]]);
+        }
+    }
+    return brokers;
 }
 
 std::size_t MoveSurvey::count(MovePlace place) const {
@@ -85,6 +130,15 @@ void MoveSurvey::look(const PartitionMove& move, const TopicEntry* topic) {
         }
     }
     places_.push_back(place_of(partition, all, stay, move));
+    // ZooKeeper's controller does not end the first reassignment while an old replica is down.
+    if (const auto place = places_.back();
+        place == MovePlace::doubled || (place == MovePlace::moves && has_both_sets(stay, move))) {
+        auto behind = out_of_sync(places_.size() - 1, target(move));
+        if (place == MovePlace::doubled || behind.empty()) {
+            places_.back() = MovePlace::doubled;
+            takers_.back() = std::move(behind);
+        }
+    }
     if (places_.back() == MovePlace::there && partition.leader > 0 && (partition.isr & 1U) != 0) {
         led_by_others_.push_back(at);
     }
@@ -96,21 +150,26 @@ MovePlace MoveSurvey::place_of(const PartitionView& partition, const Ids& all, c
     if (partition.adding == 0 && partition.removing == 0) {
         return all == wanted                                        ? MovePlace::there
                : has_same(all, move.from) || has_same(all, move.to) ? MovePlace::waits
+               : has_both_sets(all, move)                           ? MovePlace::doubled
                                                                     : MovePlace::elsewhere;
     }
+    const bool only_adds = has_both_sets(stay, move);
     if (!moves_.back) {
-        return has_same(stay, wanted) ? MovePlace::moves : MovePlace::elsewhere;
+        return only_adds || has_same(stay, wanted) ? MovePlace::moves : MovePlace::elsewhere;
     }
     auto origin = all;
     std::erase_if(origin, [&](std::int32_t id) { return is_adding(partition, all, id); });
     // If the old replica list is submitted over a running reassignment, KRaft both adds and removes
     // the new replicas, for ever. Earlier versions cancelled that way.
     const bool is_knotted = (partition.adding & partition.removing) != 0;
-    if (has_same(origin, move.from) && has_same(stay, is_knotted ? move.from : move.to)) {
+    const bool only_removes = has_both_sets(origin, move);
+    if ((has_same(origin, move.from) || only_removes) &&
+        (only_adds || has_same(stay, is_knotted ? move.from : move.to))) {
         return MovePlace::outbound;
     }
-    return has_same(origin, move.to) && has_same(stay, move.from) ? MovePlace::moves
-                                                                  : MovePlace::elsewhere;
+    return (has_same(origin, move.to) || only_removes) && (only_adds || has_same(stay, move.from))
+               ? MovePlace::moves
+               : MovePlace::elsewhere;
 }
 
 }  // namespace ballast::coordinator

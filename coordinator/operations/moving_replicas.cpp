@@ -30,13 +30,14 @@ void count_progress(const Moves& moves, const MoveSurvey& survey, const MoveAtte
         const auto& move = (*moves.all)[i];
         const bool is_done =
             survey.place(i) == MovePlace::there || survey.place(i) == MovePlace::elsewhere;
+        const bool is_copied = is_done || survey.place(i) == MovePlace::doubled;
         progress.partitions_done += is_done ? 1 : 0;
         const auto& have = moves.back ? move.to : move.from;
         for (const auto id : survey.target(move)) {
             if (std::ranges::find(have, id) == have.end()) {
                 auto& bytes = progress.brokers[id];
                 bytes.all += move.bytes;
-                bytes.done += is_done ? move.bytes : 0;
+                bytes.done += is_copied ? move.bytes : 0;
             }
         }
     }
@@ -86,7 +87,8 @@ OpenMoves find_open_moves(const Moves& moves, const MoveSurvey& survey, const Cl
     for (std::size_t i = 0; i < moves.all->size(); ++i) {
         const auto place = survey.place(i);
         const auto at = survey.in_table(i);
-        if (!at || (place != MovePlace::waits && place != MovePlace::moves)) {
+        const bool is_running = place == MovePlace::moves || place == MovePlace::doubled;
+        if (!at || (place != MovePlace::waits && !is_running)) {
             continue;
         }
         bool is_blocked = false;
@@ -106,7 +108,7 @@ OpenMoves find_open_moves(const Moves& moves, const MoveSurvey& survey, const Cl
             is_blocked = true;
         }
         auto& waiting = is_blocked ? open.blocked : open.ready;
-        (place == MovePlace::moves ? open.running : waiting).push_back(i);
+        (is_running ? open.running : waiting).push_back(i);
     }
     for (const auto id : away) {
         step.waits.push_back(broker_away(id));
@@ -132,6 +134,58 @@ std::vector<std::size_t> by_urgency(const OpenMoves& open) {
     return all;
 }
 
+void submit(std::vector<PartitionMove> moves, const ClusterView& view, Step& step) {
+    const auto* const broker = reassignment_broker(view);
+    if (moves.empty()) {
+        return;
+    }
+    if (broker == nullptr) {
+        step.waits.push_back(
+            {.code = "NO_CONTROLLER", .message = "Kafka has no active controller"});
+        return;
+    }
+    step.orders.push_back(
+        {.kind = OrderKind::move, .node = broker->name, .moves = std::move(moves)});
+}
+
+// The replicas of one side go once all of the other side are in sync. A cancel that has given up
+// keeps whichever side is. True if there is such a partition.
+bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const OpenMoves& open,
+                         const MoveAttention& moving, const Situation& now, Step& step) {
+    std::vector<PartitionMove> due;
+    for (const auto i : open.running) {
+        const auto& move = (*moves.all)[i];
+        if (survey.place(i) != MovePlace::doubled || due.size() >= kAskedAtOnce) {
+            continue;
+        }
+        auto kept = moving.abandoned && !survey.takers(i).empty() ? move.to : survey.target(move);
+        if (survey.out_of_sync(i, kept).empty()) {
+            due.push_back({.topic = move.topic,
+                           .partition = move.partition,
+                           .from = {},
+                           .to = std::move(kept)});
+        }
+    }
+    const bool is_any_due = !due.empty();
+    submit(std::move(due), now.view, step);
+    return is_any_due;
+}
+
+// The controller learns only with the next heartbeat that a cordon was removed.
+void note_invalid_lists(Operation& operation, MoveAttention& moving, const Situation& now) {
+    constexpr std::chrono::seconds kLasts{10};
+    moving.invalid_since = moving.is_list_invalid
+                               ? std::optional(moving.invalid_since.value_or(now.now))
+                               : std::nullopt;
+    if (moving.invalid_since && now.now - *moving.invalid_since >= kLasts &&
+        !std::exchange(moving.replaces_at_once, true)) {
+        operation.tell(
+            now.wall,
+            "warning: Kafka refuses a list of both the old and the new replicas, so one "
+            "reassignment replaces them, and `ballast health` does not count the old ones");
+    }
+}
+
 // As many as each broker may take at a time, and only those that Kafka throttles.
 void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& open,
                 MoveAttention& moving, const Situation& now, Step& step) {
@@ -141,10 +195,10 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
             ++takes[id];
         }
     }
-    Order order{.kind = OrderKind::move, .node = {}};
+    std::vector<PartitionMove> next;
     for (const auto i : open.ready) {
         const auto& takers = survey.takers(i);
-        if (order.moves.size() >= kAskedAtOnce ||
+        if (next.size() >= kAskedAtOnce ||
             std::ranges::any_of(takers, [&](auto id) { return takes[id] >= kTakenAtOnce; })) {
             continue;
         }
@@ -158,22 +212,13 @@ void begin_next(const Moves& moves, const MoveSurvey& survey, const OpenMoves& o
             ++takes[id];
         }
         const auto& move = (*moves.all)[i];
-        order.moves.push_back({.topic = move.topic,
-                               .partition = move.partition,
-                               .from = {},
-                               .to = survey.target(move)});
+        next.push_back(
+            {.topic = move.topic,
+             .partition = move.partition,
+             .from = {},
+             .to = moving.replaces_at_once ? survey.target(move) : survey.first_target(i)});
     }
-    const auto* const broker = reassignment_broker(now.view);
-    if (order.moves.empty()) {
-        return;
-    }
-    if (broker == nullptr) {
-        step.waits.push_back(
-            {.code = "NO_CONTROLLER", .message = "Kafka has no active controller"});
-        return;
-    }
-    order.node = broker->name;
-    step.orders.push_back(std::move(order));
+    submit(std::move(next), now.view, step);
 }
 
 // One snapshot is no proof that a cancel is finished: it may be older than the last reassignment
@@ -235,11 +280,12 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
     const auto waits = survey.count(MovePlace::waits);
     bool is_finished = open.running.empty() && survey.count(MovePlace::outbound) == 0 &&
                        (waits == 0 || operation.state == OperationState::pausing);
+    const bool removes = remove_old_replicas(moves, survey, open, moving, now, step);
     if (moves.back) {
         step.remains = describe_remains(moves, survey);
         const bool cancels = cancel_reassignments(moves, survey, moving, now, step);
-        is_finished =
-            is_finished || (moving.abandoned && !cancels) || is_out_of_time(moving, now.now);
+        is_finished = is_finished || (moving.abandoned && !cancels && !removes) ||
+                      is_out_of_time(moving, now.now);
     }
     if (is_finished) {
         if (waits == 0 && !moving.abandoned &&
@@ -256,6 +302,7 @@ bool follow_moves(Operation& operation, Attention& attention, const Situation& n
     if (moving.abandoned) {
         tell_problems(moving, step);
     } else if (go_on_moving(operation, attention, now, step)) {
+        note_invalid_lists(operation, moving, now);
         begin_next(moves, survey, open, moving, now, step);
     }
     if (now.now - attention.progress.last >= kLookForFailures) {

@@ -18,23 +18,6 @@ bool votes_and_follows(const ClusterView& view, const NodeView& node) {
     return voter != nullptr && voter->follows;
 }
 
-// Empty: the change may be asked for.
-std::string vote_objection(const ClusterView& view, const NodeView& node, bool adds) {
-    if (!has_fresh_quorum(view) || way_to_controller(view) == nullptr) {
-        return "the leader of the controller quorum is not responding";
-    }
-    if (adds) {
-        return is_fresh(view, node.heard) && node.ready ? "" : "it is not serving";
-    }
-    const auto& voters = view.kafka.quorum.voters;
-    if (voters.size() == 1) {
-        return "it is the last voter";
-    }
-    const bool is_needed =
-        votes_and_follows(view, node) && !std::ranges::all_of(voters, &QuorumView::Voter::follows);
-    return is_needed ? "another voter is not caught up with the leader" : "";
-}
-
 void look_at_vote(Operation& operation, OperationNode& node, Attention& attention,
                   const Situation& now, Step& step) {
     const bool adds = operation.work.kind == OperationKind::add_votes;
@@ -45,9 +28,7 @@ void look_at_vote(Operation& operation, OperationNode& node, Attention& attentio
     }
     const auto began = attention.nodes.try_emplace(node.name, Attention::Node{.moved = now.now})
                            .first->second.moved;
-    const bool is_changed =
-        adds ? votes_and_follows(now.view, *seen) : find_voter(now.view, seen->id) == nullptr;
-    if (has_fresh_quorum(now.view) && now.view.kafka.quorum.taken >= began && is_changed) {
+    if (has_vote_changed(now.view, *seen, adds, began)) {
         node.turn = Turn::done;
         node.ended = now.wall;
         attention.quorum.problem.clear();
@@ -75,6 +56,27 @@ void look_at_vote(Operation& operation, OperationNode& node, Attention& attentio
 }
 
 }  // namespace
+
+std::string vote_objection(const ClusterView& view, const NodeView& node, bool adds) {
+    if (!has_fresh_quorum(view) || way_to_controller(view) == nullptr) {
+        return "the leader of the controller quorum is not responding";
+    }
+    if (adds) {
+        return is_fresh(view, node.heard) && node.ready ? "" : "it is not serving";
+    }
+    const auto& voters = view.kafka.quorum.voters;
+    if (voters.size() == 1) {
+        return "it is the last voter";
+    }
+    const bool is_needed =
+        votes_and_follows(view, node) && !std::ranges::all_of(voters, &QuorumView::Voter::follows);
+    return is_needed ? "another voter is not caught up with the leader" : "";
+}
+
+bool has_vote_changed(const ClusterView& view, const NodeView& node, bool adds, SteadyTime since) {
+    return has_fresh_quorum(view) && view.kafka.quorum.taken >= since &&
+           (adds ? votes_and_follows(view, node) : find_voter(view, node.id) == nullptr);
+}
 
 RollPlan plan_votes(const ClusterView& view, const RollOptions& options) {
     const auto role = nodes_of(view, Role::controller).empty() ? Role::kafka : Role::controller;

@@ -6,6 +6,11 @@
 
 namespace ballast::coordinator {
 
+// Why the node's vote cannot be added or removed now. It is empty if it can.
+std::string vote_objection(const ClusterView& view, const NodeView& node, bool adds);
+// Whether the leader has reported the change since that time.
+bool has_vote_changed(const ClusterView& view, const NodeView& node, bool adds, SteadyTime since);
+
 // A controller that is gone may lose its vote, so its agent need not be heard.
 RollPlan plan_votes(const ClusterView& view, const RollOptions& options);
 std::optional<Batch> next_vote(Operation& operation, Attention& attention, const Situation& now,

@@ -37,13 +37,6 @@ StopHarm harm_of(const PartitionTable& table, const MinIsr& min_isr, const Broke
     return harm;
 }
 
-MayStop conclude(MayStop result) {
-    result.answer = result.blockers.empty()                                   ? Answer::yes
-                    : std::ranges::all_of(result.blockers, &Blocker::unknown) ? Answer::unknown
-                                                                              : Answer::no;
-    return result;
-}
-
 void append(std::vector<Blocker>& to, std::vector<Blocker> more) {
     std::ranges::move(more, std::back_inserter(to));
 }
@@ -75,21 +68,39 @@ MayStop may_stop_brokers(const ClusterView& view, const std::vector<const NodeVi
     }
     auto controllers = may_stop_controllers(view, result.nodes, policy);
     append(result.blockers, std::move(controllers.blockers));
+    const bool by_kafka = nodes.size() == 1 && kafka_speaks_for(view, *nodes.front());
+    if (judge_partitions(view, nodes, weigh(view, by_kafka ? nodes.front() : nullptr), policy,
+                         result)) {
+        append(result.costs, std::move(controllers.costs));
+    }
+    return conclude(std::move(result));
+}
+
+}  // namespace
+
+MayStop conclude(MayStop result) {
+    result.answer = result.blockers.empty()                                   ? Answer::yes
+                    : std::ranges::all_of(result.blockers, &Blocker::unknown) ? Answer::unknown
+                                                                              : Answer::no;
+    return result;
+}
+
+bool judge_partitions(const ClusterView& view, std::span<const NodeView* const> brokers,
+                      const Evidence& evidence, const StopPolicy& policy, MayStop& result) {
     const auto& table = view.kafka.partitions;
     BrokerSet stopped(table.brokers().size());
-    for (const auto* node : nodes) {
+    std::vector<std::string_view> names;
+    for (const auto* node : brokers) {
+        names.emplace_back(node->name);
         if (const auto broker = table.find_broker(node->id)) {
             stopped[*broker] = true;
         }
     }
-    const bool by_kafka = nodes.size() == 1 && kafka_speaks_for(view, *nodes.front());
-    const auto evidence = weigh(view, by_kafka ? nodes.front() : nullptr);
     const MinIsr min_isr(view.kafka);
-    const auto words = fmt::format("{}", fmt::join(result.nodes, ", "));
+    const auto words = fmt::format("{}", fmt::join(names, ", "));
     const auto harm = harm_of(table, min_isr, stopped, evidence.alive, policy);
     if (harm.forbidden.empty()) {
         result.costs = harm.allowed.blockers(words, min_isr);
-        append(result.costs, std::move(controllers.costs));
     } else if (!evidence.doubts.empty() &&
                harm_of(table, min_isr, stopped, evidence.perhaps_alive, policy)
                    .forbidden.is_unknown()) {
@@ -98,10 +109,8 @@ MayStop may_stop_brokers(const ClusterView& view, const std::vector<const NodeVi
     } else {
         append(result.blockers, harm.forbidden.blockers(words, min_isr));
     }
-    return conclude(std::move(result));
+    return harm.forbidden.empty();
 }
-
-}  // namespace
 
 std::string_view to_string(Answer answer) {
     switch (answer) {

@@ -39,4 +39,14 @@ struct MayStop {
 MayStop may_stop(const ClusterView& view, std::span<const std::string> nodes,
                  const StopPolicy& policy);
 
+struct Evidence;
+
+// Adds to `result` what the loss of these brokers does to the partitions. False if that is a reason
+// against it.
+bool judge_partitions(const ClusterView& view, std::span<const NodeView* const> brokers,
+                      const Evidence& evidence, const StopPolicy& policy, MayStop& result);
+
+// Sets the answer that follows from the blockers.
+MayStop conclude(MayStop result);
+
 }  // namespace ballast::coordinator

@@ -118,7 +118,7 @@ std::string_view harm_to(const PartitionView& partition, const MinIsr& min_isr,
     if (allowed >= 0 ? down <= allowed : lost == 0) {
         return {};
     }
-    if (partition.replicas.size() == 1) {
+    if (settled_replicas(partition) == 1) {
         return "RF_ONE";
     }
     if ((lost & (counted.in_sync | counted.leaving)) != 0 && (counted.in_sync & ~lost) == 0) {

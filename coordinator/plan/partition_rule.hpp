@@ -34,9 +34,14 @@ inline Spare spare_of(const PartitionView& partition, int min_isr, const BrokerS
     return spare;
 }
 
+// Without those that a reassignment is adding.
+inline int settled_replicas(const PartitionView& partition) {
+    return static_cast<int>(partition.replicas.size()) - std::popcount(partition.adding);
+}
+
 // With all its replicas in sync it still could not spare one: only a policy lets its brokers stop.
 inline bool never_spares(const PartitionView& partition, int min_isr) {
-    return static_cast<int>(partition.replicas.size()) <= std::max(1, min_isr);
+    return settled_replicas(partition) <= std::max(1, min_isr);
 }
 
 // How many of its in-sync replicas may be down at once while `kept` more failures are survived.

@@ -15,8 +15,7 @@ Troubles troubles_of(const PartitionView& partition, const MinIsr& min_isr,
             !registered[partition.replicas[static_cast<std::size_t>(partition.leader)]]);
     set(Trouble::reassigning, (partition.adding | partition.removing) != 0);
     // As Kafka's own gauge: replicas that a reassignment adds do not count.
-    const auto settled =
-        static_cast<int>(partition.replicas.size()) - std::popcount(partition.adding);
+    const auto settled = settled_replicas(partition);
     set(Trouble::under_replicated, std::popcount(partition.isr & ~partition.adding) < settled);
     // What holds now, and what would with another leader.
     const auto most = min_isr.most(partition);
@@ -30,7 +29,7 @@ Troubles troubles_of(const PartitionView& partition, const MinIsr& min_isr,
     set(Trouble::under_min_isr,
         spare_of(partition, *now, registered).slack() < 0 || min_isr.exceeds_replicas(partition));
     if (never_spares(partition, *most)) {
-        set(partition.replicas.size() == 1 ? Trouble::rf_one : Trouble::rf_at_min_isr);
+        set(settled == 1 ? Trouble::rf_one : Trouble::rf_at_min_isr);
     } else {
         set(Trouble::at_min_isr, !has(troubles, Trouble::under_min_isr) &&
                                      spare_of(partition, *most, registered).slack() <= 0);

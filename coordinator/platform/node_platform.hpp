@@ -38,6 +38,11 @@ class NodePlatform {
     virtual Result<document::Document> planned_document(const MemberChange& change) {
         return change.document;
     }
+    // Returns the brokers and pools that the Helm chart asks for. Errors: not_found, invalid.
+    virtual Result<document::Kafka> brokers_of_chart() {
+        return fail(ErrorKind::not_found, "this cluster has no Helm chart");
+    }
+
     // Makes the configuration the cluster's, gives new nodes their identities and certificates, and
     // rewrites coordinator.json last. It starts and stops nothing. Durable when it returns.
     virtual Result<void> set_members(const MemberChange& change) = 0;

@@ -2,12 +2,28 @@
 
 #include <algorithm>
 
+#include "coordinator/operations/move_survey.hpp"
 #include "coordinator/plan/evidence.hpp"
 
 namespace ballast::coordinator {
 
 bool takes_cordon_changes(const ClusterView& view, const NodeView& broker) {
     return is_fresh(view, broker.heard) && broker.state == "SERVING";
+}
+
+std::optional<Action> cordons_to_set(const Operation& operation, const Operation& child,
+                                     const StageMemory& memory, const Observed& seen) {
+    constexpr std::chrono::seconds kAgain{5};
+    const auto& brokers = operation.staged->goal.cordoned;
+    const auto* const last = memory.outcome_of(kCordonBrokers);
+    if (brokers.empty() || operation.state != OperationState::running || !child.moves.all ||
+        child.moves.back || !missing_facts(seen.view).empty() ||
+        (last != nullptr &&
+         ((last->report && last->report->pending.empty()) || seen.now - last->last < kAgain)) ||
+        MoveSurvey(child.moves, seen.view).count(MovePlace::waits) > 0) {
+        return std::nullopt;
+    }
+    return Action{.name = kCordonBrokers, .nodes = brokers};
 }
 
 std::optional<Action> cordons_to_lift(const Operation& operation, const ClusterView& view) {

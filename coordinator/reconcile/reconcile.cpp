@@ -27,6 +27,7 @@ constexpr std::array kStagedKinds{
 #define BALLAST_STAGED_KIND(kind, stages, cancel, ...) \
     StagedKind{OperationKind::kind, stages, cancel},
 #include "coordinator/operations/kinds.def"
+#include "coordinator/reconcile/cordons.hpp"
 };
 
 const StagedKind& staged_kind(OperationKind kind) {
@@ -204,11 +205,14 @@ std::optional<Action> reconcile(Operation& operation, StageMemory& memory, const
         return std::nullopt;
     }
     if (const auto* const active = seen.book.child_of(operation.id)) {
-        memory = {};
+        if (memory.attempt != active->id) {
+            memory = {.attempt = active->id};
+        }
         record->operation = active->id;
         record->code.clear();
         record->message.clear();
-        return follow_child(operation, *active);
+        auto steering = follow_child(operation, *active);
+        return steering ? steering : cordons_to_set(operation, *active, memory, seen);
     }
     if (operation.state == OperationState::pausing) {
         apply(operation, OperationEvent::idle, seen.wall, {});

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "coordinator/operations/votes.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
@@ -42,11 +43,33 @@ Decision elect_abandoned_partitions(const StageInput& input) {
     return perform_replacement(input, kElectAbandoned, "electing the empty replicas");
 }
 
+// A reassignment may take days and stops no node. No child can run beside it, so the stage sends
+// the request itself.
+Decision change_vote_beside_moves(const StageInput& input, bool adds) {
+    const auto& view = input.seen.view;
+    const auto& name = input.goal.nodes.front();
+    const auto* const node = find_node(view, name);
+    if (node == nullptr) {
+        return Decision::fail("NO_SUCH_NODE", name + " is no longer part of the cluster");
+    }
+    if (has_vote_changed(view, *node, adds, input.memory.began)) {
+        return Decision::done(name + (adds ? " is a voter again" : " is no longer a voter"));
+    }
+    const auto doing = "changing the voter status of " + name;
+    if (const auto objection = vote_objection(view, *node, adds); !objection.empty()) {
+        return Decision::wait("VOTE_CHANGES", doing + ": " + objection);
+    }
+    return perform(input, {.name = adds ? kAddOwnVote : kRemoveOwnVote}, doing);
+}
+
 // The operation in the way may be halted, or may itself wait for this vote, so waiting for it might
 // never end. Only another change of the voters is sure to end soon.
 template <OperationKind kind>
 Decision change_own_vote(const StageInput& input) {
     const auto* const other = input.seen.book.worker();
+    if (input.child == nullptr && other != nullptr && other->moves.all) {
+        return change_vote_beside_moves(input, kind == OperationKind::add_votes);
+    }
     if (input.child == nullptr && other != nullptr &&
         (other->work.kind != OperationKind::add_votes || !acts(other->state))) {
         return Decision::fail(

@@ -14,6 +14,8 @@ inline constexpr std::string_view kElectAbandoned = "elect-abandoned";
 inline constexpr std::string_view kStartNewBroker = "start-broker";
 inline constexpr std::string_view kAwaitBroker = "await-broker";
 inline constexpr std::string_view kSetMetadataAside = "set-metadata-aside";
+inline constexpr std::string_view kAddOwnVote = "add-own-vote";
+inline constexpr std::string_view kRemoveOwnVote = "remove-own-vote";
 
 // The values of Goal::step: what the node needs.
 inline constexpr const char* kReplaceBroker = "broker";

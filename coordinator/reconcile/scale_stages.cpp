@@ -92,10 +92,11 @@ Decision restart_stopped_brokers(const StageInput& input) {
                : Decision::wait("NODES_START", doing);
 }
 
-Decision change_cordons(const StageInput& input, std::string_view action, std::string doing) {
+Decision remove_cordons(const StageInput& input) {
     const auto& brokers = input.goal.cordoned;
     return brokers.empty() ? Decision::done()
-                           : perform(input, {.name = action, .nodes = brokers}, std::move(doing));
+                           : perform(input, {.name = kUncordonBrokers, .nodes = brokers},
+                                     "removing the cordons");
 }
 
 // Kafka deletes a replica's files a moment after it has moved, and new partitions may arrive.
@@ -104,10 +105,9 @@ Decision drain_brokers(const StageInput& input) {
     if (auto restarted = restart_stopped_brokers(input); !restarted.is_done()) {
         return restarted;
     }
-    if (input.child == nullptr) {
-        if (auto cordoned = change_cordons(input, kCordonBrokers, "cordoning the brokers");
-            !cordoned.is_done()) {
-            return cordoned;
+    if (input.child == nullptr && input.stage.attempts > 1) {
+        if (auto lifted = remove_cordons(input); !lifted.is_done()) {
+            return lifted;
         }
     }
     if (auto moved = moves_between_pools(input.goal) ? fill_new_brokers(input)
@@ -126,8 +126,7 @@ Decision drain_brokers(const StageInput& input) {
         return empty;
     }
     // Only a running broker can lose its cordon.
-    if (auto lifted = change_cordons(input, kUncordonBrokers, "removing the cordons");
-        !lifted.is_done()) {
+    if (auto lifted = remove_cordons(input); !lifted.is_done()) {
         return lifted;
     }
     const auto warning =
@@ -252,15 +251,16 @@ std::vector<Stage> broker_stages(const Goal& goal) {
     constexpr Stage kAddBrokers{kAddNodes.name, kAddNodes.summary, add_brokers, true};
     std::vector stages{kAddBrokers};
     if (!goal.leaving.empty()) {
-        stages = {{kDrainStage,
-                   goal.cordoned.empty()
-                       ? "reassign the replicas to the remaining brokers"
-                       : "cordon the brokers and reassign their replicas to the remaining brokers",
-                   drain_brokers},
-                  kStopLeaving,
-                  {"verify", "check again that the brokers are empty", verify_brokers_empty, true},
-                  {"unregister", "unregister the brokers", unregister_brokers, true},
-                  kRemoveLeaving};
+        stages = {
+            {kDrainStage,
+             goal.cordoned.empty()
+                 ? "reassign the replicas to the remaining brokers"
+                 : "reassign the replicas to the remaining brokers, and cordon the leaving ones",
+             drain_brokers},
+            kStopLeaving,
+            {"verify", "check again that the brokers are empty", verify_brokers_empty, true},
+            {"unregister", "unregister the brokers", unregister_brokers, true},
+            kRemoveLeaving};
     }
     if (moves_between_pools(goal)) {
         stages.insert(stages.begin(), kAddBrokers);

@@ -132,7 +132,7 @@ def ports_exist(objects):
         wanted = {container[probe]["httpGet"]["port"] for container in containers(spec)
                   for probe in ("startupProbe", "livenessProbe", "readinessProbe") if "httpGet" in container.get(probe, {})}
         for item in objects.values():
-            if item["kind"] == "Service" and matches(item["spec"]["selector"], labels):
+            if item["kind"] == "Service" and "selector" in item["spec"] and matches(item["spec"]["selector"], labels):
                 wanted |= {port.get("targetPort", port["port"]) for port in item["spec"]["ports"]}
         yield from ((key, f"has no port {name}") for name in wanted - names if isinstance(name, str))
 

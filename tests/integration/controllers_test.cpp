@@ -104,7 +104,19 @@ TEST_F(Controllers, OneWithAnEmptyDiskGetsItsVoteBackByAReplacement) {
     ASSERT_TRUE(faults().ready(node));
     EXPECT_TRUE(eventually([] { return health().contains("CONTROLLER_WITHOUT_VOTE"); }))
         << health();
+    run("topic", {"create", "slow", "--partitions", "1", "--replication-factor", "1"});
+    ASSERT_EQ(run_command({"sh", "-c",
+                           "head -c 9000000 /dev/urandom | base64 -w 1000 | kcat -P -b $0 -t slow",
+                           cluster().bootstrap()},
+                          Seconds{60})
+                  .exit_code,
+              0);
+    run("rebalance", {"--topic", "slow", "--replicas", "2", "--throttle", "50KB/s"});
     run("node", {"replace", node});
+    EXPECT_THAT(health(), ::testing::AllOf(HasSubstr("REASSIGNING"),
+                                           ::testing::Not(HasSubstr("CONTROLLER_WITHOUT_VOTE"))));
+    run("operations", {"cancel", "--wait"});
+    run("topic", {"delete", "slow", "--yes"});
     expect_well();
 }
 

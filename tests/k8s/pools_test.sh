@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Upgrades the release of 88ed39e3, and moves its data to a broker pool with two volumes.
+# Upgrades the release of d967b7d8, and moves its data to a broker pool with two volumes, slowly enough for
+# Helm to time out, a broker to be evicted and the move to be cancelled.
 # The exit code is 77, "skipped", without root or where tests/k8s/build was not run.
 # shellcheck disable=SC2317  # functions that are called by their names
 set -euo pipefail
@@ -8,15 +9,19 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(released old_agents move removal heap fresh)
+steps=(released move renamed removal heap fresh old_agents)
 pods=5
-values=(--values "$here/cluster_test.yaml" --set 'kafka.version=4.4.0,controllers.replicas=1')
-pool=(--set kafka.replicas=0 --set-json 'kafka.pools=[{"name": "large", "firstId": 20, "replicas": 3,
-  "jvm": {"heap": "400Mi"}, "storage": {"size": "2Gi", "volumes": [{"name": "disk-2", "size": "2Gi"}]}}]')
+base=(--values "$here/cluster_test.yaml" --set 'kafka.version=4.4.0,controllers.replicas=1')
+values=("${base[@]}" --set kafka.replicas=2
+  --set-json 'kafka.pools=[{"name": "old", "firstId": 10, "replicas": 1, "storage": {"size": "2Gi"}}]')
+large='{"name": "large", "firstId": 20, "replicas": 3, "jvm": {"heap": "400Mi"},
+  "storage": {"size": "2Gi", "volumes": [{"name": "disk-2", "size": "2Gi"}]}}'
+pool=(--set 'kafka.replicas=0,operations.throttle=400KB/s'
+  --set-json "kafka.pools=[$large, {\"name\": \"old\", \"firstId\": 10, \"replicas\": 0, \"storage\": {\"size\": \"2Gi\"}}]")
 
 released() {
   local processes
-  install_release_of 88ed39e3 4.4.0
+  install_release_of d967b7d8 4.4.0
   check "the released cluster is ready" ready
   # shellcheck disable=SC2016  # for the shell in the pod
   check "it has two dozen topics" kube exec deploy/demo-coordinator -- \
@@ -27,6 +32,11 @@ released() {
 }
 
 old_agents() {
+  remove_release
+  pods=5
+  values=("${base[@]}")
+  install_release_of 88ed39e3 4.4.0
+  check "the cluster of 88ed39e3 is ready" ready
   helm_demo upgrade "${values[@]}" "${pool[@]}"
   check "a pool is refused while the agents are old" health_tells 'too old for broker pools'
   check "and can be taken back" helm_waits upgrade
@@ -44,21 +54,99 @@ kill_coordinator() {
   in_node ctr tasks kill --signal SIGKILL "${container#*//}"
 }
 
+# Each verdict and finding goes into $work/verdicts, until $work/moved exists.
+record_verdicts() {
+  until [ -e "$work/moved" ] || [ ! -d "$work" ]; do
+    ballast health >>"$work/verdicts" 2>&1 || true
+    sleep 2
+  done
+}
+
+produce_from_outside() { # PORT TOPIC, with the records on standard input
+  in_node kcat -P -b "10.99.0.1:$1" -t "$2" -X message.timeout.ms=30000
+}
+
+pool_uids() {
+  node_uids | grep large
+}
+
+is_copying() {
+  prints 'REASSIGNING.*topic-1-0' ballast health
+}
+
 move() {
+  local before watcher
   check "clients get an address that outlasts the move" prints ,demo-kafka-bootstrap.default.svc.cluster.local:9092 ballast client-config
-  start_clients
-  helm_demo upgrade "${values[@]}" "${pool[@]}"
+  head -c 90000000 /dev/urandom | base64 -w 1000 | produce_from_outside 32090 topic-1
+  start_clients --rate 50
+  record_verdicts &
+  watcher=$!
+  HELM_TIMEOUT=80s helm_waits upgrade "${pool[@]}" --cleanup-on-fail >"$work/helm" 2>&1 &
   check "the replicas begin to move" says 'rebalance-.*RUNNING' ballast operations list
+  before=$(pool_uids)
+  check "while Helm waits" kill -0 $!
+  wait $! || true
+  check "Helm times out and cleans up" grep -E 'deadline exceeded|timed out' "$work/helm"
+  check "the coordinator restores the StatefulSet" says 'restored statefulsets/demo-kafka-large' ballast events
+  check "and the Services" says 'restored services/demo-kafka-external-22' ballast events
+  check "which adopts the running pods" says '^3$' kube get statefulset demo-kafka-large -o 'jsonpath={.status.readyReplicas}'
+  check "no pod of the pool has ended" test "$before" = "$(pool_uids)"
   check "the coordinator is killed" kill_coordinator
+  check "a large partition is still being copied" says REASSIGNING is_copying
+  check "and is exported with its replication factor" prints '"topic-1": ?\{[^}]*\}[^}]*"replicas": ?3' eval 'ballast export | tr -d " \n"'
+  before=$(kube get pod demo-kafka-0 -o 'jsonpath={.metadata.uid}')
+  check "a broker is evicted meanwhile" says Success evict_pod demo-kafka-0
+  check "its new pod serves" says '^True$' eval "kube get pod demo-kafka-0 -o 'jsonpath={.metadata.uid} {.status.conditions[?(@.type==\"Ready\")].status}' |
+    grep -v $before | cut -d' ' -f2"
+  check "and the copy goes on" says REASSIGNING is_copying
   check "Helm refuses to remove the pool" fails_with 'the pool large still has brokers' helm_waits upgrade --no-hooks
-  check "one operation finishes the move" says 'scale-.*DONE' ballast operations list
+  check "the move is cancelled" says 'scale-.*CANCELLED' eval 'ballast operations cancel; ballast operations list'
+  check "health names the command that continues it" health_tells 'ballast scale kafka 3'
+  check "a topic is added" prints 'was cancelled' helm_waits upgrade "${pool[@]}" --set 'topics[0].name=added'
+  check "and created" has_topic added
+  check "but no move starts" lacks RUNNING ballast operations list
+  check "the command finishes the move" ballast scale kafka 3 --throttle 100MB/s --wait
   check "only the pool has pods" prints '^demo-kafka-large-20 demo-kafka-large-21 demo-kafka-large-22$' brokers
   check "the cluster is healthy" settled
+  touch "$work/moved"
+  wait "$watcher"
+  check "it never was UNSAFE" lacks UNSAFE cat "$work/verdicts"
+  say "        in $(grep -c REASSIGNING "$work/verdicts") readings during the move"
   check "no record was refused, lost or duplicated" clients_noticed_nothing
   check "the second volume holds partitions" prints '^topic-' kube exec demo-kafka-large-20 -- ls /disks/disk-2/data
   check "the brokers have the pool's heap" has_heap 400
   check "external clients reach them" prints '^judged:11:' in_node java -cp "$kafka/libs/*:$kafka/tools-libs/*" \
     org.apache.kafka.tools.GetOffsetShell --bootstrap-server 10.99.0.1:32110 --topic judged
+}
+
+# As Argo CD does it.
+apply_template() { # OPTION...
+  in_node helm template demo "$chart" --namespace default --no-hooks "${values[@]}" "${pool[@]}" "$@" | kube apply -f -
+}
+
+renamed() {
+  local before client
+  before=$(pool_uids)
+  ballast topic create outside --partitions 6 >/dev/null
+  rm -f "$work/renamed"
+  while [ ! -e "$work/renamed" ] && [ -d "$work" ]; do
+    seq 50 | sed 's/$/:/' | in_node kcat -P -K : -b 10.99.0.1:32110 -t outside -X message.timeout.ms=5000 || echo failed
+    sleep 0.2
+  done >"$work/outside" 2>&1 &
+  client=$!
+  # The first sync after an upgrade from 0.2.0 removes the selectors that its chart had set.
+  kube scale deployment demo-coordinator --replicas 0 >/dev/null
+  kube patch service demo-kafka-external-{20,21,22} --patch '{"spec": {"selector": null}}' >/dev/null
+  check "a renamed pool is applied without Helm's guard" apply_template --set 'kafka.pools[0].name=big'
+  check "the coordinator refuses it" health_tells 'the pool large still has brokers'
+  check "the Services select the running brokers" \
+    prints 'demo-kafka-large-22' kube get service demo-kafka-external-22 -o 'jsonpath={.spec.selector}'
+  touch "$work/renamed"
+  wait "$client"
+  check "an external client kept working" lacks fail cat "$work/outside"
+  check "an upgrade repairs the release" helm_waits upgrade "${pool[@]}"
+  kube delete statefulset demo-kafka-big >/dev/null
+  check "no pod of the pool has ended" test "$before" = "$(pool_uids)"
 }
 
 has_heap() { # MEBIBYTES
@@ -79,13 +167,18 @@ removal() {
 }
 
 heap() {
-  check "the pool's heap changes" helm_waits upgrade "${pool[@]}" --set 'kafka.pools[0].jvm.heap=420Mi'
+  check "the pool's heap changes, but not its class" prints 'stays on the class local' \
+    helm_waits upgrade "${pool[@]}" --set 'kafka.pools[0].jvm.heap=420Mi,kafka.pools[0].storage.class=other'
   check "in its brokers" has_heap 420
   check "the cluster is healthy" settled
   check "and every node's configuration is known" lacks NODE_CONFIG ballast health
 }
 
 fresh() {
+  local pool=(--set kafka.replicas=0 --set-json "kafka.pools=[$large]")
+  values=("${base[@]}")
+  check "an uninstall ends all pods, whoever owns them" in_node helm uninstall demo --wait
+  check "also those of the pool" says '^$' brokers
   remove_release
   pods=3
   check "a new cluster starts with only a pool" helm_waits install "${pool[@]}" --set 'kafka.pools[0].replicas=1'
@@ -93,6 +186,10 @@ fresh() {
   check "the default pool takes over" helm_waits upgrade "${pool[@]}" --set 'kafka.replicas=1,kafka.pools[0].replicas=0'
   check "the empty pool can leave the values" helm_waits upgrade --set kafka.replicas=1
   check "and its StatefulSet is deleted" says NotFound kube get statefulset demo-kafka-large
+  check "it does not return with smaller disks on its old claims" fails_with 'kubectl delete pvc data-demo-kafka-large-20' \
+    helm_waits upgrade "${pool[@]}" --set 'kafka.replicas=1,kafka.pools[0].replicas=1,kafka.pools[0].storage.size=1Gi'
+  kube delete pvc data-demo-kafka-large-20 >/dev/null
+  check "but once they are deleted" says 'large-20' brokers
   check "the cluster is healthy" settled
 }
 

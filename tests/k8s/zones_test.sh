@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(spread drains no_coordinator cut_off lost_worker uninstall)
+steps=(spread drains no_coordinator no_eviction cut_off lost_worker uninstall)
 workers=3
 
 install_example() {
@@ -35,6 +35,7 @@ spread() {
   check "and a controller" prints '^worker-1 worker-2 worker-3$' workers_of controller
   check "the zones are the racks" prints '^zone-1 zone-2 zone-3$' racks
   check "the cluster is healthy" settled
+  check "a zone may fail" says '^yes: .*zone-1, which has .*controller-' ballast may-stop --rack zone-1
 }
 
 drain_and_uncordon() { # WORKER
@@ -95,6 +96,24 @@ own_ballast() {
 coordinator_log() { # WORKER, which need not be reachable
   # shellcheck disable=SC2016  # for the shell inside
   in_mounts sh -c 'cat "/proc/$0/root"/var/log/pods/*_demo-coordinator-*/coordinator/*.log' "$(cat "$RIG_RUN/$1/pid")"
+}
+
+# Kubernetes stops evicting when most of a zone is down. These tolerations have the same effect.
+no_eviction() {
+  local worker advice
+  helm_waits upgrade --set-json 'coordinator.tolerations=[{"key": "node.kubernetes.io/unreachable", "operator": "Exists"},
+    {"key": "node.kubernetes.io/not-ready", "operator": "Exists"}]' >/dev/null
+  own_ballast context add demo --kubernetes -n default >/dev/null
+  worker=$(workers_of coordinator)
+  "$here/worker" cut "${worker#worker-}"
+  check "health gives the way out" says "node $worker has stopped responding" own_ballast health --name demo
+  advice=$({ own_ballast health --name demo 2>&1 || true; } | grep -o 'kubectl [^`]*--grace-period=0')
+  # shellcheck disable=SC2086  # the words of the command
+  check "whose command works" in_node $advice
+  check "another zone may not fail now" says '^no: ' own_ballast may-stop --name demo --rack "zone-$((${worker#worker-} % 3 + 1))"
+  "$here/worker" heal "${worker#worker-}"
+  check "the cluster recovers when the worker returns" recovers
+  helm_waits upgrade >/dev/null
 }
 
 cut_off() {

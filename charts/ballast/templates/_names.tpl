@@ -12,6 +12,11 @@
 {{- if ne (toString .Values.enabled) "false" }}true{{ end -}}
 {{- end }}
 
+{{/* Empty where lookups find no API server: with `helm template`, and in Argo CD. */}}
+{{- define "ballast.can_look_up" -}}
+{{- if lookup "v1" "Service" .Release.Namespace "" }}true{{ end -}}
+{{- end }}
+
 {{/* Other values give the coordinator a new pod, which becomes Ready when they are applied. */}}
 {{- define "ballast.checksum" -}}
 {{- list .Chart.Version .Values | toJson | sha256sum -}}

@@ -1,5 +1,5 @@
 {{/* A Service of an external listener, and its TLSRoute. It takes a dict with root, listener and
-id and pod. The bootstrap Service has no id. */}}
+id and pod. The bootstrap Service has no id. Without a pod, the coordinator sets the selector. */}}
 {{- define "ballast.listener_service" -}}
 {{- $root := .root -}}
 {{- $listener := .listener -}}
@@ -34,8 +34,10 @@ spec:
   {{- end }}
   {{- if $is_broker }}
   publishNotReadyAddresses: true
+  {{- with .pod }}
   selector:
-    statefulset.kubernetes.io/pod-name: {{ .pod }}
+    statefulset.kubernetes.io/pod-name: {{ . }}
+  {{- end }}
   {{- else }}
   selector:
     {{- include "ballast.selector" (list $root "kafka") | nindent 4 }}

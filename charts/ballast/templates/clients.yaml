@@ -6,6 +6,8 @@ The coordinator marks the Services that brokers still advertise. They stay in th
 deletes them, because Helm cannot roll back to an object that it has dropped but not deleted.
 */ -}}
 {{- $in_use := dict -}}
+{{- /* Without lookups, guard.yaml lets values pass that give a running broker's ID to another pod. */ -}}
+{{- $is_guarded := include "ballast.can_look_up" . -}}
 {{- range (lookup "v1" "Service" .Release.Namespace "").items -}}
 {{- if and (dig "annotations" "ballast.dev/in-use" "" .metadata) (eq $name (dig "labels" "app.kubernetes.io/instance" "" .metadata)) (ne (toString .spec.clusterIP) "None") -}}
 {{- $_ := set $in_use .metadata.name . -}}
@@ -37,11 +39,11 @@ spec:
 {{- $pods := include "ballast.broker_pods" $ | fromJson }}
 {{- range $service, $live := $in_use }}
 {{- with regexFind "^[0-9]+$" (trimPrefix (print $bootstrap "-") $service) }}
-{{- $pods = merge $pods (dict . (index $live.spec.selector "statefulset.kubernetes.io/pod-name")) }}
+{{- $pods = merge $pods (dict . (dig "selector" "statefulset.kubernetes.io/pod-name" "" $live.spec)) }}
 {{- end }}
 {{- end }}
 {{- range $id, $pod := eq .type "name" | ternary dict $pods }}
-{{ include "ballast.listener_service" (dict "root" $ "listener" $listener "id" $id "pod" $pod) }}
+{{ include "ballast.listener_service" (dict "root" $ "listener" $listener "id" $id "pod" (and $is_guarded $pod)) }}
 {{- $_ := unset $in_use (printf "%s-%s" $bootstrap $id) }}
 {{- end }}
 {{- end }}

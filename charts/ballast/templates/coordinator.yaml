@@ -40,7 +40,7 @@ spec:
       containers:
         - name: coordinator
           command: [ballast-coordinator]
-          args: [run, --node-dir, /data/ballast/{{ $name }}/coordinator, --kubernetes, {{ $name }}, --cluster-files, /cluster{{ with include "ballast.rack_label" . }}, --rack-label, {{ quote . }}{{ end }}{{ with .Values.operations.window }}, --window, {{ quote . }}{{ end }}]
+          args: [run, --node-dir, /data/ballast/{{ $name }}/coordinator, --kubernetes, {{ $name }}, --cluster-files, /cluster{{ with include "ballast.rack_label" . }}, --rack-label, {{ quote . }}{{ end }}{{ with .Values.operations.window }}, --window, {{ quote . }}{{ end }}{{ with regexFind "^[0-9]+[KMG]i?" (.Values.operations.throttle | default "") }}, --throttle, {{ . }}{{ end }}]
           workingDir: /tmp
           terminationMessagePolicy: FallbackToLogsOnError
           env:

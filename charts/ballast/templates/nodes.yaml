@@ -25,6 +25,19 @@
 {{- $class = (first .spec.volumeClaimTemplates).spec.storageClassName }}
 {{- end }}
 {{- $volumes := prepend ($values.storage.volumes | default list) (merge (dict "name" "data") $values.storage) }}
+{{- $annotations := $values.storage.annotations }}
+{{- $named_class := $values.storage.class | default (and .root.Pool $.Values.kafka.storage.class) }}
+{{- /* Likewise, a pool inherits only where it is known to be new, and then keeps its classes. */}}
+{{- $kept_classes := dict }}
+{{- if and .root.Pool $live }}
+{{- range $live.spec.volumeClaimTemplates }}
+{{- $_ := set $kept_classes .metadata.name .spec.storageClassName }}
+{{- $annotations = $values.storage.annotations | default .metadata.annotations }}
+{{- end }}
+{{- else if and .root.Pool (include "ballast.can_look_up" $) }}
+{{- $class = $named_class | default $class }}
+{{- $annotations = $annotations | default $.Values.kafka.storage.annotations }}
+{{- end }}
 {{- $logs_in := and (eq $role "kafka") (eq "kubernetes" (dig "vault" "login" "" ($.Values.secrets | default dict))) }}
 {{- if not .root.Pool }}
 ---
@@ -51,6 +64,11 @@ metadata:
     ballast.dev/storage: {{ $values.storage.size | quote }}
     {{- range $values.storage.volumes }}
     ballast.dev/storage-{{ .name }}: {{ .size | quote }}
+    {{- end }}
+    {{- range $volume := empty .root.Pool | ternary list $volumes }}
+    {{- with .class | default $named_class }}
+    ballast.dev/class-{{ $volume.name }}: {{ quote . }}
+    {{- end }}
     {{- end }}
 spec:
   serviceName: {{ $name }}-{{ $role }}
@@ -189,13 +207,13 @@ spec:
     {{- range $volumes }}
     - metadata:
         name: {{ .name }}
-        {{- with $values.storage.annotations }}
+        {{- with $annotations }}
         annotations:
           {{- toYaml . | nindent 10 }}
         {{- end }}
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with .class | default $values.storage.class | default $class }}
+        {{- with hasKey $kept_classes .name | ternary (get $kept_classes .name) (.class | default $values.storage.class | default $class) }}
         storageClassName: {{ . }}
         {{- end }}
         resources:

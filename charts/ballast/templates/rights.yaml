@@ -37,7 +37,7 @@ rules:
   {{- end }}
   - apiGroups: [""]
     resources: [configmaps]
-    resourceNames: [{{ $name }}-operations, {{ $name }}-inventories, {{ $name }}-born, {{ $name }}-status, {{ $name }}-hook, {{ $name }}-ca-cert]
+    resourceNames: [{{ $name }}-operations, {{ $name }}-inventories, {{ $name }}-born, {{ $name }}-status, {{ $name }}-hook, {{ $name }}-new-objects, {{ $name }}-ca-cert]
     verbs: [get, update, patch, delete]
   - apiGroups: [""]
     resources: [configmaps]
@@ -46,12 +46,20 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, delete]
+  {{- $pods := values (include "ballast.broker_pods" . | fromJson) }}
+  {{- range until (int (.Values.controllers).replicas) }}
+  {{- $pods = append $pods (printf "%s-controller-%d" $name (add 100 .)) }}
+  {{- end }}
+  - apiGroups: [""] # for a second owner, with which they outlive the cleanup of a failed upgrade
+    resources: [pods]
+    resourceNames: {{ sortAlpha $pods | toJson }}
+    verbs: [patch]
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, patch]
   - apiGroups: [apps]
     resources: [statefulsets]
-    verbs: [get, list, watch]
+    verbs: [get, list, watch, create] # It restores what that cleanup deletes.
   - apiGroups: [apps]
     resources: [statefulsets]
     resourceNames: [{{ $name }}-kafka, {{ $name }}-zookeeper, {{ $name }}-controller{{ include "ballast.pool_sets" . }}]
@@ -62,11 +70,11 @@ rules:
     verbs: [get, patch]
   - apiGroups: [""] # without names, because it deletes those that the chart no longer has
     resources: [services]
-    verbs: [list, patch, delete]
+    verbs: [list, patch, delete, create]
   {{- if contains "\"type\":\"tlsroute\"" (toJson .Values.kafka.listeners) }}
   - apiGroups: [gateway.networking.k8s.io]
     resources: [tlsroutes]
-    verbs: [get, patch]
+    verbs: [get, patch, create]
   {{- end }}
   - apiGroups: [apps]
     resources: [statefulsets/scale]

@@ -5,7 +5,7 @@ they are left out where lookups find no API server: with `helm template`, and in
 A rollback has no hook: if that failed, Helm would stay in pending-rollback and refuse every upgrade.
 */ -}}
 {{- $mode := .Values.statusHook | default "auto" -}}
-{{- if or (eq $mode "always") (and (eq $mode "auto") (lookup "v1" "Service" .Release.Namespace "")) }}
+{{- if or (eq $mode "always") (and (eq $mode "auto") (include "ballast.can_look_up" .)) }}
 {{- $name := include "ballast.name" . }}
 {{- $part := list . "coordinator" }}
 ---

@@ -24,8 +24,10 @@ constexpr std::chrono::seconds kEachAnswer{15};  // request: a large cluster's t
 constexpr std::size_t kImportedTopicsPerRequest = 500;
 
 Result<Inventory> read_cluster_inventory(const AdminCluster& cluster) {
-    return ask_any_broker<Inventory>(broker_agents(cluster), coordinator::read_inventory,
-                                     kEachAnswer);
+    TRY(auto inventory, ask_any_broker<Inventory>(broker_agents(cluster),
+                                                  coordinator::read_inventory, kEachAnswer));
+    coordinator::set_factors(inventory, cluster.planned_factors);
+    return inventory;
 }
 
 Result<AdminAnswer> export_inventory(const AdminCluster& cluster, const AdminRequest& /*request*/) {

@@ -88,7 +88,8 @@ Json::Value visibility_warnings(const TopicClient& client) {
 }
 
 // The topics are worth showing even if no controller answers.
-kafka::ReplicationFactors target_factors(TopicClient& client, std::span<const kafka::Topic> topics,
+kafka::ReplicationFactors target_factors(const AdminCluster& cluster, TopicClient& client,
+                                         std::span<const kafka::Topic> topics,
                                          Json::Value& warnings) {
     auto targets = client.target_factors(topics);
     if (!targets) {
@@ -97,7 +98,9 @@ kafka::ReplicationFactors target_factors(TopicClient& client, std::span<const ka
             "the reassignments cannot be listed: " +
             targets.error().message);
     }
-    return std::move(targets).value_or(kafka::ReplicationFactors{});
+    auto factors = cluster.planned_factors;
+    factors.merge(std::move(targets).value_or(kafka::ReplicationFactors{}));
+    return factors;
 }
 
 // Waits so that the next request sees the change at any broker. The change itself was made, so a
@@ -120,7 +123,7 @@ Result<AdminAnswer> get_topic_list(const AdminCluster& cluster, const AdminReque
     const std::span page(first, std::ranges::next(first, most, topics.end()));
     AdminAnswer answer;
     answer.body["warnings"] = visibility_warnings(client);
-    const auto targets = target_factors(client, page, answer.body["warnings"]);
+    const auto targets = target_factors(cluster, client, page, answer.body["warnings"]);
     answer.body["topics"] = Json::arrayValue;
     for (const auto& topic : page) {
         answer.body["topics"].append(topic_summary_json(topic, targets));
@@ -142,7 +145,7 @@ Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& r
         return fail(ErrorKind::unreachable, topic.config_failure);
     }
     auto warnings = visibility_warnings(client);
-    const auto targets = target_factors(client, {&topic.topic, 1}, warnings);
+    const auto targets = target_factors(cluster, client, {&topic.topic, 1}, warnings);
     client.brokers().set_limit(std::chrono::seconds{3});
     auto logs = read_partition_logs(client.brokers(), topic.topic);
     add_log_sizes(client.brokers(), name, logs);

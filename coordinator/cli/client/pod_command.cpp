@@ -226,6 +226,7 @@ int run_in_pod(const Context& context, const Invocation& invocation,
     const auto input = ::isatty(STDIN_FILENO) != 0 && terminal.is_tty() ? PodInput::terminal
                        : files.reads_input                              ? PodInput::piped
                                                                         : PodInput::none;
+    const Kubectl kubectl = [&](KubectlWords call) { return ask_pod(context, std::move(call)); };
     Result<int> code;
     if (arguments.command->path == "support") {
         if (invocation.collects_result) {
@@ -239,10 +240,12 @@ int run_in_pod(const Context& context, const Invocation& invocation,
         if (invocation.collects_result) {
             terminal.collect_result();
         }
-        const Kubectl kubectl = [&](KubectlWords call) {
-            return ask_pod(context, std::move(call));
-        };
         code = replace_on_lost_host(context, read_lost_host(Reader(arguments)), kubectl, terminal);
+    } else if (arguments.command->path == "health") {
+        code = run_kubectl(context, kubectl_command(context, words, input), stdout, STDOUT_FILENO);
+        if (code == kExitNo) {  // kubectl also has this code for its own failures.
+            explain_lost_coordinator(context, kubectl, terminal);
+        }
     } else if (files.copies.empty()) {
         code = become_kubectl(context, kubectl_command(context, words, input), terminal);
     } else {

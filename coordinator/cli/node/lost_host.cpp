@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
@@ -179,11 +180,44 @@ LostHost read_lost_host(const Reader& read) {
             .timeout = read.duration("timeout")};
 }
 
+void explain_lost_coordinator(const Context& context, const Kubectl& kubectl, Terminal& terminal) {
+    auto words = kubectl_for(context, "get");
+    words.insert(words.end(),
+                 {"pods", "--request-timeout=10s", "--output=json",
+                  fmt::format("--selector=app.kubernetes.io/instance={},app.kubernetes.io/"
+                              "component=coordinator",
+                              context.release)});
+    const auto pods = kubectl(words).value_or(PodAnswer{}).json["items"];
+    // The control plane changes only the pod's condition when its kubelet stops reporting.
+    const auto is_cut_off = [](const Json::Value& pod) {
+        return !has_ready_condition(pod) &&
+               std::ranges::any_of(pod["status"]["conditions"], [](const Json::Value& condition) {
+                   return condition["type"] == "ContainersReady" && condition["status"] == "True";
+               });
+    };
+    if (pods.size() != 1 || !is_cut_off(pods[0])) {
+        return;
+    }
+    auto deletion = kubectl_for(context, "delete");
+    deletion.insert(deletion.end(),
+                    {"pod", pods[0]["metadata"]["name"].asString(), "--force", "--grace-period=0"});
+    print_warning(
+        terminal,
+        printable(fmt::format(
+            "the coordinator's Kubernetes node {} has stopped responding. If many "
+            "nodes have failed, Kubernetes moves the pod late or never. Once you are sure "
+            "that the machine is off, run `{}`",
+            pods[0]["spec"]["nodeName"].asString(), join(deletion, " "))));
+}
+
 Result<int> replace_on_lost_host(const Context& context, const LostHost& lost,
                                  const Kubectl& kubectl, Terminal& terminal) {
     const HostReplacement replacement(context, lost, kubectl);
     TRY(const auto checked, replacement.check_in_pod());
     if (checked.exit_code != 0) {
+        if (checked.json.isNull()) {
+            explain_lost_coordinator(context, kubectl, terminal);
+        }
         return pass_on_failure(checked, terminal);
     }
     const auto pod = checked.json["pod"].asString();

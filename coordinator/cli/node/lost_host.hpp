@@ -32,4 +32,7 @@ Result<int> replace_on_lost_host(const Context& context, const LostHost& lost,
 // other nodes are not known to have everything that was on the lost volumes.
 Result<void> check_lost_host(const LostHost& lost, const ClusterChoice& choice, Terminal& terminal);
 
+// Prints the way out if the coordinator's only pod is on a Kubernetes node that has failed.
+void explain_lost_coordinator(const Context& context, const Kubectl& kubectl, Terminal& terminal);
+
 }  // namespace ballast::cli

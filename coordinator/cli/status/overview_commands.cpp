@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/http/target.hpp"
 #include "coordinator/cli/client/chosen_nodes.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/client/pod_command.hpp"
@@ -18,7 +19,14 @@ namespace ballast::cli {
 namespace {
 
 // Nodes are looked up first: a slip of the pen gets the names that there are.
-Result<std::string> may_stop_target(const ClusterChoice& choice, std::vector<std::string> nodes) {
+Result<std::string> may_stop_target(const ClusterChoice& choice, std::vector<std::string> nodes,
+                                    const std::string& rack) {
+    if (nodes.empty() == rack.empty()) {
+        return fail(ErrorKind::invalid, "name either one or more nodes, or a rack with --rack");
+    }
+    if (!rack.empty()) {
+        return http::make_target("/v1/may-stop", {{"rack", rack}});
+    }
     for (auto& node : nodes) {
         node.insert(0, parse_integer(node) ? "kafka-" : "");
     }
@@ -96,7 +104,8 @@ int run_top(const Reader& read, const ClusterChoice& choice, Terminal& terminal)
 }
 
 int run_may_stop(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
-    const auto target = may_stop_target(choice, read.all_arguments());
+    const auto target =
+        may_stop_target(choice, read.all_arguments(), read.text("rack").value_or(""));
     const auto answer = target ? ask(choice, {.target = *target}) : std::unexpected(target.error());
     if (!answer) {
         return report_error(terminal, answer.error());
@@ -202,13 +211,18 @@ CommandSpec may_stop_spec() {
                 "Answers yes only if, with all of these nodes stopped together, every partition "
                 "keeps min.insync.replicas and the controller quorum or ZooKeeper ensemble keeps "
                 "its majority. The answer is based on what Kafka and the agents report, and is "
-                "never yes if that state is unknown. Any other answer lists its reasons.",
+                "never yes if that state is unknown. Any other answer lists its reasons.\n"
+                "With --rack, it answers whether that holds if all nodes of the rack or zone fail "
+                "together. A voter whose rack is not known makes the answer unknown.",
             .arguments = {{.value = value(ValueKind::maybe_node, "NODE"),
                            .help = "A node name, such as kafka-0 or zookeeper-1, or a broker ID",
-                           .required = true,
                            .many = true}},
-            .options = {output({"text", "json", "yaml"})},
+            .options = {{.name = "rack",
+                         .value = value(ValueKind::text, "NAME"),
+                         .help = "Check the failure of this rack or zone instead of named nodes"},
+                        output({"text", "json", "yaml"})},
             .examples = {{"ballast may-stop kafka-1", "Check one broker"},
+                         {"ballast may-stop --rack zone-a", "Check that a zone may fail"},
                          {"ballast may-stop kafka-1 && ballast node stop kafka-1",
                           "Stop a broker only if that is safe"}},
             .exit_codes = {{0, "the nodes can be stopped"},

@@ -260,6 +260,19 @@ std::string top_page(const Json::Value& nodes, const Terminal& terminal) {
 std::string may_stop_page(const Json::Value& answer, const Terminal& terminal) {
     const auto said = text_member(answer, "answer");
     const bool one = answer["nodes"].size() == 1;
+    if (answer.isMember("rack")) {
+        const auto colour = said == "yes"  ? Colour::green
+                            : said == "no" ? Colour::red
+                                           : Colour::yellow;
+        return fmt::format("{}: the cluster {} the failure of the rack {}{} ({})\n{}",
+                           terminal.paint(colour, said),
+                           said == "yes"  ? "tolerates"
+                           : said == "no" ? "does not tolerate"
+                                          : "may or may not tolerate",
+                           printable(text_member(answer, "rack")),
+                           answer["nodes"].empty() ? "" : ", which has " + names(answer["nodes"]),
+                           facts_age(answer), blocker_lines(answer["blockers"], terminal, colour));
+    }
     if (said == "yes") {
         return fmt::format("{}: {} may be stopped now ({})\n{}",
                            terminal.paint(Colour::green, "yes"), names(answer["nodes"]),

@@ -68,6 +68,20 @@ std::string hosts_file_text(std::map<std::string, Machine> known,
 
 }  // namespace
 
+std::map<std::string, std::string> racks_of_hosts(const ClusterFolder& home) {
+    std::map<std::string, std::string> racks;
+    for (const auto& [address, host] :
+         known_hosts({{"hosts.yaml", read_file(home.hosts()).value_or("")}})) {
+        racks[address] = host.rack;
+    }
+    for (const auto& host : read_joined_hosts(home).value_or(std::vector<JoinedHost>{})) {
+        racks[host.address] = host.rack;
+    }
+    std::erase_if(racks,
+                  [](const auto& one) { return one.second.empty() || one.second == "none"; });
+    return racks;
+}
+
 void describe_members(StateFiles& files, const document::Document& document,
                       const ClusterNodes& members) {
     std::erase_if(files, [&](const auto& file) {

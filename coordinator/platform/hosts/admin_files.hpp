@@ -18,6 +18,9 @@ void describe_members(StateFiles& files, const document::Document& document,
 // there. Errors: io, invalid.
 Result<StateFiles> admin_files_of_host(const ClusterFolder& home, WallTime now);
 
+// Returns the rack of each host that has one, by its address.
+std::map<std::string, std::string> racks_of_hosts(const ClusterFolder& home);
+
 // Returns those of an admin host's files that make an operator bundle.
 StateFiles operator_files_in(StateFiles files);
 

@@ -62,6 +62,7 @@ Result<BirthMark> read_birth_mark(const Json::Value& config_map) {
     }
     mark.files.nodes = *std::move(nodes);
     mark.oldest_kafka = data.get(kOldestKafka, "").asString();
+    mark.cancelled_scaling = data.get(kCancelledScaling, "").asString();
     mark.joined = read_joined(data.get(kJoined, "").asString());
     const auto stopped = data.get(kStopped, "").asString();
     for (const auto node : split(stopped, ' ')) {

@@ -36,8 +36,11 @@ struct BirthMark {
     std::set<std::string> stopped = {};  // members that must have no pod
     // The chart's number of replicas when an operator scaled that role to another number.
     std::map<Role, int> overridden = {};
-    std::string oldest_kafka = {};  // see kOldestKafka; empty: not known
+    std::string oldest_kafka = {};       // see kOldestKafka; empty: not known
+    std::string cancelled_scaling = {};  // as cancelled_scaling.hpp describes it
 };
+
+inline constexpr const char* kCancelledScaling = "cancelled-scaling";
 
 // A StatefulSet can leave out only its last pods.
 int pods_of(const BirthMark& mark, const SetId& set);

@@ -90,6 +90,9 @@ net::awaitable<Result<std::string>> BrokerRacks::ask(ClusterNode node) {
         co_return std::unexpected(std::move(seen).error());
     }
     refusal_.clear();
+    if (node.role != Role::kafka) {
+        co_return seen->rack;
+    }
     auto& known = machines_[node.name];
     if (known.name != seen->name || known.rack != seen->rack) {
         known = *seen;

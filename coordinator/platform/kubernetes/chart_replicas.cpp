@@ -7,6 +7,7 @@
 #include "common/document/migration.hpp"
 #include "common/document/pools.hpp"
 #include "coordinator/plan/settled.hpp"
+#include "coordinator/platform/kubernetes/cancelled_scaling.hpp"
 
 namespace ballast::coordinator {
 
@@ -42,6 +43,19 @@ std::string pool_differences(const document::Kafka& present, const document::Kaf
     return join(lines, "; ");
 }
 
+// The Helm upgrade that waited for the operation fails. Later values apply without the scaling.
+Notice cancelled_notice(const std::string& operation, const document::Kafka& wanted,
+                        bool is_awaited) {
+    return {.code = is_awaited ? "DOCUMENT_NOT_APPLIED" : "SCALING_CANCELLED",
+            .message = fmt::format("the brokers differ from the chart's, because {} was cancelled",
+                                   operation),
+            .next_step = fmt::format(
+                "to continue, run `ballast scale kafka {}`, which also takes --throttle; to keep "
+                "the present brokers, put their numbers into your values",
+                broker_count(wanted)),
+            .outlook = is_awaited ? Notice::Outlook::refused : Notice::Outlook::none};
+}
+
 // Whether the chart started this scale operation and has since taken back some of its change.
 bool is_withdrawn(const Operation& operation, const document::Document& chart) {
     if (operation.by != kByChart || operation.work.kind != OperationKind::scale ||
@@ -50,12 +64,7 @@ bool is_withdrawn(const Operation& operation, const document::Document& chart) {
     }
     const auto& goal = operation.staged->goal;
     if (goal.role == Role::kafka && (goal.pools || !chart.kafka.pools.empty())) {
-        const auto brokers = nodes_only_in(chart, {.kafka = {.replicas = 0}}, Role::kafka);
-        const auto is_wanted = [&](const std::string& name) {
-            return std::ranges::count(brokers, name) > 0;
-        };
-        return !std::ranges::all_of(goal.joining, is_wanted) ||
-               std::ranges::any_of(goal.leaving, is_wanted);
+        return contradicts_chart(goal, chart);
     }
     const int wanted = replicas_of(chart, goal.role);
     return goal.leaving.empty() ? wanted < goal.replicas : wanted > goal.replicas;
@@ -90,6 +99,12 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
     std::optional<Role> differs;
     auto brokers = chart.kafka;
     auto overrides = keeper.mark()->overridden;
+    const auto cancelled = co_await find_cancel(keeper, chart, version, coordinator.book());
+    if (!cancelled.empty() && (present.kafka.replicas != brokers.replicas ||
+                               !pool_differences(present.kafka, brokers).empty())) {
+        notices.push_back(cancelled_notice(cancelled, brokers, cancelled == awaited_));
+        brokers = chart.kafka = present.kafka;
+    }
     for (const auto role : scalable_roles(present, chart)) {
         const int count = role == Role::kafka ? present.kafka.replicas : replicas_of(present, role);
         const int wanted = role == Role::kafka ? chart.kafka.replicas : replicas_of(chart, role);
@@ -146,6 +161,23 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
         notices.push_back(*notice_);
     }
     co_return notices;
+}
+
+net::awaitable<std::string> ChartReplicas::find_cancel(PodKeeper& keeper,
+                                                       const document::Document& chart,
+                                                       const std::string& version,
+                                                       const OperationBook& book) {
+    const auto* const last = last_broker_scaling(book);
+    if (last != nullptr && (!is_over(last->state) || last->request_key.ends_with("-" + version))) {
+        awaited_ = last->id;
+    }
+    const auto record = record_cancel(keeper.mark()->cancelled_scaling, last, chart);
+    if (record != keeper.mark()->cancelled_scaling) {
+        Json::Value data;
+        data[kCancelledScaling] = record;
+        (void)co_await keeper.change_mark(std::move(data));  // the next look retries
+    }
+    co_return cancel_in_force(record);
 }
 
 net::awaitable<void> ChartReplicas::change_pools(document::Kafka present, document::Kafka wanted,

@@ -38,7 +38,13 @@ class ChartReplicas {
     std::optional<TimeWindow> window_;
     RequestThrottle throttle_;
     std::optional<Notice> notice_;  // the outcome of the last request
+    std::string awaited_;           // the scaling for which the present values wait or waited
 
+    // Returns the operation whose cancel holds back the brokers' scaling, or an empty string.
+    boost::asio::awaitable<std::string> find_cancel(PodKeeper& keeper,
+                                                    const document::Document& chart,
+                                                    const std::string& version,
+                                                    const OperationBook& book);
     boost::asio::awaitable<void> change_pools(document::Kafka present, document::Kafka wanted,
                                               std::string version,
                                               const Platform::Coordinator& coordinator);

@@ -39,23 +39,13 @@ Json::Value keep_patch(const Json::Value& object, bool keeps) {
 
 // A TLSRoute has the name of its Service, and Kubernetes deletes it with that Service.
 net::awaitable<Result<void>> keep_route(KubernetesApi api, Json::Value service, bool keeps) {
-    const auto name = name_of(service);
-    for (const auto& routes : kTlsRoutes) {
-        const auto route = co_await api.find(routes, name);
-        if (!route && route.error().kind != ErrorKind::refused) {  // no listener has routes now
-            co_return std::unexpected(route.error());
-        }
-        if (route && !route->isNull()) {
-            auto patch = keep_patch(*route, keeps);
-            auto& owner = patch["metadata"]["ownerReferences"][0];
-            owner["apiVersion"] = "v1";
-            owner["kind"] = "Service";
-            owner["name"] = name;
-            owner["uid"] = service["metadata"]["uid"];
-            co_return co_await api.patch(routes, name, std::move(patch));
-        }
+    CO_TRY(const auto route, co_await find_route(api, name_of(service)));
+    if (route.isNull()) {
+        co_return Result<void>{};
     }
-    co_return Result<void>{};
+    auto patch = keep_patch(route, keeps);
+    patch["metadata"]["ownerReferences"][0] = reference_to(service);
+    co_return co_await api.patch(resource_of_route(route), name_of(service), std::move(patch));
 }
 
 struct ObjectNeeds {
@@ -89,7 +79,9 @@ net::awaitable<Result<bool>> settle_object(KubernetesApi api, KubernetesResource
     co_return false;
 }
 
-// By name. A role's headless Service has the name of its StatefulSet.
+}  // namespace
+
+// A role's headless Service has the name of its StatefulSet.
 std::set<std::string> objects_needed_by(const ClusterFiles& files, std::string_view phase) {
     const auto& cluster = files.nodes.cluster;
     std::set<std::string> names;
@@ -112,7 +104,29 @@ std::set<std::string> objects_needed_by(const ClusterFiles& files, std::string_v
     return names;
 }
 
-}  // namespace
+net::awaitable<Result<Json::Value>> find_route(KubernetesApi api, std::string service) {
+    for (const auto& routes : kTlsRoutes) {
+        auto route = co_await api.find(routes, service);
+        // The Role has no right for them while no listener has routes.
+        if (route ? !route->isNull() : route.error().kind != ErrorKind::refused) {
+            co_return route;
+        }
+    }
+    co_return Json::Value();
+}
+
+KubernetesResource resource_of_route(const Json::Value& route) {
+    return kTlsRoutes.at(route["apiVersion"].asString().ends_with("alpha2") ? 1 : 0);
+}
+
+Json::Value reference_to(const Json::Value& service) {
+    Json::Value owner;
+    owner["apiVersion"] = "v1";
+    owner["kind"] = "Service";
+    owner["name"] = name_of(service);
+    owner["uid"] = service["metadata"]["uid"];
+    return owner;
+}
 
 net::awaitable<Result<std::vector<std::string>>> keep_needed_objects(KubernetesApi api,
                                                                      const ClusterFiles& present,

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,16 @@
 #include "coordinator/platform/kubernetes/kubernetes_api.hpp"
 
 namespace ballast::coordinator {
+
+// The names of the StatefulSets and Services that the nodes need in this phase of a migration.
+std::set<std::string> objects_needed_by(const ClusterFiles& files, std::string_view phase);
+
+// Returns the TLSRoute of a Service, or null.
+boost::asio::awaitable<Result<Json::Value>> find_route(KubernetesApi api, std::string service);
+KubernetesResource resource_of_route(const Json::Value& route);
+
+// An entry of ownerReferences.
+Json::Value reference_to(const Json::Value& service);
 
 // Marks the StatefulSets and Services that `present` needs. One that it no longer needs is deleted
 // if the chart has dropped it; without `chart`, nothing is. Returns what was deleted.

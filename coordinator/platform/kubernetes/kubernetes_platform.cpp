@@ -388,8 +388,9 @@ class KubernetesPlatform final : public Platform {
         }
         if (release_ && keeper_->born() != nullptr) {
             files_.document = present_document();
-            CO_TRY_VOID(co_await release_->keep_objects(
-                files_, *chart_, declarations_->has_followed(*chart_, true), coordinator));
+            CO_TRY_VOID(co_await release_->keep_objects(files_, *chart_, pods_->pods(),
+                                                        declarations_->has_followed(*chart_, true),
+                                                        coordinator));
             std::ranges::copy(release_->notices(), std::back_inserter(notices));
         }
         co_return looked;

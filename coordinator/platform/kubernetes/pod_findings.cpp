@@ -88,7 +88,9 @@ bool is_abandoned(const PodObjects& objects, const ClusterNode& node) {
     // `kubectl delete --cascade=orphan` leaves a pod without an owner, which is another matter.
     const auto& owners = pod->second["metadata"]["ownerReferences"];
     return !owners.empty() &&
-           (set == objects.sets.end() || owners[0]["uid"] != set->second["metadata"]["uid"]);
+           (set == objects.sets.end() || std::ranges::none_of(owners, [&](const auto& owner) {
+                return owner["uid"] == set->second["metadata"]["uid"];
+            }));
 }
 
 std::set<std::string> released_nodes(const PodObjects& objects, const ClusterNodes& cluster,

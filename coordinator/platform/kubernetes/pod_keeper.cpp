@@ -8,6 +8,7 @@
 #include "common/cluster/roles.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/pod_findings.hpp"
+#include "coordinator/platform/kubernetes/pool_storage.hpp"
 #include "coordinator/platform/kubernetes/sealed_state.hpp"
 #include "coordinator/platform/kubernetes/volume_sizes.hpp"
 
@@ -180,6 +181,11 @@ net::awaitable<Result<void>> PodKeeper::look_at_birth(const ClusterFiles& files,
     claims_seen_ = now;
     CO_TRY_VOID(co_await grow(found.own_objects, coordinator));
     notices_ = claim_notices(found.own_objects, not_growing_, SystemClock().wall());
+    for (const auto& entry : sets_) {
+        if (auto notice = pool_class_notice(entry.second, found.own_objects)) {
+            notices_.push_back(*std::move(notice));
+        }
+    }
     has_unknown_volumes_ =
         mark_ && std::ranges::none_of(mark_->claims, [&](const std::string& uid) {
             return found.own.contains(uid);

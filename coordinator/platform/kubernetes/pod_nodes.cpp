@@ -13,6 +13,7 @@
 #include "common/net/run_here.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
 #include "coordinator/platform/kubernetes/pod_keeper.hpp"
+#include "coordinator/platform/kubernetes/pool_storage.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -122,6 +123,15 @@ class PodNodes final : public NodePlatform {
         TRY(const auto set, read_set(*role));
         return *role == Role::kafka ? check_broker_pods(change.document, set.wanted)
                                     : Result<void>();
+    }
+
+    Result<document::Kafka> brokers_of_chart() override {
+        TRY(const auto mark, read_mark());
+        TRY(const auto chart, run_here(api_.ask({.resource = kConfigMaps, .name = cluster_})));
+        TRY(auto files, parse_cluster_files(chart["data"]["cluster.yaml"].asString(),
+                                            chart["data"]["nodes.json"].asString(),
+                                            "ConfigMap " + cluster_, cluster_, &mark.files));
+        return std::move(files.document.kafka);
     }
 
     Result<void> set_members(const MemberChange& change) override {
@@ -236,8 +246,25 @@ class PodNodes final : public NodePlatform {
                                           kPlatformBusy);
                 }
             }
+            TRY_VOID(check_pool_storage(present.document.kafka, wanted.kafka, pool));
         }
         return {};
+    }
+
+    Result<void> check_pool_storage(const document::Kafka& present, const document::Kafka& wanted,
+                                    const document::BrokerPool& pool) const {
+        std::vector<std::string> joining;
+        for (int id = pool.first_id; id < pool.first_id + pool.replicas; ++id) {
+            if (pool_of(present, id) == nullptr) {
+                joining.push_back(broker_pod(cluster_, wanted, id));
+            }
+        }
+        TRY(const auto set,
+            run_here(api_.find(kStatefulSets, set_name(cluster_, {Role::kafka, pool.name}))));
+        TRY(const auto claims, run_here(api_.list_of(kVolumeClaims, cluster_)));
+        auto why = why_storage_differs(set, claims, joining, std::ssize(joining) < pool.replicas);
+        return why.empty() ? Result<void>()
+                           : fail(ErrorKind::refused, std::move(why), "POOL_STORAGE_DIFFERS");
     }
 
     Result<bool> may_have_pod(const ClusterNode& node) const {

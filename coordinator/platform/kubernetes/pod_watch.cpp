@@ -276,7 +276,9 @@ net::awaitable<std::vector<std::string>> PodWatch::find_outdated(
 // Once for each JVM, so that an operator who cancels the operation has the last word.
 net::awaitable<void> PodWatch::restore_vote(const Platform::Coordinator& coordinator) {
     const auto* const node = vote_to_restore(coordinator.view());
-    if (node == nullptr || coordinator.active() != nullptr) {
+    const auto* const worker = coordinator.book().worker();
+    const bool only_moves_replicas = worker != nullptr && worker->moves.all;
+    if (node == nullptr || (coordinator.active() != nullptr && !only_moves_replicas)) {
         co_return;
     }
     const auto key = fmt::format("vote-{}-{}", node->name, node->incarnation);

@@ -35,6 +35,8 @@ class PodWatch {
 
     // As of the last look.
     const std::vector<Notice>& notices() const { return notices_; }
+    // By node, as the last look found them.
+    const std::map<std::string, Json::Value>& pods() const { return objects_.pods; }
     bool has_terminating_pods() const;
 
     // As Platform::replace(). No pod is replaced while the template has a refused version of Kafka.

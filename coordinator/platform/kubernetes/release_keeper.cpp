@@ -8,16 +8,18 @@
 #include <utility>
 
 #include "common/net/run_here.hpp"
+#include "coordinator/platform/kubernetes/broker_services.hpp"
 #include "coordinator/platform/kubernetes/kept_objects.hpp"
+#include "coordinator/platform/kubernetes/new_objects.hpp"
 
 namespace ballast::coordinator {
 
 namespace net = boost::asio;
 
-net::awaitable<Result<void>> ReleaseKeeper::keep_objects(const ClusterFiles& present,
-                                                         const ChartReader& chart,
-                                                         bool are_users_accepted,
-                                                         const Platform::Coordinator& coordinator) {
+net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
+    const ClusterFiles& present, const ChartReader& chart,
+    const std::map<std::string, Json::Value>& pods, bool are_users_accepted,
+    const Platform::Coordinator& coordinator) {
     constexpr std::chrono::seconds kObjectsPeriod{10};
     const auto now = SystemClock().steady();
     if (status_.is_ready() && now - objects_seen_ < kObjectsPeriod) {
@@ -40,11 +42,25 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(const ClusterFiles& pre
         last_unready_ = now;
     }
     const bool may_delete = wanted && now - last_unready_ >= kHelmHasFinished;
+    const auto restored =
+        co_await guard_new_objects(api_, {.present = present,
+                                          .pods = pods,
+                                          .now = SystemClock().wall(),
+                                          .is_settled = now - last_unready_ >= kNewObjectTime});
+    for (const auto& object : restored.value_or(std::vector<std::string>{})) {
+        coordinator.tell("restored " + object +
+                         ", which was deleted although the cluster needs it");
+    }
+    CO_TRY(auto broken, co_await select_brokers(api_, present));
+    if (broken) {
+        notices_.push_back(*std::move(broken));
+    }
     CO_TRY(const auto deleted,
            co_await keep_needed_objects(api_, present, may_delete ? &*wanted : nullptr));
     for (const auto& object : deleted) {
         coordinator.tell("deleted " + object + ", which the cluster no longer needs");
     }
+    CO_TRY_VOID(restored);
     co_return Result<void>{};
 }
 

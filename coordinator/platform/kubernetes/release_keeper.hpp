@@ -23,10 +23,10 @@ class ReleaseKeeper {
 
     // Runs at each call until the pod is Ready, because Helm's success must include it, and every
     // ten seconds afterwards. Errors: as KubernetesApi::ask().
-    boost::asio::awaitable<Result<void>> keep_objects(const ClusterFiles& present,
-                                                      const ChartReader& chart,
-                                                      bool are_users_accepted,
-                                                      const Platform::Coordinator& coordinator);
+    boost::asio::awaitable<Result<void>> keep_objects(
+        const ClusterFiles& present, const ChartReader& chart,
+        const std::map<std::string, Json::Value>& pods, bool are_users_accepted,
+        const Platform::Coordinator& coordinator);
     const std::vector<Notice>& notices() const { return notices_; }
 
     // `version` is that of the chart's ConfigMap. A failure is left to the next call.

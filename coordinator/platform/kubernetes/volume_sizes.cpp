@@ -6,14 +6,18 @@
 
 namespace ballast::coordinator {
 
+std::string wanted_size(const Json::Value& stateful_set, const std::string& volume) {
+    const auto key = volume == "data" ? "ballast.dev/storage" : "ballast.dev/storage-" + volume;
+    return stateful_set["metadata"]["annotations"][key].asString();
+}
+
 std::optional<std::string> size_to_grow_to(const Json::Value& stateful_set,
                                            const Json::Value& claim) {
     // A claim is named VOLUME-SET-ORDINAL, and each further volume has an annotation of its own.
     const auto name = claim["metadata"]["name"].asString();
     const auto volume =
         name.substr(0, name.rfind("-" + stateful_set["metadata"]["name"].asString()));
-    const auto key = volume == "data" ? "ballast.dev/storage" : "ballast.dev/storage-" + volume;
-    const auto wish = stateful_set["metadata"]["annotations"][key].asString();
+    const auto wish = wanted_size(stateful_set, volume);
     const auto wanted = parse_size(wish);
     const auto asked = parse_size(claim["spec"]["resources"]["requests"]["storage"].asString());
     return wanted && asked && *wanted > *asked ? std::optional(wish) : std::nullopt;

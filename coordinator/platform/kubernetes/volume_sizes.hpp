@@ -9,6 +9,9 @@
 
 namespace ballast::coordinator {
 
+// The size that the values give this volume of the set's pods.
+std::string wanted_size(const Json::Value& stateful_set, const std::string& volume);
+
 // What the claim of one of its pods has to ask for, as the annotation ballast.dev/storage says it;
 // empty: it is as large already, for no volume shrinks.
 std::optional<std::string> size_to_grow_to(const Json::Value& stateful_set,

@@ -303,6 +303,13 @@ Result<PreparedGoal> prepare_scale(const ActionContext& context, const Json::Val
     TRY(asked.hosts, read_hosts(request));
     if (request.isMember("pools")) {
         TRY(asked.pools.emplace().after, document::parse_pools(to_json(request["pools"])));
+    } else if (asked.role == Role::kafka && asked.leaving.empty()) {
+        // The chart's own number of brokers stands for its pools, which continues a cancelled move.
+        if (auto chart = context.platform.brokers_of_chart();
+            chart && broker_count(*chart) == asked.replicas &&
+            broker_count(chart->pools) + broker_count(context.document.kafka.pools) > 0) {
+            asked.pools.emplace().after = std::move(chart->pools);
+        }
     }
     // A pod's ordinal is its broker ID, and on several hosts a broker has the rack of its host.
     if (asked.role == Role::kafka && context.instances.is_managed() &&

@@ -10,8 +10,10 @@
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
 #include "common/kafka/broker_questions.hpp"
+#include "common/net/run_here.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
+#include "coordinator/agents/controller_vote.hpp"
 #include "coordinator/operations/advance.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -349,14 +351,30 @@ Result<void> settle_loss(const ActionContext& context, const LostReplicas& lost,
     return {};
 }
 
+// It is always pending, because the stage reads the result from the quorum's leader. Kafka refuses
+// a controller that has not caught up yet.
+Result<ActionReport> change_own_vote(const ActionContext& context, const Operation& operation,
+                                     const Action& action) {
+    constexpr std::chrono::seconds kVoteAnswer{5};
+    TRY(const auto node, replaced_node(context, operation.staged->goal));
+    const auto* const way = way_to_controller(context.view);
+    for (const auto& broker : broker_agents(context.cluster)) {
+        if (way != nullptr && broker.name == way->name) {
+            const auto sent = run_here(change_vote(*broker.api, {node.id, node.address},
+                                                   action.name == kAddOwnVote, kVoteAnswer));
+            return ActionReport{.pending = sent ? "the request was sent" : sent.error().message};
+        }
+    }
+    return ActionReport{.pending = "no broker is serving"};
+}
+
 }  // namespace
 
 std::vector<ActionRow> replace_actions() {
-    return {{kGiveUpPartitions, give_up_partitions},
-            {kSetMetadataAside, move_metadata_aside},
-            {kStartNewBroker, start_broker},
-            {kAwaitBroker, await_broker},
-            {kElectAbandoned, elect_abandoned}};
+    return {{kGiveUpPartitions, give_up_partitions}, {kSetMetadataAside, move_metadata_aside},
+            {kStartNewBroker, start_broker},         {kAwaitBroker, await_broker},
+            {kElectAbandoned, elect_abandoned},      {kAddOwnVote, change_own_vote},
+            {kRemoveOwnVote, change_own_vote}};
 }
 
 Result<PreparedGoal> prepare_replace(const ActionContext& context, const Json::Value& request) {

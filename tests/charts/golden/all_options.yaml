@@ -259,7 +259,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 8b122c6247b4eea1c807c307a567caea641beeb782b7af2e3a0be9c49bfea2ce
+          value: f00838dfedc270b01f91aa88f93e30efe8233f92f6123225a3ab09665e38c6b5
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -661,6 +661,7 @@ rules:
   - orders-born
   - orders-status
   - orders-hook
+  - orders-new-objects
   - orders-ca-cert
   resources:
   - configmaps
@@ -689,6 +690,16 @@ rules:
   - delete
 - apiGroups:
   - ''
+  resourceNames:
+  - orders-kafka-0
+  - orders-kafka-1
+  - orders-kafka-large-20
+  resources:
+  - pods
+  verbs:
+  - patch
+- apiGroups:
+  - ''
   resources:
   - persistentvolumeclaims
   verbs:
@@ -703,6 +714,7 @@ rules:
   - get
   - list
   - watch
+  - create
 - apiGroups:
   - apps
   resourceNames:
@@ -734,6 +746,7 @@ rules:
   - list
   - patch
   - delete
+  - create
 - apiGroups:
   - gateway.networking.k8s.io
   resources:
@@ -741,6 +754,7 @@ rules:
   verbs:
   - get
   - patch
+  - create
 - apiGroups:
   - apps
   resourceNames:
@@ -905,8 +919,6 @@ spec:
     nodePort: 32090
     port: 9094
   publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: orders-kafka-0
   type: NodePort
 ---
 apiVersion: v1
@@ -929,8 +941,6 @@ spec:
     nodePort: 32091
     port: 9094
   publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: orders-kafka-1
   type: NodePort
 ---
 apiVersion: v1
@@ -953,8 +963,6 @@ spec:
     nodePort: 32110
     port: 9094
   publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: orders-kafka-large-20
   type: NodePort
 ---
 apiVersion: v1
@@ -1038,8 +1046,6 @@ spec:
     port: 9095
     targetPort: 9095
   publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: orders-kafka-0
   type: LoadBalancer
 ---
 apiVersion: v1
@@ -1068,8 +1074,6 @@ spec:
     port: 9095
     targetPort: 9095
   publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: orders-kafka-1
   type: LoadBalancer
 ---
 apiVersion: v1
@@ -1098,8 +1102,6 @@ spec:
     port: 9095
     targetPort: 9095
   publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: orders-kafka-large-20
   type: LoadBalancer
 ---
 apiVersion: v1
@@ -1145,8 +1147,6 @@ spec:
   - name: routed
     port: 9097
   publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: orders-kafka-0
   type: ClusterIP
 ---
 apiVersion: v1
@@ -1168,8 +1168,6 @@ spec:
   - name: routed
     port: 9097
   publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: orders-kafka-1
   type: ClusterIP
 ---
 apiVersion: v1
@@ -1191,8 +1189,6 @@ spec:
   - name: routed
     port: 9097
   publishNotReadyAddresses: true
-  selector:
-    statefulset.kubernetes.io/pod-name: orders-kafka-large-20
   type: ClusterIP
 ---
 apiVersion: v1
@@ -1590,6 +1586,8 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    ballast.dev/class-data: fast
+    ballast.dev/class-disk-3: fast
     ballast.dev/replicas: '1'
     ballast.dev/storage: 4Ti
     ballast.dev/storage-disk-3: 4Ti

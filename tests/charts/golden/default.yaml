@@ -82,7 +82,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: f9bbdfa421303d55924af1ed05118f70eaf19692697d85abe2f8bfc06bc75045
+          value: b383b0ed4ad975420b73c05bd792b008889abb21acf43ba2f686c1fb2d588865
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -418,6 +418,7 @@ rules:
   - demo-born
   - demo-status
   - demo-hook
+  - demo-new-objects
   - demo-ca-cert
   resources:
   - configmaps
@@ -446,6 +447,16 @@ rules:
   - delete
 - apiGroups:
   - ''
+  resourceNames:
+  - demo-kafka-0
+  - demo-kafka-1
+  - demo-kafka-2
+  resources:
+  - pods
+  verbs:
+  - patch
+- apiGroups:
+  - ''
   resources:
   - persistentvolumeclaims
   verbs:
@@ -460,6 +471,7 @@ rules:
   - get
   - list
   - watch
+  - create
 - apiGroups:
   - apps
   resourceNames:
@@ -490,6 +502,7 @@ rules:
   - list
   - patch
   - delete
+  - create
 - apiGroups:
   - apps
   resourceNames:

@@ -375,8 +375,9 @@ Result<OrderState> ClusterModel::reassign(const std::vector<PartitionMove>& move
         }
         leave_isr(partition);
     }
-    return is_refused ? fail(ErrorKind::refused, "INVALID_REPLICA_ASSIGNMENT")
-                      : Result<OrderState>(OrderState::done);
+    return is_refused
+               ? fail(ErrorKind::refused, "the list is invalid", "INVALID_REPLICA_ASSIGNMENT")
+               : Result<OrderState>(OrderState::done);
 }
 
 Result<OrderState> ClusterModel::ask_kafka(const Order& order) {
@@ -483,6 +484,7 @@ void ClusterModel::check_settled() {
     for (const auto& [name, partitions] : topics_) {
         for (const auto& partition : partitions) {
             require(!partition.is_running(), "operations_end", name + " is being reassigned");
+            require(std::ssize(partition.replicas) == replication_factor_, "factor_kept", name);
             for (const int id : partition.replicas) {
                 require(has_node(files_.document, Role::kafka, id), "removed_empty",
                         fmt::format("kafka-{} has a replica of {}", id, name));

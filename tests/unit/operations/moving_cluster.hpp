@@ -35,6 +35,7 @@ class MovingCluster {
     sim::Quorum quorum = sim::Quorum::kraft;
     int copy_takes = 3;   // seconds
     std::string refusal;  // Kafka's answer to every reassignment and cancel; empty: it obeys
+    std::int32_t cordoned = -1;
     bool has_metadata = true;
     std::size_t longest_list = 0;  // of throttled replicas, in bytes
     std::map<std::int32_t, std::int64_t> limits;
@@ -92,6 +93,9 @@ class MovingCluster {
         } else if (order.kind == OrderKind::move) {
             if (!refusal.empty()) {
                 return fail(ErrorKind::refused, refusal);
+            }
+            if (std::ranges::count(order.moves.front().to, cordoned) > 0) {
+                return fail(ErrorKind::refused, "it is cordoned", "INVALID_REPLICA_ASSIGNMENT");
             }
             std::ranges::for_each(order.moves, [this](const auto& move) { reassign(move); });
         }

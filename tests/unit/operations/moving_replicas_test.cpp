@@ -7,6 +7,9 @@
 
 #include "common/base/json.hpp"
 #include "common/base/units.hpp"
+#include "coordinator/operations/move_survey.hpp"
+#include "coordinator/plan/evictions.hpp"
+#include "coordinator/plan/verdict.hpp"
 #include "tests/unit/operations/moving_cluster.hpp"
 
 namespace ballast::coordinator::test {
@@ -196,6 +199,63 @@ TEST_F(MovingReplicas, LeaveNoLimitWithABrokerThatWasAway) {
     cluster.down.clear();
     tick();
     expect_no_limit();
+}
+
+TEST_F(MovingReplicas, NeverLackAnInSyncReplicaThatCounts) {
+    for (const auto quorum : {sim::Quorum::kraft, sim::Quorum::zookeeper}) {
+        cluster = {};
+        cluster.quorum = quorum;
+        book = OperationBook();
+        attention = {};
+        begin();
+        for (int second = 0; book.worker() != nullptr && second < 100; ++second) {
+            tick();
+            for (const auto& one : cluster.partitions) {
+                ASSERT_GE(one.isr.size() - one.removing.size(), 3U) << second;
+            }
+        }
+        EXPECT_THAT(cluster.replicas(), Each(kAfter));
+    }
+    EXPECT_THAT(planned_factors(book.all().back().moves), ::testing::ElementsAre(Pair("t", 3)));
+}
+
+TEST_F(MovingReplicas, LeaveABrokerThatIsDownAlsoWithZooKeeper) {
+    cluster.quorum = sim::Quorum::zookeeper;
+    cluster.down = "kafka-2";
+    for (auto& one : cluster.partitions) {
+        one.isr.erase(2);
+    }
+    begin();
+    ASSERT_TRUE(run());
+    EXPECT_THAT(cluster.replicas(), Each(kAfter));
+}
+
+TEST_F(MovingReplicas, KeepTheOldOnesWhileAnotherIsBehind) {
+    cluster.partitions[0].isr.erase(1);
+    begin();
+    EXPECT_FALSE(run(40));
+    EXPECT_EQ(cluster.partitions[0].replicas, (Ids{0, 1, 2, 3}));
+    cluster.partitions[0].isr.insert(1);
+    ASSERT_TRUE(run());
+    EXPECT_THAT(cluster.replicas(), Each(kAfter));
+}
+
+TEST_F(MovingReplicas, LeaveACordonedBrokerInOneReassignment) {
+    cluster.cordoned = 2;
+    begin();
+    ASSERT_TRUE(run());
+    EXPECT_THAT(cluster.replicas(), Each(kAfter));
+    EXPECT_TRUE(attention.moving.replaces_at_once);
+}
+
+TEST(AMoveToOtherBrokers, IsHealthyAndLetsABrokerBeEvicted) {
+    const auto view = cluster_of(6, 3,
+                                 {{"all", 2, {{{0, 1, 2, 3, 4, 5}, {0, 1, 2}}}, {3, 4, 5}},
+                                  {"scratch", 1, {{{0, 3}, {0}}}, {3}}});
+    for (const auto& finding : judge(view).findings) {
+        EXPECT_EQ(finding.severity, Severity::info) << finding.message;
+    }
+    EXPECT_EQ(eviction_budget(view, Role::kafka), 1);
 }
 
 TEST_F(MovingReplicas, RespectWhatOthersMove) {

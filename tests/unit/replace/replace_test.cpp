@@ -289,6 +289,30 @@ TEST_F(StagedRepair, StartsTheBrokerBesideAHaltedRollAndDoesNotWaitForTheVote) {
     EXPECT_THAT(world.changes, ElementsAre("start"));
 }
 
+TEST_F(StagedRepair, RestoresTheVoteBesideAReassignment) {
+    constexpr std::int16_t kDescribeQuorumKey = 55;
+    world.broker.changing_keys = {kApiVersionsKey, kDescribeQuorumKey};
+    for (const auto state : {OperationState::running, OperationState::paused}) {
+        Operation moving{.number = 1, .id = "rebalance-1", .state = state};
+        moving.work.kind = OperationKind::rebalance;
+        moving.moves.all = std::make_shared<const std::vector<PartitionMove>>();
+        book = OperationBook({moving});
+        memory = {};
+        view.kafka.controller = 0;
+        view.kafka.quorum.voters = {{.id = 0, .follows = true}, {.id = 2, .has_left = true}};
+        view.nodes[2].heard = view.now;
+        view.nodes[2].ready = true;
+        world.state = "SERVING";
+        begin(OperationKind::replace_node, prepare_replacement(""));
+        EXPECT_EQ(drive().state, OperationState::running);
+        EXPECT_NE(memory.outcome_of("add-own-vote"), nullptr);
+        view.kafka.quorum.voters[1] = {.id = 2, .follows = true};
+        view.kafka.quorum.taken = view.now = view.now + std::chrono::seconds{2};
+        EXPECT_EQ(drive().state, OperationState::done);
+        EXPECT_EQ(book.worker()->state, state);
+    }
+}
+
 TEST_F(StagedRepair, FinalizeRaisesEachLevelAndCanBeRepeated) {
     const auto prepared = prepare(OperationKind::finalize_upgrade, "{}");
     EXPECT_EQ(prepared.details["changes"].size(), 3U);

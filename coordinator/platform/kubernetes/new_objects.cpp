@@ -1,0 +1,203 @@
+#include "coordinator/platform/kubernetes/new_objects.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
+#include "common/base/json.hpp"
+#include "coordinator/platform/kubernetes/kept_objects.hpp"
+#include "coordinator/platform/kubernetes/node_sets.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+
+// The objects of the installation itself follow the coordinator's Service within this time.
+constexpr std::chrono::seconds kInstallation{30};
+// `helm uninstall` deletes all Services within this time, and the coordinator's is one of them.
+constexpr std::chrono::seconds kUninstallation{1};
+
+WallTime creation_of(const Json::Value& object) {
+    const auto time = parse_rfc3339(object["metadata"]["creationTimestamp"].asString());
+    return time ? WallTime(*time) : WallTime();
+}
+
+// Without what Kubernetes or the coordinator assigns.
+Json::Value copy_of(const Json::Value& object) {
+    Json::Value copy;
+    for (const auto* const member : {"name", "labels", "annotations"}) {
+        copy["metadata"][member] = object["metadata"][member];
+    }
+    auto& spec = copy["spec"] = object["spec"];
+    spec.removeMember("replicas");
+    spec.removeMember("healthCheckNodePort");
+    if (object["spec"]["clusterIP"] != "None") {
+        spec.removeMember("clusterIP");
+        spec.removeMember("clusterIPs");
+    }
+    if (object["spec"]["type"] == "LoadBalancer") {
+        for (auto& port : spec["ports"]) {
+            port.removeMember("nodePort");
+        }
+    }
+    return copy;
+}
+
+class NewObjects {
+  public:
+    NewObjects(KubernetesApi api, const NewObjectFacts& facts)
+        : api_(std::move(api)), facts_(facts), cluster_(facts.present.nodes.cluster) {}
+
+    net::awaitable<Result<std::vector<std::string>>> guard() {
+        const auto name = cluster_ + "-new-objects";
+        CO_TRY(const auto services, co_await api_.list_of(kServices, cluster_));
+        CO_TRY(const auto sets, co_await api_.list_of(kStatefulSets, cluster_));
+        anchor_ = find_anchor(services);
+        const auto stored = co_await api_.find(kConfigMaps, name);
+        if (anchor_.isNull() || (!stored && stored.error().kind == ErrorKind::refused)) {
+            co_return restored_;  // The release is being removed, or has an earlier chart's Role.
+        }
+        CO_TRY(const auto store, stored);
+        copies_ = store["data"];
+        CO_TRY_VOID(co_await look_at(kServices, services));
+        CO_TRY_VOID(co_await look_at(kStatefulSets, sets));
+        if (changes_.isNull()) {
+            co_return restored_;
+        }
+        auto object = store.isNull() ? new_config_map(cluster_, name) : Json::Value();
+        object["data"] = changes_;
+        object["metadata"]["ownerReferences"][0] = reference_to(anchor_);
+        CO_TRY_VOID(co_await api_.ask(
+            {.verb = store.isNull() ? KubernetesVerb::create : KubernetesVerb::patch,
+             .resource = kConfigMaps,
+             .name = store.isNull() ? "" : name,
+             .body = std::move(object)}));
+        co_return restored_;
+    }
+
+  private:
+    KubernetesApi api_;
+    const NewObjectFacts& facts_;
+    std::string cluster_;
+    Json::Value anchor_;   // the coordinator's Service
+    Json::Value copies_;   // by "RESOURCE.NAME"
+    Json::Value changes_;  // of the copies
+    std::vector<std::string> restored_;
+
+    Json::Value find_anchor(const Json::Value& services) const {
+        for (const auto& service : services) {
+            if (name_of(service) == cluster_ + "-coordinator" &&
+                !service["metadata"].isMember("deletionTimestamp")) {
+                return service;
+            }
+        }
+        return {};
+    }
+
+    Json::Value stored_copy(const std::string& key) const {
+        return parse_json(copies_[key].asString()).value_or(Json::Value());
+    }
+
+    net::awaitable<Result<void>> look_at(KubernetesResource resource, const Json::Value& objects) {
+        const auto prefix = fmt::format("{}.", resource.name);
+        auto missing = copies_.getMemberNames();
+        std::erase_if(missing, [&](const std::string& key) { return !key.starts_with(prefix); });
+        for (const auto& object : objects) {
+            const auto key = prefix + name_of(object);
+            const bool has_copy = std::erase(missing, key) > 0;
+            const auto created = creation_of(object);
+            if ((has_copy && !facts_.is_settled) ||
+                (created - creation_of(anchor_) >= kInstallation &&
+                 facts_.now - created < kNewObjectTime)) {
+                CO_TRY_VOID(co_await protect(key, object));
+            } else if (has_copy) {
+                changes_[key] = Json::Value();
+            }
+        }
+        const auto& present = facts_.present;
+        const auto needed = objects_needed_by(present, present.document.controllers.migration);
+        for (const auto& key : missing) {
+            if (needed.contains(key.substr(prefix.size()))) {
+                CO_TRY_VOID(co_await restore(resource, stored_copy(key)));
+            } else {
+                changes_[key] = Json::Value();
+            }
+        }
+        co_return Result<void>{};
+    }
+
+    net::awaitable<Result<void>> protect(std::string key, const Json::Value& object) {
+        auto copy = copy_of(object);
+        if (object["metadata"]["labels"]["ballast.dev/listener-type"] == "tlsroute") {
+            CO_TRY(const auto route, co_await find_route(api_, name_of(object)));
+            copy["route"] = stored_copy(key)["route"];
+            if (!route.isNull()) {
+                copy["route"] = copy_of(route);
+                copy["route"]["apiVersion"] = route["apiVersion"];
+                copy["route"]["kind"] = route["kind"];
+            }
+        }
+        if (const auto text = to_json(copy); std::as_const(copies_)[key] != text) {
+            changes_[key] = text;
+        }
+        for (const auto& entry : facts_.pods) {
+            const auto& metadata = entry.second["metadata"];
+            const auto& owners = metadata["ownerReferences"];
+            if (owners.size() == 1 && owners[0]["uid"] == object["metadata"]["uid"]) {
+                Json::Value patch;
+                patch["metadata"]["resourceVersion"] = metadata["resourceVersion"];
+                patch["metadata"]["ownerReferences"] = owners;
+                patch["metadata"]["ownerReferences"].append(reference_to(anchor_));
+                (void)co_await api_.patch(kPods, name_of(entry.second), patch);  // It is retried.
+            }
+        }
+        co_return Result<void>{};
+    }
+
+    net::awaitable<Result<void>> restore(KubernetesResource resource, Json::Value copy) {
+        if (restored_.empty()) {
+            net::steady_timer pause(co_await net::this_coro::executor, kUninstallation);
+            co_await pause.async_wait(net::use_awaitable);
+            CO_TRY(const auto services, co_await api_.list_of(kServices, cluster_));
+            if (find_anchor(services).isNull()) {
+                co_return Result<void>{};
+            }
+        }
+        const auto name = name_of(copy);
+        Json::Value route;
+        copy.removeMember("route", &route);
+        if (resource.name == kStatefulSets.name) {
+            copy["spec"]["replicas"] = Json::Int64{std::ranges::count_if(
+                facts_.present.nodes.nodes,
+                [&](const ClusterNode& node) { return set_name(cluster_, set_of(node)) == name; })};
+        }
+        CO_TRY(const auto created, co_await api_.ask({.verb = KubernetesVerb::create,
+                                                      .resource = resource,
+                                                      .body = std::move(copy)}));
+        restored_.push_back(fmt::format("{}/{}", resource.name, name));
+        if (!route.isNull()) {
+            route["metadata"]["ownerReferences"][0] = reference_to(created);
+            const auto routed = co_await api_.ask({.verb = KubernetesVerb::create,
+                                                   .resource = resource_of_route(route),
+                                                   .body = route});
+            if (!routed && routed.error().code != kConflict) {
+                co_return std::unexpected(routed.error());
+            }
+        }
+        co_return Result<void>{};
+    }
+};
+
+}  // namespace
+
+net::awaitable<Result<std::vector<std::string>>> guard_new_objects(KubernetesApi api,
+                                                                   NewObjectFacts facts) {
+    NewObjects objects(std::move(api), facts);
+    co_return co_await objects.guard();
+}
+
+}  // namespace ballast::coordinator
