@@ -124,7 +124,8 @@ struct MoveAttention {
     // Kafka refuses a replica list that names a cordoned or an unregistered broker.
     bool is_list_invalid = false;             // It has refused the last order for that reason.
     std::optional<SteadyTime> invalid_since;  // without a break
-    bool replaces_at_once = false;            // One reassignment adds and removes the replicas.
+    SteadyTime last_invalid;
+    bool replaces_at_once = false;  // One reassignment adds and removes the replicas.
 };
 
 // What is known beside the journal while changed replica orders are restored.

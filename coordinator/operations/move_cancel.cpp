@@ -104,12 +104,20 @@ bool cancel_reassignments(const Moves& moves, const MoveSurvey& survey, MoveAtte
 std::string describe_remains(const Moves& moves, const MoveSurvey& survey) {
     NamedPartitions running;
     NamedPartitions moved;
+    NamedPartitions doubled;
+    const PartitionMove* example = nullptr;
     for (std::size_t i = 0; i < moves.all->size(); ++i) {
         const auto& move = (*moves.all)[i];
         const auto place = survey.place(i);
-        if (place != MovePlace::there && place != MovePlace::elsewhere) {
-            (place == MovePlace::waits || place == MovePlace::doubled ? moved : running)
-                .add(fmt::format("{}-{}", move.topic, move.partition));
+        const auto name = fmt::format("{}-{}", move.topic, move.partition);
+        if (place == MovePlace::waits) {
+            moved.add(name);
+        } else if (place == MovePlace::moves || place == MovePlace::outbound) {
+            running.add(name);
+        }
+        if (survey.keeps_both_sets(i)) {
+            doubled.add(name);
+            example = &move;
         }
     }
     std::vector<std::string> sentences;
@@ -121,6 +129,13 @@ std::string describe_remains(const Moves& moves, const MoveSurvey& survey) {
     if (moved.count > 0) {
         sentences.push_back(
             fmt::format("The original assignment was not restored for {}.", all_named(moved)));
+    }
+    if (example != nullptr) {
+        sentences.push_back(fmt::format(
+            "Both the old and the new replicas remain for {}. Once those brokers are in sync, "
+            "remove the extra replicas of each topic, for example with `ballast rebalance --topic "
+            "{} --replication-factor {}`.",
+            all_named(doubled), example->topic, example->from.size()));
     }
     return join(sentences, " ");
 }

@@ -59,6 +59,7 @@ bool begin_move_step(Operation& operation, Attention& attention, const Situation
         attention.moving.topics = MoveAttention::Topics::not_known;
         attention.moving.least_lag.clear();
         attention.moving.problem.clear();
+        attention.moving.replaces_at_once = false;
         operation.tell(now.wall, "moving the reassigned replicas back to their original location");
     }
     if (operation.moves.back && !attention.moving.abandoned &&

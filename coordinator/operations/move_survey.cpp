@@ -96,6 +96,12 @@ Ids MoveSurvey::out_of_sync(std::size_t move, Ids brokers) const {
     return brokers;
 }
 
+bool MoveSurvey::keeps_both_sets(std::size_t move) const {
+    const auto at = in_table_[move];
+    return at && table_.at(*at).removing == 0 &&
+           has_both_sets(replica_ids(table_, *at), (*moves_.all)[move]);
+}
+
 std::size_t MoveSurvey::count(MovePlace place) const {
     return static_cast<std::size_t>(std::ranges::count(places_, place));
 }

@@ -51,6 +51,8 @@ class MoveSurvey {
     std::optional<std::int32_t> leader(std::size_t move) const { return leaders_[move]; }
     // Its place in the table; empty: it is gone with its topic.
     std::optional<std::size_t> in_table(std::size_t move) const { return in_table_[move]; }
+    // Whether it has the old and the new replicas, and no reassignment removes any.
+    bool keeps_both_sets(std::size_t move) const;
     std::size_t count(MovePlace place) const;
     // Places in the table of those that are there and are led by another than the preferred one.
     const std::vector<std::size_t>& led_by_others() const { return led_by_others_; }

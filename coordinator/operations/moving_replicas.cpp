@@ -174,10 +174,14 @@ bool remove_old_replicas(const Moves& moves, const MoveSurvey& survey, const Ope
 // The controller learns only with the next heartbeat that a cordon was removed.
 void note_invalid_lists(Operation& operation, MoveAttention& moving, const Situation& now) {
     constexpr std::chrono::seconds kLasts{10};
-    moving.invalid_since = moving.is_list_invalid
-                               ? std::optional(moving.invalid_since.value_or(now.now))
-                               : std::nullopt;
-    if (moving.invalid_since && now.now - *moving.invalid_since >= kLasts &&
+    if (!std::exchange(moving.is_list_invalid, false)) {
+        return;
+    }
+    if (!moving.invalid_since || now.now - moving.last_invalid >= kLasts) {
+        moving.invalid_since = now.now;
+    }
+    moving.last_invalid = now.now;
+    if (now.now - *moving.invalid_since >= kLasts &&
         !std::exchange(moving.replaces_at_once, true)) {
         operation.tell(
             now.wall,

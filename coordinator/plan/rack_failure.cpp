@@ -18,12 +18,18 @@ using Racks = std::map<std::string, std::string>;  // by node; one whose rack is
 
 Racks racks_of_nodes(const ClusterView& view, std::map<std::string, std::string> hosts) {
     Racks racks;
+    std::map<std::string, std::set<std::string>> shared;  // the racks of an address's brokers
     for (const auto* const node : nodes_of(view, Role::kafka)) {
         const auto listed = std::ranges::find(view.kafka.brokers, node->id, &KafkaView::Broker::id);
         const auto& rack = listed == view.kafka.brokers.end() ? node->rack : listed->rack;
         if (!rack.empty()) {
             racks[node->name] = rack;
-            hosts.try_emplace(node->address, rack);
+            shared[node->address].insert(rack);
+        }
+    }
+    for (const auto& [address, known] : shared) {
+        if (known.size() == 1) {
+            hosts.try_emplace(address, *known.begin());
         }
     }
     for (const auto& node : view.nodes) {

@@ -9,6 +9,7 @@
 #include "coordinator/operations/kinds.hpp"
 #include "coordinator/operations/pool_change.hpp"
 #include "coordinator/operations/stalls.hpp"
+#include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
 namespace ballast::coordinator {
@@ -27,7 +28,6 @@ constexpr std::array kStagedKinds{
 #define BALLAST_STAGED_KIND(kind, stages, cancel, ...) \
     StagedKind{OperationKind::kind, stages, cancel},
 #include "coordinator/operations/kinds.def"
-#include "coordinator/reconcile/cordons.hpp"
 };
 
 const StagedKind& staged_kind(OperationKind kind) {

@@ -148,7 +148,7 @@ std::vector<Stage> replace_stages(const Goal& goal) {
 // A replacement stops no node, and an election cannot be undone.
 Decision cancel_replace(const StageInput& input) {
     if (const auto* const left = input.operation.staged->find(kLeaveStage);
-        left != nullptr && !left->operation.empty()) {
+        left != nullptr && (!left->operation.empty() || left->attempts > 0)) {
         return Decision::done(fmt::format(
             "{0} may no longer be a voter; `ballast node replace {0}` completes its replacement",
             input.goal.nodes.front()));

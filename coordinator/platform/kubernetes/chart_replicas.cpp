@@ -56,10 +56,12 @@ Notice cancelled_notice(const std::string& operation, const document::Kafka& wan
             .outlook = is_awaited ? Notice::Outlook::refused : Notice::Outlook::none};
 }
 
-// Whether the chart started this scale operation and has since taken back some of its change.
+// Whether the chart asked for this scaling and has since taken back some of its change. Pools
+// always come from the chart, also when a person continues their move.
 bool is_withdrawn(const Operation& operation, const document::Document& chart) {
-    if (operation.by != kByChart || operation.work.kind != OperationKind::scale ||
-        operation.state == OperationState::cancelling) {
+    if (operation.work.kind != OperationKind::scale ||
+        operation.state == OperationState::cancelling ||
+        (operation.by != kByChart && !operation.staged->goal.pools)) {
         return false;
     }
     const auto& goal = operation.staged->goal;
@@ -99,7 +101,7 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
     std::optional<Role> differs;
     auto brokers = chart.kafka;
     auto overrides = keeper.mark()->overridden;
-    const auto cancelled = co_await find_cancel(keeper, chart, version, coordinator.book());
+    const auto cancelled = co_await find_cancel(keeper, chart, coordinator.book());
     if (!cancelled.empty() && (present.kafka.replicas != brokers.replicas ||
                                !pool_differences(present.kafka, brokers).empty())) {
         notices.push_back(cancelled_notice(cancelled, brokers, cancelled == awaited_));
@@ -165,10 +167,9 @@ net::awaitable<std::vector<Notice>> ChartReplicas::look(PodKeeper& keeper,
 
 net::awaitable<std::string> ChartReplicas::find_cancel(PodKeeper& keeper,
                                                        const document::Document& chart,
-                                                       const std::string& version,
                                                        const OperationBook& book) {
     const auto* const last = last_broker_scaling(book);
-    if (last != nullptr && (!is_over(last->state) || last->request_key.ends_with("-" + version))) {
+    if (last != nullptr && !is_over(last->state)) {
         awaited_ = last->id;
     }
     const auto record = record_cancel(keeper.mark()->cancelled_scaling, last, chart);

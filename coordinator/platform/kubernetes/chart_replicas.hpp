@@ -43,7 +43,6 @@ class ChartReplicas {
     // Returns the operation whose cancel holds back the brokers' scaling, or an empty string.
     boost::asio::awaitable<std::string> find_cancel(PodKeeper& keeper,
                                                     const document::Document& chart,
-                                                    const std::string& version,
                                                     const OperationBook& book);
     boost::asio::awaitable<void> change_pools(document::Kafka present, document::Kafka wanted,
                                               std::string version,

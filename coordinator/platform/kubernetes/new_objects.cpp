@@ -63,19 +63,12 @@ class NewObjects {
         }
         CO_TRY(const auto store, stored);
         copies_ = store["data"];
-        CO_TRY_VOID(co_await look_at(kServices, services));
-        CO_TRY_VOID(co_await look_at(kStatefulSets, sets));
-        if (changes_.isNull()) {
-            co_return restored_;
+        co_await look_at(kStatefulSets, sets);
+        co_await look_at(kServices, services);
+        if (!changes_.isNull()) {
+            note(co_await store_changes(name, store.isNull()));
         }
-        auto object = store.isNull() ? new_config_map(cluster_, name) : Json::Value();
-        object["data"] = changes_;
-        object["metadata"]["ownerReferences"][0] = reference_to(anchor_);
-        CO_TRY_VOID(co_await api_.ask(
-            {.verb = store.isNull() ? KubernetesVerb::create : KubernetesVerb::patch,
-             .resource = kConfigMaps,
-             .name = store.isNull() ? "" : name,
-             .body = std::move(object)}));
+        CO_TRY_VOID(outcome_);
         co_return restored_;
     }
 
@@ -87,6 +80,25 @@ class NewObjects {
     Json::Value copies_;   // by "RESOURCE.NAME"
     Json::Value changes_;  // of the copies
     std::vector<std::string> restored_;
+    Result<void> outcome_;  // One object that cannot be restored must not hold back the others.
+
+    void note(Result<void> result) {
+        if (outcome_) {
+            outcome_ = std::move(result);
+        }
+    }
+
+    net::awaitable<Result<void>> store_changes(std::string name, bool is_new) {
+        auto object = is_new ? new_config_map(cluster_, name) : Json::Value();
+        object["data"] = changes_;
+        object["metadata"]["ownerReferences"][0] = reference_to(anchor_);
+        CO_TRY_VOID(
+            co_await api_.ask({.verb = is_new ? KubernetesVerb::create : KubernetesVerb::patch,
+                               .resource = kConfigMaps,
+                               .name = is_new ? "" : name,
+                               .body = std::move(object)}));
+        co_return Result<void>{};
+    }
 
     Json::Value find_anchor(const Json::Value& services) const {
         for (const auto& service : services) {
@@ -102,7 +114,7 @@ class NewObjects {
         return parse_json(copies_[key].asString()).value_or(Json::Value());
     }
 
-    net::awaitable<Result<void>> look_at(KubernetesResource resource, const Json::Value& objects) {
+    net::awaitable<void> look_at(KubernetesResource resource, const Json::Value& objects) {
         const auto prefix = fmt::format("{}.", resource.name);
         auto missing = copies_.getMemberNames();
         std::erase_if(missing, [&](const std::string& key) { return !key.starts_with(prefix); });
@@ -113,7 +125,7 @@ class NewObjects {
             if ((has_copy && !facts_.is_settled) ||
                 (created - creation_of(anchor_) >= kInstallation &&
                  facts_.now - created < kNewObjectTime)) {
-                CO_TRY_VOID(co_await protect(key, object));
+                note(co_await protect(key, object));
             } else if (has_copy) {
                 changes_[key] = Json::Value();
             }
@@ -122,12 +134,11 @@ class NewObjects {
         const auto needed = objects_needed_by(present, present.document.controllers.migration);
         for (const auto& key : missing) {
             if (needed.contains(key.substr(prefix.size()))) {
-                CO_TRY_VOID(co_await restore(resource, stored_copy(key)));
+                note(co_await restore(resource, stored_copy(key)));
             } else {
                 changes_[key] = Json::Value();
             }
         }
-        co_return Result<void>{};
     }
 
     net::awaitable<Result<void>> protect(std::string key, const Json::Value& object) {

@@ -240,6 +240,29 @@ TEST_F(MovingReplicas, KeepTheOldOnesWhileAnotherIsBehind) {
     EXPECT_THAT(cluster.replicas(), Each(kAfter));
 }
 
+TEST_F(MovingReplicas, AreNamedWithTheRepairIfACancelMustKeepBothSets) {
+    cluster.partitions[0].isr.erase(1);
+    begin();
+    EXPECT_FALSE(run(40));
+    ASSERT_TRUE(book.steer("rebalance-1", OperationEvent::cancel, "a test", {}));
+    ASSERT_TRUE(run(1000));
+    EXPECT_THAT(
+        to_json(to_json_value(book.all().back())),
+        ::testing::ContainsRegex("replicas remain for t-0\\..*--topic t --replication-factor 3"));
+}
+
+TEST_F(MovingReplicas, KeepTwoReassignmentsAfterOneRefusal) {
+    cluster.cordoned = 2;
+    begin();
+    while (attention.moving.problem.empty()) {
+        tick();
+    }
+    cluster.cordoned = -1;
+    cluster.down = "kafka-3";
+    EXPECT_FALSE(run(20));
+    EXPECT_FALSE(attention.moving.replaces_at_once);
+}
+
 TEST_F(MovingReplicas, LeaveACordonedBrokerInOneReassignment) {
     cluster.cordoned = 2;
     begin();

@@ -60,6 +60,17 @@ TEST(RackFailure, IsToleratedOnlyIfPartitionsAndQuorumAreKnownToSurviveIt) {
     }
 }
 
+TEST(RackFailure, IsUnknownForAVoterBesideBrokersOfSeveralRacks) {
+    auto view = test::quorum_of(3, 3, {{"orders", 2, {{{0, 1, 2}, {0, 1, 2}}}}}, true);
+    for (auto& node : view.nodes) {
+        node.address = "127.0.0.1";
+    }
+    for (auto& broker : view.kafka.brokers) {
+        broker.rack = std::to_string(broker.id);
+    }
+    EXPECT_EQ(to_string(may_lose_rack(view, "1", {}, {}).answer), "unknown");
+}
+
 TEST(RackFailure, IsUnknownWithoutFreshMetadata) {
     auto view = test::cluster_of(3, 3, {}, {"a", "b", "c"});
     view.kafka.taken.reset();

@@ -70,7 +70,7 @@ TEST_F(PoolObjects, AreRestoredAfterHelmsCleanupHoweverLongItHasWaited) {
     clean_up();
     server_.remove("statefulsets/demo-kafka");
     EXPECT_THAT(guard(),
-                ElementsAre("services/demo-kafka-out-20", "statefulsets/demo-kafka-large"));
+                ElementsAre("statefulsets/demo-kafka-large", "services/demo-kafka-out-20"));
     EXPECT_EQ(to_json(server_.object("statefulsets/demo-kafka-large")["spec"]),
               R"({"replicas":1,"serviceName":"demo-kafka"})");
     EXPECT_FALSE(server_.object("services/demo-kafka-out-20")["spec"].isMember("clusterIP"));
