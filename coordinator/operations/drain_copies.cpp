@@ -20,30 +20,36 @@ std::string key_of_drain(const Operation& drain) {
 }
 
 // Returns whether it has changed.
-bool merge_drain(Operation& own, Operation copy, WallTime now) {
-    const bool has_ended = keeps_drained(own) && !keeps_drained(copy);
+bool merge_drain(Operation& own, const Operation& copied, WallTime now) {
+    auto drain = drain_of(own);
+    auto copy = drain_of(copied);
+    const bool has_ended = drain.keeps_drained() && !copy.keeps_drained();
+    const bool is_newer = copy.revision > drain.revision;
     if (has_ended) {
-        own.state = OperationState::running;
-        apply(own, OperationEvent::cancel, now, "the nodes report that this drain was ended");
+        drain.phase = DrainPhase::restoring;
+        drain.is_cancelled = true;
+        drain.message = "the nodes report that this drain was ended";
     }
-    if (copy.handover.revision <= own.handover.revision) {
-        return has_ended;
+    if (is_newer) {
+        drain.revision = copy.revision;
+        drain.orders = std::move(copy.orders);
+        drain.brokers = std::move(copy.brokers);
     }
-    own.handover.revision = copy.handover.revision;
-    own.handover.reordered = std::move(copy.handover.reordered);
-    own.nodes = std::move(copy.nodes);
-    return true;
+    if (has_ended || is_newer) {
+        store_drain(std::move(drain), own, now);
+    }
+    return has_ended || is_newer;
 }
 
 }  // namespace
 
 void DrainCopies::refresh(const OperationBook& book) {
     constexpr std::size_t kMostEnded = 1000;
-    std::string basis;
+    Basis basis;
     for (const auto& operation : book.all()) {
         if (is_open_drain(operation)) {
-            basis += fmt::format("{} {} {} ", operation.id, to_string(operation.state),
-                                 operation.handover.revision);
+            basis.open.push_back(drain_state_of(operation));
+            basis.open.back().message.clear();  // A new message is not worth a transfer.
         } else if (operation.work.kind == OperationKind::drain) {
             ended_.insert(key_of_drain(operation));
         }
@@ -51,7 +57,8 @@ void DrainCopies::refresh(const OperationBook& book) {
     while (ended_.size() > kMostEnded) {
         ended_.erase(ended_.begin());
     }
-    basis += ended_.empty() ? "" : fmt::format("{} {}", ended_.size(), *ended_.begin());
+    basis.ended = ended_.size();
+    basis.oldest_ended = ended_.empty() ? "" : *ended_.begin();
     if (std::exchange(basis_, basis) == basis) {
         return;
     }
@@ -139,11 +146,13 @@ Result<std::vector<std::string>> DrainCopies::merge(std::string_view record, Ope
         auto& own = *book.find_to_change(known.id);
         auto copy = copies.extract(key_of_drain(own));
         if (ended_.contains(key_of_drain(own))) {
-            own.handover.reordered.clear();
-            own.state = OperationState::running;
-            apply(own, OperationEvent::complete, now, "the nodes report that this drain has ended");
+            auto drain = drain_state_of(own);
+            drain.phase = DrainPhase::ended;
+            drain.has_problem = drain.is_cancelled = false;
+            drain.message = "the nodes report that this drain has ended";
+            store_drain({std::move(drain), {}}, own, now);
             changed.push_back(own.id);
-        } else if (copy && merge_drain(own, std::move(copy.mapped()), now)) {
+        } else if (copy && merge_drain(own, copy.mapped(), now)) {
             changed.push_back(own.id);
         }
     }

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <vector>
+#include "coordinator/operations/drain_record.hpp"
 #include "coordinator/operations/operation_book.hpp"
 
 namespace ballast::coordinator {
@@ -38,8 +39,15 @@ class DrainCopies {
         SteadyTime again{};
         bool succeeded = false;
     };
+    struct Basis {
+        std::vector<DrainState> open;
+        std::size_t ended = 0;
+        std::string oldest_ended;
+
+        bool operator==(const Basis&) const = default;
+    };
     std::set<std::string> ended_;
-    std::string basis_;
+    Basis basis_;         // of the record
     std::string record_;  // empty if there has never been a drain
     std::string digest_;
     std::set<std::string> merged_;        // the digests of records that have nothing new

@@ -20,7 +20,8 @@ const Operation* restarting_operation(const OperationBook& book) {
 
 class DrainSurveyor {
   public:
-    DrainSurveyor(const ClusterView& view, const OperationBook& book, OriginalOrders& orders)
+    DrainSurveyor(const ClusterView& view, const OperationBook& book,
+                  const std::vector<Drain>& drains, OriginalOrders& orders)
         : table_(view.kafka.partitions),
           partitions_(table_),
           successors_(view, restarting_operation(book)),
@@ -31,13 +32,17 @@ class DrainSurveyor {
             rebalance_acts_ = acts(worker->state);
         }
         for (const auto& operation : book.all()) {
-            const auto& entries = operation.handover.reordered;
-            add_places(entries, is_open_drain(operation) ? recorded_ : handed_over_);
-            for (std::size_t i = 0; is_open_drain(operation) && i < entries.size(); ++i) {
+            if (operation.work.kind != OperationKind::drain) {
+                add_places(operation.handover.reordered, handed_over_);
+            }
+        }
+        for (const auto& drain : drains) {
+            add_places(drain.orders, recorded_);
+            for (std::size_t i = 0; i < drain.orders.size(); ++i) {
                 // It is not known yet which replicas such a partition will have.
-                if (const auto place = partitions_.place_of(entries[i]);
+                if (const auto place = partitions_.place_of(drain.orders[i]);
                     place && (planned_.contains(*place) || is_reassigned(*place))) {
-                    survey_.drains[&operation].needed.insert(i);
+                    survey_.drains[&drain].needed.insert(i);
                 }
             }
         }
@@ -83,7 +88,7 @@ class DrainSurveyor {
                (rebalance_acts_ && planned_.contains(place));
     }
 
-    Operation* drain_at(const PartitionView& partition, int position) const {
+    Drain* drain_at(const PartitionView& partition, int position) const {
         return position < 0
                    ? nullptr
                    : orders_.drain_of(
@@ -105,7 +110,8 @@ class DrainSurveyor {
         for (const auto& entry : entries) {
             // A drain that has ended well does not insist for long on an order that somebody
             // changes.
-            const bool insists = !is_over(entry.drain->state) || !entry.drain->code.empty();
+            const bool insists =
+                entry.drain->phase != DrainPhase::ended || entry.drain->has_problem;
             if (is_kept
                     ? entry.drain == keeper
                     : (insists && actual.from != original.from) || handed_over_.contains(place)) {
@@ -123,7 +129,7 @@ class DrainSurveyor {
     }
 
     // The order changes too, or Kafka's own leader balancer would undo the drain.
-    void move_away(const Operation& drain, Operation& keeper, DrainCorrection next,
+    void move_away(const Drain& drain, Drain& keeper, DrainCorrection next,
                    const PartitionMove& original) {
         const auto partition = table_.at(next.place);
         if (partition.leader < 0) {
@@ -153,23 +159,23 @@ class DrainSurveyor {
         }
     }
 
-    std::string_view obstacle_to_reorder(const Operation& drain, std::size_t place) const {
+    std::string_view obstacle_to_reorder(const Drain& drain, std::size_t place) const {
         if (is_reassigned(place)) {
             return "whose reassignment must finish first";
         }
         // With ZooKeeper, a reorder counts as a running reassignment until all replicas are in
         // sync, and that blocks the deletion of the topic. Only a command may cause this.
         if (const auto partition = table_.at(place);
-            uses_zookeeper_ && drain.handover.is_drained &&
+            uses_zookeeper_ && drain.phase != DrainPhase::draining &&
             std::popcount(partition.isr) < std::ssize(partition.replicas)) {
             return "whose replicas must be in sync first";
         }
         return {};
     }
 
-    void correct(const Operation& drain, DrainCorrection correction) {
+    void correct(const Drain& drain, DrainCorrection correction) {
         survey_.drains[&drain].pending.add(table_.name(correction.place));
-        if (!handed_over_.contains(correction.place) && !is_paused_halfway(drain)) {
+        if (!handed_over_.contains(correction.place) && !drain.is_paused) {
             survey_.corrections.push_back(std::move(correction));
         }
     }
@@ -178,8 +184,8 @@ class DrainSurveyor {
 }  // namespace
 
 DrainSurvey survey_drains(const ClusterView& view, const OperationBook& book,
-                          OriginalOrders& orders) {
-    return DrainSurveyor(view, book, orders).run();
+                          const std::vector<Drain>& drains, OriginalOrders& orders) {
+    return DrainSurveyor(view, book, drains, orders).run();
 }
 
 }  // namespace ballast::coordinator

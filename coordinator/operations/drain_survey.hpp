@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 #include <vector>
+#include "coordinator/operations/operation_book.hpp"
 #include "coordinator/operations/original_orders.hpp"
 
 namespace ballast::coordinator {
@@ -23,13 +24,13 @@ struct DrainSurvey {
         std::set<std::size_t> needed;  // the indexes of the original orders that it must keep
         bool lacks_room = false;
     };
-    std::map<const Operation*, Remains> drains;
+    std::map<const Drain*, Remains> drains;
     std::vector<DrainCorrection> corrections;
 };
 
 // It records the original order of each partition that has to be reordered. The view must have all
 // facts.
 DrainSurvey survey_drains(const ClusterView& view, const OperationBook& book,
-                          OriginalOrders& orders);
+                          const std::vector<Drain>& drains, OriginalOrders& orders);
 
 }  // namespace ballast::coordinator

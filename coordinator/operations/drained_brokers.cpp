@@ -14,33 +14,14 @@ bool is_open_drain(const Operation& operation) {
     return operation.work.kind == OperationKind::drain && must_be_kept(operation);
 }
 
-// Resuming a complete drain clears its code.
 bool keeps_drained(const Operation& operation) {
-    return operation.work.kind == OperationKind::drain && !is_over(operation.state) &&
-           operation.state != OperationState::cancelling &&
-           (!operation.handover.is_drained || operation.code == kDrained);
-}
-
-bool is_paused_halfway(const Operation& drain) {
-    return drain.state == OperationState::paused && drain.code != kDrained;
-}
-
-// The names have the IDs, so this also works for brokers that a restored coordinator does not know.
-std::map<std::int32_t, std::string> brokers_of_drain(const Operation& drain) {
-    std::map<std::int32_t, std::string> brokers;
-    for (const auto& node : drain.nodes) {
-        if (const auto id = parse_integer(node.name.substr(node.name.rfind('-') + 1));
-            id && node.note.empty()) {
-            brokers[static_cast<std::int32_t>(*id)] = node.name;
-        }
-    }
-    return brokers;
+    return operation.work.kind == OperationKind::drain && drain_state_of(operation).keeps_drained();
 }
 
 std::set<std::int32_t> drained_brokers(const OperationBook& book) {
     std::set<std::int32_t> ids;
     for (const auto& drain : book.all() | std::views::filter(keeps_drained)) {
-        for (const auto& [id, name] : brokers_of_drain(drain)) {
+        for (const auto& [id, name] : drain_state_of(drain).brokers) {
             ids.insert(id);
         }
     }
@@ -49,29 +30,30 @@ std::set<std::int32_t> drained_brokers(const OperationBook& book) {
 
 std::vector<Notice> drain_notices(const OperationBook& book) {
     std::vector<Notice> notices;
-    for (const auto& drain : book.all() | std::views::filter(is_open_drain)) {
-        const auto brokers = brokers_of_drain(drain);
-        const auto undrain =
-            fmt::format("`ballast node undrain {}`", fmt::join(brokers | std::views::values, " "));
+    for (const auto& operation : book.all() | std::views::filter(is_open_drain)) {
+        const auto drain = drain_state_of(operation);
+        const auto undrain = fmt::format("`ballast node undrain {}`",
+                                         fmt::join(drain.brokers | std::views::values, " "));
         const auto message = fmt::format("{} ({})", drain.message, drain.id);
-        if (drain.code == kDrained) {
+        if (drain.phase == DrainPhase::drained) {
             notices.push_back({.code = "BROKER_DRAINED",
                                .message = message,
-                               .next_step = "run " + undrain + " after the maintenance",
-                               .degrades = std::ranges::count(drain.nodes, Turn::waiting,
-                                                              &OperationNode::turn) > 0});
-        } else if (drain.code == kOrderNotRestored) {
+                               .next_step = operation.request_key.starts_with("maintenance-")
+                                                ? ""
+                                                : "run " + undrain + " after the maintenance",
+                               .degrades = drain.has_problem});
+        } else if (drain.has_problem && drain.phase == DrainPhase::ended) {
             notices.push_back({.code = kOrderNotRestored,
                                .message = message,
                                .next_step = "fix the cause; the coordinator keeps trying",
                                .degrades = true});
-        } else if (drain.state == OperationState::halted) {
+        } else if (drain.has_problem) {
             notices.push_back(
                 {.code = kDrainIncomplete,
                  .message = message,
                  .next_step = "fix the cause, and the drain continues; or run " + undrain,
                  .degrades = true});
-        } else if (drain.state == OperationState::paused) {
+        } else if (drain.is_paused) {
             notices.push_back({.code = kDrainIncomplete,
                                .message = drain.id + " was paused while it moved leaders",
                                .next_step = fmt::format("run `ballast operations resume {}` or {}",

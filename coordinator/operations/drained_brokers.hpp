@@ -1,27 +1,18 @@
-// Which brokers are drained. A drain is journaled as an operation that runs in the background. It
-// names the brokers, and `from` of each entry in its handover is an original replica order. Pure.
+// Which brokers are drained. Pure.
 #pragma once
 
 #include <map>
 #include <set>
 #include "coordinator/model/disk_use.hpp"
+#include "coordinator/operations/drain_record.hpp"
 #include "coordinator/operations/operation_book.hpp"
 
 namespace ballast::coordinator {
-
-// These are the codes of a drain that is complete, that has halted, and that ended too early.
-inline constexpr const char* kDrained = "DRAINED";
-inline constexpr const char* kDrainIncomplete = "DRAIN_INCOMPLETE";
-inline constexpr const char* kOrderNotRestored = "REPLICA_ORDER_NOT_RESTORED";
 
 // Whether it is a drain that has not ended, or that may still have to restore a replica order.
 bool is_open_drain(const Operation& operation);
 // Whether it is a drain whose end nobody has requested.
 bool keeps_drained(const Operation& operation);
-// Whether somebody has paused it while it moved leaders away or back.
-bool is_paused_halfway(const Operation& drain);
-// Returns the names of its brokers by ID, without those that have left the cluster.
-std::map<std::int32_t, std::string> brokers_of_drain(const Operation& drain);
 std::set<std::int32_t> drained_brokers(const OperationBook& book);
 std::vector<Notice> drain_notices(const OperationBook& book);
 

@@ -19,52 +19,49 @@ namespace {
 constexpr std::chrono::seconds kDrainFails{15};
 constexpr std::chrono::seconds kDrainStalls = kLateReorder + kDrainFails;
 
-std::string basis_of_drains(const std::vector<Operation*>& drains, const Operation* worker,
-                            const Situation& now) {
-    auto basis = fmt::format(
-        "{} {} {}", now.view.kafka.taken.value_or(SteadyTime{}).time_since_epoch().count(),
-        now.now.time_since_epoch() / kDrainFails,
-        worker == nullptr ? "" : worker->id + (worker->moves.back ? " back" : ""));
-    for (const auto* const drain : drains) {
-        basis +=
-            fmt::format(" {} {} {}", drain->id, to_string(drain->state), drain->handover.revision);
+// A drain that halts, or continues after that, also counts as changed.
+void enter_phase(Drain& drain, DrainPhase phase, bool has_problem, std::string message) {
+    if (drain.phase != phase ||
+        (phase == DrainPhase::draining && drain.has_problem != has_problem)) {
+        ++drain.revision;
     }
-    return basis;
+    drain.phase = phase;
+    drain.has_problem = has_problem;
+    drain.message = std::move(message);
 }
 
 // A later broker with the same name is not drained.
-void forget_removed_brokers(Operation& drain, const Situation& now) {
-    for (const auto& [id, name] : brokers_of_drain(drain)) {
-        if (keeps_drained(drain) && find_node(now.view, name) == nullptr && !now.view.own.doubt &&
-            !now.view.kafka.partitions.find_broker(id)) {
-            leave_out(drain, *std::ranges::find(drain.nodes, name, &OperationNode::name), now.wall,
-                      "it is no longer part of the cluster");
-            ++drain.handover.revision;
-        }
+void forget_removed_brokers(Drain& drain, const ClusterView& view) {
+    if (!drain.keeps_drained() || view.own.doubt) {
+        return;
     }
-    if (keeps_drained(drain) && brokers_of_drain(drain).empty()) {
-        drain.state = OperationState::running;
-        apply(drain, OperationEvent::complete, now.wall, {});
+    drain.revision += static_cast<std::int64_t>(std::erase_if(drain.brokers, [&](const auto& one) {
+        return find_node(view, one.second) == nullptr &&
+               !view.kafka.partitions.find_broker(one.first);
+    }));
+    if (drain.brokers.empty()) {
+        drain.is_paused = false;
+        enter_phase(drain, DrainPhase::ended, false, {});
     }
 }
 
 // An order is kept for a while, in case a late request or a lagging broker shows another one.
-void forget_unneeded_orders(Operation& drain, const std::set<std::size_t>& needed,
+void forget_unneeded_orders(Drain& drain, const std::set<std::size_t>& needed,
                             DrainWatch::Progress& progress, SteadyTime taken) {
     std::map<std::string, SteadyTime> unneeded;
-    auto entries = std::exchange(drain.handover.reordered, {});
+    auto entries = std::exchange(drain.orders, {});
     for (std::size_t i = 0; i < entries.size(); ++i) {
         auto& entry = entries[i];
         if (!needed.contains(i)) {
             const auto key = fmt::format("{}-{} {}", entry.topic, entry.partition, entry.from);
             const auto since = progress.unneeded.try_emplace(key, taken).first->second;
             if (taken - since >= kLateReorder) {
-                ++drain.handover.revision;
+                ++drain.revision;
                 continue;
             }
             unneeded[key] = since;
         }
-        drain.handover.reordered.push_back(std::move(entry));
+        drain.orders.push_back(std::move(entry));
     }
     progress.unneeded = std::move(unneeded);
 }
@@ -121,26 +118,12 @@ bool send_corrections(const std::vector<DrainCorrection>& corrections, DrainWatc
     return due.contains(0);
 }
 
-void set_drain_state(Operation& drain, OperationState state, const char* code, std::string message,
-                     WallTime at) {
-    if (std::exchange(drain.state, state) != state) {
-        drain.tell(at, message.empty() ? "the brokers can lead partitions again" : message);
-        drain.ended = is_over(state) ? std::optional(at) : std::nullopt;
-        ++drain.handover.revision;
-    }
-    drain.code = code;
-    drain.message = std::move(message);
-}
-
 // `problem` is empty unless the pending partitions have waited for too long.
-void report_drain(Operation& drain, const DrainSurvey::Remains& remains, const std::string& problem,
-                  WallTime at) {
-    const auto brokers = brokers_of_drain(drain);
-    auto message = fmt::format("{} {}", fmt::join(brokers | std::views::values, ", "),
-                               brokers.size() == 1 ? "is" : "are");
-    if (!problem.empty() && !drain.handover.is_drained) {
-        set_drain_state(drain, OperationState::halted, kDrainIncomplete,
-                        message + " not drained yet: " + problem, at);
+void report_drain(Drain& drain, const DrainSurvey::Remains& remains, const std::string& problem) {
+    auto message = fmt::format("{} {}", fmt::join(drain.brokers | std::views::values, ", "),
+                               drain.brokers.size() == 1 ? "is" : "are");
+    if (!problem.empty() && drain.phase == DrainPhase::draining) {
+        enter_phase(drain, DrainPhase::draining, true, message + " not drained yet: " + problem);
         return;
     }
     message += " drained";
@@ -149,42 +132,32 @@ void report_drain(Operation& drain, const DrainSurvey::Remains& remains, const s
         message += fmt::format(", {} for {}, {}", std::exchange(conjunction, "and"),
                                words(partitions), reason);
     }
-    set_drain_state(drain, OperationState::paused, kDrained,
-                    problem.empty() ? message : message + ", but " + problem, at);
-    drain.handover.is_drained = true;
-    for (auto& node : drain.nodes) {
-        node.turn = problem.empty() ? Turn::done : Turn::waiting;
-    }
+    enter_phase(drain, DrainPhase::drained, !problem.empty(),
+                problem.empty() ? message : message + ", but " + problem);
 }
 
-void end_drain(Operation& drain, const std::string& problem, WallTime at) {
-    const bool is_cancelled =
-        drain.state == OperationState::cancelling || drain.state == OperationState::cancelled;
-    set_drain_state(
-        drain, is_cancelled ? OperationState::cancelled : OperationState::done,
-        problem.empty() ? "" : kOrderNotRestored,
-        problem.empty() ? "" : "the original replica order is not restored yet: " + problem, at);
+void end_drain(Drain& drain, const std::string& problem) {
+    enter_phase(
+        drain, DrainPhase::ended, !problem.empty(),
+        problem.empty() ? "" : "the original replica order is not restored yet: " + problem);
 }
 
-bool have_leaders_returned(Operation& drain, const OperationBook& book, Attention& attention,
-                           const Situation& now, Step& step) {
+LeadersReturn return_own_leaders(const Drain& drain, const OperationBook& book,
+                                 Attention& attention, const Situation& now, Step& step) {
     const auto restarting = planned_restarts(book.worker()).nodes;
     std::vector<std::size_t> away;
-    for (const auto& [id, name] : brokers_of_drain(drain)) {
+    for (const auto& [id, name] : drain.brokers) {
         if (!restarting.contains(name)) {
             std::ranges::copy(led_by_others(now.view.kafka, id), std::back_inserter(away));
         }
     }
-    const auto result = return_leaders(std::move(away), attention, now, step);
-    if (result == LeadersReturn::given_up && acts(drain.state)) {
-        drain.tell(now.wall, "not all partitions returned to their preferred leader");
-    }
-    return result != LeadersReturn::under_way;
+    return return_leaders(std::move(away), attention, now, step);
 }
 
-DrainWatch::Progress& progress_of(const Operation& drain, DrainWatch& watch, SteadyTime now) {
+DrainWatch::Progress& progress_of(const Drain& drain, DrainWatch& watch, SteadyTime now) {
     auto& progress = watch.drains[drain.id];
-    if (std::exchange(progress.state, drain.state) != drain.state) {
+    if (const std::pair stage(drain.phase, drain.is_moving_leaders());
+        std::exchange(progress.stage, stage) != stage) {
         progress.last = now;
         progress.least_pending = SIZE_MAX;
     }
@@ -209,19 +182,19 @@ std::string find_drain_problem(const DrainSurvey::Remains& remains, DrainWatch::
                            : fmt::format("the request for {} failed: {}", words(pending), failure);
 }
 
-std::int64_t sum_of_revisions(const std::vector<Operation*>& drains) {
+std::int64_t sum_of_revisions(const std::vector<Drain>& drains) {
     std::int64_t sum = 0;
-    for (const auto* const drain : drains) {
-        sum += drain->handover.revision;
+    for (const auto& drain : drains) {
+        sum += drain.revision;
     }
     return sum;
 }
 
-Step compare_drains(const std::vector<Operation*>& drains, const OperationBook& book,
-                    DrainWatch& watch, const Situation& now) {
+Step compare_drains(std::vector<Drain>& drains, OperationBook& book, DrainWatch& watch,
+                    const Situation& now) {
     const auto stored = sum_of_revisions(drains);
     OriginalOrders originals(drains);
-    auto survey = survey_drains(now.view, book, originals);
+    auto survey = survey_drains(now.view, book, drains, originals);
     Step step;
     if (sum_of_revisions(drains) != stored) {
         return step;  // The new original orders are stored first.
@@ -230,65 +203,77 @@ Step compare_drains(const std::vector<Operation*>& drains, const OperationBook& 
         watch.failure.clear();
     }
     const bool has_tried_more = send_corrections(survey.corrections, watch, now, step);
-    for (auto* const drain : drains) {
-        const auto& remains = survey.drains[drain];
-        auto& progress = progress_of(*drain, watch, now.now);
+    for (auto& drain : drains) {
+        const auto& remains = survey.drains[&drain];
+        auto& progress = progress_of(drain, watch, now.now);
         progress.last = has_tried_more ? now.now : progress.last;
         const auto problem = find_drain_problem(remains, progress, watch.failure, now.now);
-        forget_unneeded_orders(*drain, remains.needed, progress, *now.view.kafka.taken);
-        forget_removed_brokers(*drain, now);
-        if ((remains.pending.count > 0 && problem.empty()) || is_paused_halfway(*drain)) {
+        forget_unneeded_orders(drain, remains.needed, progress, *now.view.kafka.taken);
+        forget_removed_brokers(drain, now.view);
+        if ((remains.pending.count > 0 && problem.empty()) || drain.is_paused) {
             continue;
         }
-        if (keeps_drained(*drain)) {
-            report_drain(*drain, remains, problem, now.wall);
-        } else if ((acts(drain->state) || drain->code == kOrderNotRestored || !problem.empty()) &&
-                   have_leaders_returned(*drain, book, progress.leaders, now, step)) {
-            end_drain(*drain, problem, now.wall);
+        if (drain.keeps_drained()) {
+            report_drain(drain, remains, problem);
+        } else if (drain.is_moving_leaders() || drain.has_problem || !problem.empty()) {
+            const auto leaders = return_own_leaders(drain, book, progress.leaders, now, step);
+            if (leaders == LeadersReturn::given_up && drain.is_moving_leaders()) {
+                book.find_to_change(drain.id)->tell(
+                    now.wall, "not all partitions returned to their preferred leader");
+            }
+            if (leaders != LeadersReturn::under_way) {
+                end_drain(drain, problem);
+            }
         }
     }
     return step;
 }
 
 // A command that waits for a drain gets an answer even if Kafka cannot be asked.
-void wait_for_facts(Operation& drain, DrainWatch& watch, const Situation& now, bool is_stored) {
+void wait_for_facts(Drain& drain, DrainWatch& watch, const Situation& now, bool is_stored) {
     const char* const problem =
         is_stored ? "Kafka's metadata or its active controller is not known"
                   : "its record is not stored, or another coordinator is in charge";
-    if (now.now - progress_of(drain, watch, now.now).last < kDrainStalls || !acts(drain.state)) {
+    if (now.now - progress_of(drain, watch, now.now).last < kDrainStalls ||
+        !drain.is_moving_leaders()) {
         return;
     }
-    if (keeps_drained(drain)) {
-        report_drain(drain, {}, problem, now.wall);
+    if (drain.keeps_drained()) {
+        report_drain(drain, {}, problem);
     } else {
-        end_drain(drain, problem, now.wall);
+        end_drain(drain, problem);
     }
+}
+
+DrainWatch::Basis basis_of_drains(const OperationBook& book, const Situation& now, bool is_stored) {
+    const auto* const worker = book.worker();
+    DrainWatch::Basis basis{.snapshot = now.view.kafka.taken,
+                            .period = now.now.time_since_epoch() / kDrainFails,
+                            .worker = worker == nullptr ? "" : worker->id,
+                            .moves_back = worker != nullptr && worker->moves.back,
+                            .is_stored = is_stored,
+                            .drains = {}};
+    for (const auto& operation : book.all() | std::views::filter(is_open_drain)) {
+        basis.drains.push_back(drain_state_of(operation));
+    }
+    return basis;
 }
 
 }  // namespace
 
 DrainStep tend_drains(OperationBook& book, DrainWatch& watch, const Situation& now,
                       bool is_stored) {
-    std::vector<Operation*> drains;
-    for (const auto& drain : book.all() | std::views::filter(is_open_drain)) {
-        drains.push_back(book.find_to_change(drain.id));
-    }
+    const auto basis = basis_of_drains(book, now, is_stored);
     std::erase_if(watch.drains, [&](const auto& entry) {
-        return std::ranges::count(drains, entry.first, &Operation::id) == 0;
+        return std::ranges::count(basis.drains, entry.first, &DrainState::id) == 0;
     });
-    const auto basis = basis_of_drains(drains, book.worker(), now) + (is_stored ? " stored" : "");
-    if (std::exchange(watch.basis, basis) == basis || drains.empty()) {
+    if (std::exchange(watch.basis, basis) == basis || basis.drains.empty()) {
         return {};
     }
-    const auto summary = [](const Operation* drain) {
-        return std::tuple(drain->state, drain->handover.revision, drain->message);
-    };
-    std::vector<decltype(summary(nullptr))> before;
-    for (auto* const drain : drains) {
-        before.push_back(summary(drain));
-        if (drain->state == OperationState::pausing) {
-            apply(*drain, OperationEvent::idle, now.wall, {});
-        }
+    std::vector<Drain> drains;
+    drains.reserve(basis.drains.size());
+    for (const auto& state : basis.drains) {
+        drains.push_back(drain_of(*book.find(state.id)));
     }
     if (const auto* const worker = book.worker(); worker != nullptr && worker->moves.all) {
         const auto stored = sum_of_revisions(drains);
@@ -297,8 +282,8 @@ DrainStep tend_drains(OperationBook& book, DrainWatch& watch, const Situation& n
     }
     DrainStep step;
     if (!is_stored || !missing_facts(now.view).empty() || way_to_controller(now.view) == nullptr) {
-        for (auto* const drain : drains) {
-            wait_for_facts(*drain, watch, now, is_stored);
+        for (auto& drain : drains) {
+            wait_for_facts(drain, watch, now, is_stored);
         }
     } else if (*now.view.kafka.taken > watch.ordered) {
         auto compared = compare_drains(drains, book, watch, now);
@@ -306,8 +291,10 @@ DrainStep tend_drains(OperationBook& book, DrainWatch& watch, const Situation& n
         step.elected = std::move(compared.elected);
     }
     for (std::size_t i = 0; i < drains.size(); ++i) {
-        if (summary(drains[i]) != before[i]) {
-            step.changed.push_back(drains[i]->id);
+        auto& operation = *book.find_to_change(drains[i].id);
+        if (drains[i] != basis.drains[i] || operation.state == OperationState::pausing) {
+            store_drain(std::move(drains[i]), operation, now.wall);
+            step.changed.push_back(operation.id);
         }
     }
     return step;

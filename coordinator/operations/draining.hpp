@@ -18,13 +18,23 @@ struct DrainWatch {
         unsigned count = 0;
     };
     struct Progress {
-        std::optional<OperationState> state;
+        std::optional<std::pair<DrainPhase, bool>> stage;  // and whether it moved leaders
         std::size_t least_pending = 0;
         SteadyTime last{};
         Attention leaders;
         std::map<std::string, SteadyTime> unneeded;  // since when, for each original order
     };
-    std::string basis;  // of the last step, which is not repeated until this changes
+    struct Basis {
+        std::optional<SteadyTime> snapshot;
+        std::int64_t period = 0;  // It lets a deadline pass without a new snapshot.
+        std::string worker;
+        bool moves_back = false;
+        bool is_stored = false;
+        std::vector<DrainState> drains;
+
+        bool operator==(const Basis&) const = default;
+    };
+    Basis basis;  // of the last step, which is not repeated until this changes
     SteadyTime ordered{};
     std::size_t most_corrections = 0;
     std::map<std::string, Attempt> attempts;  // by correction

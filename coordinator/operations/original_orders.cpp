@@ -9,14 +9,14 @@
 
 namespace ballast::coordinator {
 
-OriginalOrders::OriginalOrders(const std::vector<Operation*>& drains) {
-    for (auto* const drain : drains) {
-        for (std::size_t i = 0; i < drain->handover.reordered.size(); ++i) {
-            index({.drain = drain, .index = i});
+OriginalOrders::OriginalOrders(std::vector<Drain>& drains) {
+    for (auto& drain : drains) {
+        for (std::size_t i = 0; i < drain.orders.size(); ++i) {
+            index({.drain = &drain, .index = i});
         }
-        if (keeps_drained(*drain)) {
-            for (const auto& [id, name] : brokers_of_drain(*drain)) {
-                drains_.emplace(id, drain);
+        if (drain.keeps_drained()) {
+            for (const auto& [id, name] : drain.brokers) {
+                drains_.emplace(id, &drain);
             }
         }
     }
@@ -42,12 +42,12 @@ std::vector<OriginalOrders::Entry> OriginalOrders::find(const PartitionMove& ord
     return found;
 }
 
-Operation* OriginalOrders::drain_of(std::int32_t broker) const {
+Drain* OriginalOrders::drain_of(std::int32_t broker) const {
     const auto found = drains_.find(broker);
     return found == drains_.end() ? nullptr : found->second;
 }
 
-bool OriginalOrders::record(Operation& drain, PartitionMove order) {
+bool OriginalOrders::record(Drain& drain, PartitionMove order) {
     // In Kubernetes, all drains and the largest rebalance share one ConfigMap of 1 MiB.
     constexpr std::size_t kMostOrderBytes = std::size_t{330} << 10U;
     if (std::ranges::count(find(order), &drain, &Entry::drain) > 0) {
@@ -57,9 +57,9 @@ bool OriginalOrders::record(Operation& drain, PartitionMove order) {
         return false;
     }
     order.to = avoiding_drained(order.from, {order.from.front()});  // The format requires it.
-    drain.handover.reordered.push_back(std::move(order));
-    ++drain.handover.revision;
-    index({.drain = &drain, .index = drain.handover.reordered.size() - 1});
+    drain.orders.push_back(std::move(order));
+    ++drain.revision;
+    index({.drain = &drain, .index = drain.orders.size() - 1});
     return true;
 }
 
@@ -73,7 +73,7 @@ void OriginalOrders::follow(const Moves& moves) {
         }
         for (const auto& entry : find(planned)) {
             if (std::exchange(entry.move().from, planned.from) != planned.from) {
-                ++entry.drain->handover.revision;
+                ++entry.drain->revision;
             }
         }
         if (auto* const drain = drain_of(planned.from.front())) {

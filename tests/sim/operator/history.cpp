@@ -113,7 +113,7 @@ class History {
             return fail(ErrorKind::not_found, "no broker is drained");
         }
         const auto& drain = drains[choice / 2 % drains.size()];
-        drains_[drain.created] = std::max(drains_[drain.created], Drain::ending);
+        drains_[drain.created] = std::max(drains_[drain.created], Told::ending);
         return coordinator_.steer(drain.id, choice % 2 == 0 && drain.code == kDrained
                                                 ? OperationEvent::resume
                                                 : OperationEvent::cancel);
@@ -242,22 +242,22 @@ class History {
     bool has_lost_work_ = false;
 
     // What the operator has been told about each drain.
-    enum class Drain : std::uint8_t { complete, ending, ended };
-    std::map<WallTime, Drain> drains_;
+    enum class Told : std::uint8_t { complete, ending, ended };
+    std::map<WallTime, Told> drains_;
 
     void watch_drains() {
         for (const auto& drain : coordinator_.book().all()) {
             if (drain.code == kDrained) {
-                drains_.try_emplace(drain.created, Drain::complete);
+                drains_.try_emplace(drain.created, Told::complete);
             } else if (drain.work.kind == OperationKind::drain && is_over(drain.state)) {
-                const bool was_asked = drains_[drain.created] != Drain::complete;
+                const bool was_asked = drains_[drain.created] != Told::complete;
                 const bool was_removed = !has_node(cluster_.document(), Role::kafka,
                                                    std::stoi(drain.nodes.front().name.substr(6)));
                 cluster_.require(was_asked || was_removed, "drain_kept",
                                  drain.id + " ended by itself");
                 drains_[drain.created] = drain.code.empty() && drain.nodes.front().note.empty()
-                                             ? Drain::ended
-                                             : Drain::ending;
+                                             ? Told::ended
+                                             : Told::ending;
             }
         }
     }
@@ -275,7 +275,7 @@ class History {
             const bool lasts = std::ranges::any_of(all, [&](const Operation& drain) {
                 return drain.created == created && keeps_drained(drain);
             });
-            cluster_.require(told == Drain::ending || lasts == (told == Drain::complete),
+            cluster_.require(told == Told::ending || lasts == (told == Told::complete),
                              "drain_kept", lasts ? "a drain came back" : "a drain was lost");
         }
         pass_seconds(30);

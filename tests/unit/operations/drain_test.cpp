@@ -155,13 +155,15 @@ TEST(Drain, YieldsToAManualOrderAMinuteAfterItsEnd) {
 
 TEST(Drain, HasRoomForTenThousandPartitionsBesideTheLargestRebalance) {
     HandoverCluster cluster(OperationKind::drain);
-    OriginalOrders orders({&cluster.operation()});
+    std::vector drains{drain_of(cluster.operation())};
+    OriginalOrders orders(drains);
     int count = 0;
     while (orders.record(
-        cluster.operation(),
+        drains.front(),
         {"payments.events-" + std::to_string(count / 10), count % 1000, {1, 22, 33}, {}})) {
         ++count;
     }
+    store_drain(drains.front(), cluster.operation(), {});
     EXPECT_GT(count, 10'000);
     EXPECT_LT(record_of(cluster.book).size(), 340U << 10U);
 }
