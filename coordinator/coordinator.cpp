@@ -22,6 +22,7 @@
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/operations/stalls.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/reconcile/maintenance_stages.hpp"
 #include "coordinator/reconcile/reconciler.hpp"
 #include "coordinator/upkeep/backup_keeper.hpp"
 #include "coordinator/upkeep/certificate_keeper.hpp"
@@ -208,6 +209,8 @@ RunnerParts Coordinator::runner_parts() {
         .publish_drains =
             [this](std::set<std::int32_t> drained, std::vector<Notice> notices) {
                 keeper_.own().drained = std::move(drained);
+                std::ranges::move(maintenance_notices(operations_.book(), clock_.wall()),
+                                  std::back_inserter(notices));
                 set_notices(NoticesOf::drains, std::move(notices));
             }};
 }

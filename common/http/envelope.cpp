@@ -77,6 +77,10 @@ Result<Error> read_envelope(const Response& response, std::string_view blocker_s
         }
     }
     result.kind = kind_of(response.status, result.code);
+    if (const auto details = error.object("details");
+        details && details->string_or("missing", "") == "route") {
+        result.code = kUnknownRoute;
+    }
     return result;
 }
 

@@ -13,6 +13,9 @@
 
 namespace ballast::http {
 
+// The code that to_error() gives a NOT_FOUND whose details say that the route itself is missing.
+inline constexpr const char* kUnknownRoute = "UNKNOWN_ROUTE";
+
 // invalid 400, not_found 404, refused 409, unreachable 502, timed_out 504, io and internal 500. An
 // empty code becomes the kind's name in upper case. `blockers`: what stands in the way, one each;
 // `details` for programs.

@@ -89,8 +89,9 @@ std::expected<Match, Response> Router::match(std::string_view method, std::strin
         return Match{&route, *std::move(parameters)};
     }
     if (allowed.empty()) {
-        return std::unexpected(
-            error_response(404, "NOT_FOUND", fmt::format("the path {} does not exist", path)));
+        return std::unexpected(error_response(
+            {ErrorKind::not_found, fmt::format("the path {} does not exist", path), "NOT_FOUND"},
+            {}, {{"missing", "route"}}));
     }
     const auto methods = join(allowed, ", ");
     auto response =

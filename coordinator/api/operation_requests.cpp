@@ -74,7 +74,7 @@ Result<Work> read_work(const Json::Value& root) {
     if (!kind) {
         return wrong("/kind: must be " + kind_names(false));
     }
-    if (has_stages(*kind)) {
+    if (has_stages(*kind) && row_of(*kind).instead.empty()) {
         return Work{.kind = *kind, .options = {}};  // settle_staged() reads its members
     }
     TRY_VOID(check_members(root, row_of(*kind)));
@@ -116,12 +116,7 @@ Result<OperationRequest> read_operation_request(const Json::Value& root) {
     OperationRequest request;
     TRY(request.work, read_work(root));
     request.subject = has_stages(request.work.kind) ? subject_of(root) : "";
-    TRY(request.reason, view.string_or("reason", ""));
-    // It becomes a part of a line of each agent's log.
-    if (utf8_length(request.reason) > kLongestReason || !is_line(request.reason)) {
-        return wrong(
-            fmt::format("/reason: must be one line of at most {} characters", kLongestReason));
-    }
+    TRY(request.reason, read_reason(view));
     if (root.isMember("progress_deadline_seconds")) {
         TRY(request.progress_deadline, read_deadline(root, request.work.kind));
     }
@@ -173,6 +168,15 @@ auto parse(std::string_view body, Read read)
 }
 
 }  // namespace
+
+Result<std::string> read_reason(const JsonView& view) {
+    TRY(auto reason, view.string_or("reason", ""));
+    if (utf8_length(reason) > kLongestReason || !is_line(reason)) {
+        return wrong(
+            fmt::format("/reason: must be one line of at most {} characters", kLongestReason));
+    }
+    return reason;
+}
 
 Result<int> read_against(const Json::Value& root) {
     if (!root.isMember("against")) {

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/json.hpp"
 #include "common/http/message.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/plan/change_gate.hpp"
@@ -23,5 +24,8 @@ std::expected<Confirmations, http::Response> parse_rollback_request(std::string_
 
 // Its member `against`: the revision that a document was made against; 0 where it names none.
 Result<int> read_against(const Json::Value& root);
+
+// Returns the member `reason`, which becomes part of a line in the agents' logs. Errors: invalid.
+Result<std::string> read_reason(const JsonView& view);
 
 }  // namespace ballast::coordinator

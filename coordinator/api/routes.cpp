@@ -11,6 +11,7 @@
 #include "coordinator/api/client_load_routes.hpp"
 #include "coordinator/api/document_routes.hpp"
 #include "coordinator/api/log_routes.hpp"
+#include "coordinator/api/maintenance_routes.hpp"
 #include "coordinator/api/may_stop_route.hpp"
 #include "coordinator/api/node_routes.hpp"
 #include "coordinator/api/openapi.hpp"
@@ -398,9 +399,9 @@ std::vector<ApiOperation> make_api_operations(ApiParts& parts) {
         text_metrics(parts),
         healthz(parts),
     };
-    for (const auto rows :
-         {make_operation_rows, make_document_rows, make_revision_rows, make_setting_rows,
-          make_admin_rows, make_log_rows, make_usage_rows, make_client_load_rows, make_node_rows}) {
+    for (const auto rows : {make_operation_rows, make_document_rows, make_revision_rows,
+                            make_setting_rows, make_admin_rows, make_log_rows, make_usage_rows,
+                            make_client_load_rows, make_node_rows, make_maintenance_rows}) {
         std::ranges::move(rows(parts), std::back_inserter(operations));
     }
     operations.push_back(get("/openapi.json", {}, "getDocument",

@@ -18,6 +18,11 @@ bool keeps_drained(const Operation& operation) {
     return operation.work.kind == OperationKind::drain && drain_state_of(operation).keeps_drained();
 }
 
+OperationEvent event_that_ends(const Operation& drain) {
+    return drain_state_of(drain).phase == DrainPhase::drained ? OperationEvent::resume
+                                                              : OperationEvent::cancel;
+}
+
 std::set<std::int32_t> drained_brokers(const OperationBook& book) {
     std::set<std::int32_t> ids;
     for (const auto& drain : book.all() | std::views::filter(keeps_drained)) {

@@ -27,14 +27,10 @@ void order(const Operation& operation, const OperationNode& node, Attention::Nod
 
 // Its report is younger than the order of which the new agent says that it is carried out.
 void finish(Operation& operation, OperationNode& node, const NodeView& seen, const Situation& now) {
-    // One that somebody stopped meanwhile is not ours to complain of.
-    if (!node.incarnation.empty() && seen.incarnation != node.incarnation &&
-        seen.intent != "stopped") {
+    if (const auto why = why_jvm_was_lost(node.incarnation, seen.incarnation, seen.intent);
+        !why.empty()) {
         give_up(operation, now.wall, kNodeFailed,
-                fmt::format("the agent of {} was upgraded, but its JVM did not keep running: it "
-                            "was {} and is now {}",
-                            node.name, node.incarnation,
-                            seen.incarnation.empty() ? "gone" : seen.incarnation));
+                fmt::format("the agent of {} was upgraded, but {}", node.name, why));
         return;
     }
     node.turn = Turn::done;
@@ -78,6 +74,14 @@ void look(Operation& operation, OperationNode& node, Attention& all, const Situa
 }
 
 }  // namespace
+
+std::string why_jvm_was_lost(const std::string& before, const std::string& now,
+                             std::string_view intent) {
+    return before.empty() || now == before || intent == "stopped"
+               ? ""
+               : fmt::format("its JVM did not keep running: it was {} and is now {}", before,
+                             now.empty() ? "gone" : now);
+}
 
 std::optional<Batch> next_agent(Operation& operation, Attention& /*attention*/,
                                 const Situation& /*now*/, Step& /*step*/) {

@@ -15,4 +15,9 @@ std::optional<Batch> next_agent(Operation& operation, Attention& attention, cons
 // reports the same JVM. What fails ends the operation.
 bool follow_new_agent(Operation& operation, Attention& attention, const Situation& now, Step& step);
 
+// Why a new agent has not kept the JVM, given its incarnations. It is empty if it has, or if
+// somebody has stopped the node meanwhile.
+std::string why_jvm_was_lost(const std::string& before, const std::string& now,
+                             std::string_view intent);
+
 }  // namespace ballast::coordinator

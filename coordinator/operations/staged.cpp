@@ -70,6 +70,7 @@ Result<Goal> read_goal(const Json::Value& operation) {
     TRY(goal.cordoned, view.strings("cordoned"));
     TRY(goal.log_dir, view.string_or("log_dir", ""));
     TRY(goal.partition, view.string_or("partition", ""));
+    TRY(goal.host, view.string_or("host", ""));
     TRY(goal.recovery, read_recovery_goal(view));
     TRY(goal.exclude, view.strings("exclude"));
     if (view.has("pools")) {
@@ -137,6 +138,9 @@ Json::Value to_json_value(const Goal& goal) {
     out["accepted_loss"] = text_array(goal.accepted_loss);
     out["eligible_leaders"] = goal.eligible_leaders;
     out["cordoned"] = text_array(goal.cordoned);
+    if (!goal.host.empty()) {
+        out["host"] = goal.host;
+    }
     if (goal.pools) {
         out["pools_before"] = to_json_value(goal.pools->before);
         out["pools"] = to_json_value(goal.pools->after);

@@ -65,6 +65,7 @@ struct Goal {
     // In a recovery, `nodes` are the controllers that restart, and `also_lost` the lost nodes.
     RecoveryGoal recovery = {};
     std::string partition = {};  // Its replica on the only node is replaced.
+    std::string host = {};       // It is in maintenance, which stops `nodes`.
 
     bool operator==(const Goal&) const = default;
 };

@@ -145,7 +145,8 @@ std::optional<Action> carry_on(Operation& operation, StageRecord& stage, Decisio
         case Verb::wait:
             if (decision.action && decision.action->child) {
                 auto& child = *decision.action->child;
-                child.parent = operation.id;
+                // A child is steered with its parent, and a drain must be steered by itself.
+                child.parent = row_of(child.work.kind).runs_in_background ? "" : operation.id;
                 child.key = attempt_of(operation, stage);
                 child.by = operation.by;
                 child.reason = operation.reason;

@@ -9,12 +9,14 @@
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/net/await.hpp"
+#include "coordinator/operations/drained_brokers.hpp"
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/plan/stray_rules.hpp"
 #include "coordinator/reconcile/cordons.hpp"
 #include "coordinator/reconcile/gate/rebalance_gate.hpp"
 #include "coordinator/reconcile/gate/staged_gate.hpp"
 #include "coordinator/reconcile/log_dir_stages.hpp"
+#include "coordinator/reconcile/maintenance_stages.hpp"
 #include "coordinator/reconcile/member_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
 
@@ -142,6 +144,14 @@ class Reconciler {
             const auto event =
                 action.name == kPauseChild ? OperationEvent::pause : OperationEvent::cancel;
             CO_TRY_VOID(co_await parts_.operations.steer(operation.id, event, operation.by));
+            co_return ActionReport{};
+        }
+        if (action.name == kEndDrain) {
+            if (const auto* const drain = book().find(action.nodes.front());
+                drain != nullptr && keeps_drained(*drain)) {
+                CO_TRY_VOID(co_await parts_.operations.steer(drain->id, event_that_ends(*drain),
+                                                             operation.by));
+            }
             co_return ActionReport{};
         }
         if (action.name == kFindHeldReplicas) {

@@ -28,6 +28,9 @@ set(CPACK_PACKAGE_RELOCATABLE OFF)
 # rpmbuild must not change the files, or add any.
 set(CPACK_RPM_SPEC_MORE_DEFINE "%define __os_install_post %{nil}\n%define _build_id_links none")
 # These directories belong to other packages.
-set(CPACK_RPM_EXCLUDE_FROM_AUTO_FILELIST_ADDITION /usr/lib/sysctl.d /usr/lib/tmpfiles.d
+set(CPACK_RPM_EXCLUDE_FROM_AUTO_FILELIST_ADDITION /etc/sysctl.d /usr/lib/tmpfiles.d
   /usr/share/man /usr/share/man/man1)
+if(EXISTS ${FOLDER}/etc/sysctl.d)
+  set(CPACK_RPM_USER_FILELIST "%config(noreplace) /etc/sysctl.d/60-ballast.conf")
+endif()
 include(CPack)

@@ -16,7 +16,8 @@ rpm --verify --nodeps --all
 diff -r {/opt,/usr/lib}/ballast/bin
 diff -r {/opt,/usr/lib}/ballast/kafka/"$(ls /opt/ballast/kafka)"
 dpkg-deb --extract /tmp/*.deb /tmp/deb
-cmp {/tmp/deb,}/usr/lib/sysctl.d/60-ballast.conf
+cmp {/tmp/deb/usr/lib,/etc}/sysctl.d/60-ballast.conf
+[ "$(rpm --query --configfiles ballast)" = /etc/sysctl.d/60-ballast.conf ]
 cmp {/tmp/deb,}/usr/lib/tmpfiles.d/ballast.conf
 
 rpm --query --all | xargs rpm --erase

@@ -7,6 +7,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
+#include "common/base/version.hpp"
 #include "common/cluster/replication_password.hpp"
 #include "common/document/members.hpp"
 #include "common/net/address.hpp"
@@ -157,23 +158,6 @@ Result<void> adopt_members(const AdminCluster& cluster, bool installed, JoinedHo
     return {};
 }
 
-// Tokens and sessions always have a role, so a name without one comes from a certificate.
-Result<JoinedHost> calling_host(const ClusterFolder& folder, const AdminRequest& request) {
-    const auto& peer = request.http.peer;
-    TRY(const auto name, JsonView(request.body).string("host"));
-    auto host = read_host(folder, name);
-    if (!host && host.error().kind != ErrorKind::not_found) {
-        return host;
-    }
-    if (!host || peer.role != http::Role::none || peer.name.empty() || peer.name != host->subject) {
-        return fail(ErrorKind::refused,
-                    "the client certificate does not belong to a joined host of this name; if the "
-                    "host was removed or replaced, run `ballast join` on it with a new token",
-                    "HOST_NOT_JOINED");
-    }
-    return host;
-}
-
 std::vector<std::string> names_to_certify(const document::Document& document,
                                           const ClusterNode& node, const JoinedHost& host) {
     auto names = certificate_names(document, node);
@@ -231,6 +215,10 @@ Result<Json::Value> assignment_of(const AdminCluster& cluster, const JoinedHost&
     return out;
 }
 
+std::filesystem::path update_request_file(const ClusterFolder& folder) {
+    return folder.coordinator().run() / "update-to";
+}
+
 bool forget_removed_nodes(JoinedHost& host) {
     const auto before = host;
     return std::erase_if(host.requests, [&](const auto& entry) {
@@ -239,6 +227,23 @@ bool forget_removed_nodes(JoinedHost& host) {
 }
 
 }  // namespace
+
+// Tokens and sessions always have a role, so a name without one comes from a certificate.
+Result<JoinedHost> calling_host(const ClusterFolder& folder, const AdminRequest& request) {
+    const auto& peer = request.http.peer;
+    TRY(const auto name, JsonView(request.body).string("host"));
+    auto host = read_host(folder, name);
+    if (!host && host.error().kind != ErrorKind::not_found) {
+        return host;
+    }
+    if (!host || peer.role != http::Role::none || peer.name.empty() || peer.name != host->subject) {
+        return fail(ErrorKind::refused,
+                    "the client certificate does not belong to a joined host of this name; if the "
+                    "host was removed or replaced, run `ballast join` on it with a new token",
+                    "HOST_NOT_JOINED");
+    }
+    return host;
+}
 
 Result<void> check_runs_on_hosts(const ClusterFolder& folder) {
     return is_host_installation(folder)
@@ -347,12 +352,32 @@ Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequ
     out["version"] = version;
     out["interval_ms"] =
         Json::UInt64{std::max(kLeastIntervalMs, cluster.nodes.size() * kMsPerNode)};
+    out["update_to"] = read_file(update_request_file(folder)).value_or("");
+    out["coordinator_version"] = std::string(ballast::version());
     if (version != known) {
         TRY(out["assignment"], assignment_of(cluster, host));
     }
     return AdminAnswer{
         .body = std::move(out),
         .event = has_placed ? "enough hosts have joined, so the nodes are starting" : ""};
+}
+
+Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminRequest& request) {
+    constexpr std::size_t kLongestVersion = 64;
+    const JsonView view(request.body);
+    TRY_VOID(view.only({"version"}));
+    TRY(const auto wanted, view.string("version"));
+    if (wanted.empty() || wanted.size() > kLongestVersion ||
+        !std::ranges::all_of(wanted, [](unsigned char c) {
+            return std::isalnum(c) != 0 || c == '.' || c == '-' || c == '+';
+        })) {
+        return fail(ErrorKind::invalid, "/version: must be a version such as 0.3.0");
+    }
+    TRY_VOID(check_runs_on_hosts(cluster.folder));
+    TRY(const bool is_new,
+        update_file_durably(update_request_file(cluster.folder), wanted, kPrivateFile));
+    return AdminAnswer{.body = request.body,
+                       .event = is_new ? "asked the hosts to run Ballast " + wanted : ""};
 }
 
 Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminRequest& request) {

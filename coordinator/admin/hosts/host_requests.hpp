@@ -11,7 +11,11 @@ namespace ballast {
 Result<AdminAnswer> get_join_authority(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> join_host(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> pull_assignment(const AdminCluster& cluster, const AdminRequest& request);
+Result<AdminAnswer> request_update(const AdminCluster& cluster, const AdminRequest& request);
 Result<AdminAnswer> sign_for_host(const AdminCluster& cluster, const AdminRequest& request);
+
+// The host that the body names, if the request has its certificate. Errors: refused, invalid, io.
+Result<JoinedHost> calling_host(const ClusterFolder& folder, const AdminRequest& request);
 
 // Errors: refused.
 Result<void> check_runs_on_hosts(const ClusterFolder& folder);

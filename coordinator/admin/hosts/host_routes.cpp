@@ -34,6 +34,7 @@ Json::Value host_entry(const JoinedHost& host, const ClusterNodes& members) {
     out["last_contact"] = host.last_contact ? to_rfc3339(*host.last_contact) : Json::Value();
     out["kafka_versions"] = text_array(host.report.kafka_versions);
     out["java_version"] = host.report.java_version;
+    out["ballast"] = to_json_value(host.report.ballast);
     out["problem"] = "";
     return out;
 }
@@ -142,6 +143,11 @@ std::vector<AdminRoute> host_routes() {
         }
         route.needs_coordinator_state = true;
     }
+    routes.push_back(admin_route("POST", "/v1/update", request_update, "requestUpdate",
+                                 "Asks each host that has this version of Ballast installed to "
+                                 "restart its host service and its coordinator",
+                                 "UpdateRequest", "UpdateRequest"));
+    routes.back().needs_coordinator_state = true;
     return routes;
 }
 

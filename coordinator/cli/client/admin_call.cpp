@@ -43,12 +43,6 @@ Result<RoutedCall> route_call(const AdminCall& call) {
                                   .peer = {.name = "operator", .role = http::Role::operator_}}};
 }
 
-// Only the router names the path in a NOT_FOUND; a handler names the topic, user or node.
-bool lacks_route(const Error& error, const std::string& path) {
-    return error.code == "METHOD_NOT_ALLOWED" ||
-           (error.code == "NOT_FOUND" && error.message.contains(path));
-}
-
 }  // namespace
 
 Result<AdminCluster> direct_cluster(const ClusterChoice& choice) {

@@ -251,11 +251,18 @@ Result<void> check_coordinator_responds(const Result<Coordinator>& found) {
     return {};
 }
 
+// Before 0.3.0 only the text tells: the router names the path, and a handler the topic or node.
+bool lacks_route(const Error& error, std::string_view path) {
+    return error.code == http::kUnknownRoute || error.code == "METHOD_NOT_ALLOWED" ||
+           (error.code == "NOT_FOUND" && error.message.contains(path));
+}
+
 Error outdated_coordinator() {
-    return {ErrorKind::refused,
-            "the coordinator is older than this CLI and cannot do this; upgrade Ballast on its "
-            "host and restart it",
-            kCoordinatorOutdated};
+    return {
+        ErrorKind::refused,
+        "the coordinator is older than this CLI and cannot do this; install the new package on its "
+        "host, and run `ballast update` there",
+        kCoordinatorOutdated};
 }
 
 Result<std::string> read_offered_token(const std::string& file) {

@@ -51,6 +51,8 @@ std::vector<CommandSpec> attach_rows();
 std::vector<CommandSpec> node_rows();
 std::vector<CommandSpec> machine_rows();
 std::vector<CommandSpec> host_rows();
+std::vector<CommandSpec> maintenance_rows();
+std::vector<CommandSpec> update_rows();
 std::vector<CommandSpec> join_rows();
 std::vector<CommandSpec> uninstall_rows();
 std::vector<CommandSpec> adopt_rows();
@@ -113,6 +115,8 @@ inline constexpr std::array kCommandRows{up_rows,
                                          password_rows,
                                          join_rows,
                                          host_rows,
+                                         maintenance_rows,
+                                         update_rows,
                                          context_rows,
                                          agent_upgrade_rows,
                                          backup_rows,

@@ -2,8 +2,10 @@
 #include <fmt/format.h>
 #include <sys/wait.h>
 
+#include "common/base/files.hpp"
 #include "common/base/plural.hpp"
 #include "common/base/text.hpp"
+#include "common/base/version.hpp"
 #include "coordinator/cli/client/admin_call.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -39,6 +41,7 @@ std::string hosts_page(const Json::Value& answer, const Terminal& terminal) {
                  {"RACK"},
                  {"NODES"},
                  {"LAST CONTACT"},
+                 {"BALLAST"},
                  {"KAFKA"},
                  {"JAVA"},
                  {"PROBLEM"}});
@@ -51,6 +54,9 @@ std::string hosts_page(const Json::Value& answer, const Terminal& terminal) {
                    {or_dash("rack")},
                    {listed(host, "nodes")},
                    {last_contact_of(host)},
+                   {host["ballast"]["installed"].asString().empty()
+                        ? "-"
+                        : host["ballast"]["installed"].asString()},
                    {listed(host, "kafka_versions")},
                    {host["java_version"].asInt() == 0 ? "-" : host["java_version"].asString()},
                    {host["problem"].asString(), Colour::red}});
@@ -110,22 +116,23 @@ Result<void> serve_host(const std::filesystem::path& dir, Terminal& terminal) {
                     "first");
     }
     const ClusterFolder folder{canonical_folder(dir)};
-    const bool with_systemd = has_systemd();
-    TRY(const auto user, choose_host_user(folder.root, "", with_systemd));
-    TRY_VOID(become_user(user));
-    TRY(const auto lock, FileLock::take(HostServiceFiles(folder.root).lock()));
+    TRY(const auto site, enter_installed_host(folder.root));
+    const HostServiceFiles files(folder.root);
+    TRY(const auto lock, FileLock::take(files.lock()));
+    (void)write_file_durably(files.version(), version(), kPrivateFile);  // The disk may be full.
     InterruptWait interrupt;
     SystemProcesses processes;
-    HostNodeControl nodes(folder, user, with_systemd, processes);
+    HostNodeControl nodes(folder, site.user, site.with_systemd, processes);
     const auto log = [&](const std::string& line) {
         terminal.write_error(fmt::format("{} {}\n", to_rfc3339(SystemClock().wall()), line));
     };
     HostService service(folder, nodes, ask_as_host(folder), log);
     log("the host service has started");
-    if (!with_systemd) {
+    if (!site.with_systemd) {
         service.start_installed();
     }
     while (!interrupt.wait(service.step())) {
+        service.follow_update(site);
         // Without systemd, the nodes that it started are its children.
         while (::waitpid(-1, nullptr, WNOHANG) > 0) {
         }

@@ -161,6 +161,7 @@ Result<std::chrono::milliseconds> HostService::pull() {
         }
     }
     just_started_.clear();
+    report_.ballast = programs_.look();
     report_.done = done_;
     for (const auto& [node, id] : failed_starts_) {
         report_.done[node].state_id = id;
@@ -170,6 +171,8 @@ Result<std::chrono::milliseconds> HostService::pull() {
     body["report"] = to_json_value(report_);
     TRY(const auto answer, ask_("/v1/host/assignment", body));
     const JsonView view(answer);
+    TRY(update_to_, view.string_or("update_to", ""));
+    TRY(coordinator_version_, view.string_or("coordinator_version", ""));
     if (view.has("assignment")) {
         TRY(const auto assignment, view.object("assignment"));
         TRY(assignment_, parse_assignment(assignment));
@@ -311,6 +314,13 @@ void HostService::log_problem(const std::string& problem) {
     if (problem != logged_) {
         log_(problem.empty() ? "the problem is resolved" : problem);
         logged_ = problem;
+    }
+}
+
+void HostService::follow_update(const JoinOutcome& site) {
+    if (const auto followed = programs_.follow(update_to_, coordinator_version_, site); !followed) {
+        log_(fmt::format("cannot restart with Ballast {}: {}", update_to_,
+                         followed.error().message));
     }
 }
 

@@ -10,6 +10,7 @@
 
 #include "coordinator/cli/hosts/host_keys.hpp"
 #include "coordinator/cli/hosts/host_node_control.hpp"
+#include "coordinator/cli/hosts/host_programs.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 
 namespace ballast::cli {
@@ -24,6 +25,8 @@ class HostService {
     void start_installed();
     // Pulls once and does what can be done now. Returns the pause before the next call.
     std::chrono::milliseconds step();
+    // Restarts the services if the last pull asked for the installed version.
+    void follow_update(const JoinOutcome& site);
 
   private:
     struct Assignment {
@@ -48,6 +51,9 @@ class HostService {
     std::map<std::string, std::string> failed_starts_;
     std::vector<std::string> just_started_;
     HostReport report_;
+    OwnPrograms programs_;
+    std::string update_to_;
+    std::string coordinator_version_;
     std::string logged_;
     SteadyTime next_scan_;
     SteadyTime next_review_;

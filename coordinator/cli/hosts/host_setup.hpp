@@ -25,6 +25,8 @@ struct HostServiceFiles {
     // The key and the certificate are in one file, so that they change together.
     std::filesystem::path credentials() const { return root / "host.pem"; }
     std::filesystem::path done() const { return root / "done.json"; }
+    // It has the version of the service that started last. One before 0.3.0 writes none.
+    std::filesystem::path version() const { return root / "version"; }
     std::filesystem::path lock() const { return root / "service.lock"; }
     std::filesystem::path log() const { return root / "service.log"; }
 };

@@ -10,6 +10,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/platform/hosts/first_nodes.hpp"
+#include "coordinator/platform/local/java_home.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -59,7 +60,11 @@ int run_join_token_revoke(const Reader& /*read*/, const ClusterChoice& choice, T
     return kExitDone;
 }
 
-JoinOptions read_host_options(const Reader& read, const ClusterChoice& choice) {
+JoinOptions read_host_options(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (const auto warning = passing_java_warning(read.text("java-home").value_or(""));
+        !warning.empty()) {
+        print_warning(terminal, warning);
+    }
     return {.host = read.text("host-name").value_or(""),
             .address = read.text("address").value_or(""),
             .rack = read.text("rack").value_or(""),
@@ -107,7 +112,7 @@ int run_join(const Reader& read, const ClusterChoice& choice, Terminal& terminal
     if (!token) {
         return report_error(terminal, token.error());
     }
-    auto options = read_host_options(read, choice);
+    auto options = read_host_options(read, choice, terminal);
     options.url = read.argument();
     options.token = *token;
     const auto joined = join_cluster(options);
@@ -126,7 +131,7 @@ Result<void> init_first_host(const Reader& read, const ClusterChoice& choice, Te
     }
     auto& wanted = reading.document;
     wanted.name = !choice.name.empty() ? choice.name : file.cluster.empty() ? "demo" : file.cluster;
-    const auto options = read_host_options(read, choice);
+    const auto options = read_host_options(read, choice, terminal);
     TRY(const auto joined,
         init_cluster(wanted, options, read.integer("hosts").value_or(fewest_hosts(wanted))));
     terminal.write(

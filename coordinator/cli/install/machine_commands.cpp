@@ -14,6 +14,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/platform/hosts/bundle_generation.hpp"
+#include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/helm_release.hpp"
 
@@ -157,6 +158,10 @@ int run_coordinator_move(const Reader& read, const ClusterChoice& choice, Termin
 }
 
 int run_node_install(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    if (const auto warning = passing_java_warning(read.text("java-home").value_or(""));
+        !warning.empty()) {
+        print_warning(terminal, warning);
+    }
     const auto made = install_machine({.archive = read.argument(),
                                        .user = read.text("user").value_or(""),
                                        .kafka_home = read.text("kafka-home").value_or(""),

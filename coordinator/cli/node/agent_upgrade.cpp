@@ -12,6 +12,7 @@
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
 #include "coordinator/cli/output/progress.hpp"
+#include "coordinator/operations/new_agents.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -53,13 +54,11 @@ Result<bool> is_done(const CommandState& command, const NodeReport& before, cons
     if (command.state != "done" || now.agent_pid == before.agent_pid) {
         return false;
     }
-    // A JVM that somebody stopped meanwhile is not ours to complain of; another one is.
-    if (before.pid != 0 && now.pid != before.pid) {
-        return fail(
-            ErrorKind::io,
-            fmt::format(
-                "the agent was upgraded ({}), but its JVM was process {} before and is now {}",
-                version(now), before.pid, now.pid == 0 ? "gone" : std::to_string(now.pid)));
+    if (const auto why =
+            coordinator::why_jvm_was_lost(before.incarnation, now.incarnation, now.intent);
+        !why.empty()) {
+        return fail(ErrorKind::io,
+                    fmt::format("the agent was upgraded ({}), but {}", version(now), why));
     }
     return true;
 }

@@ -21,20 +21,10 @@ namespace {
 
 constexpr const char* kStagedPlanPath = "/v1/plan/operation";
 
-// Its journal lets the new one continue, and the nodes do not notice.
 Result<void> replace_outdated_coordinator(const ClusterChoice& choice) {
-    constexpr std::chrono::seconds kStops{10};
     TRY(const auto folder, find_cluster(choice.name, choice.dir));
-    if (runs_elsewhere(folder)) {
-        return std::unexpected(outdated_coordinator());
-    }
-    TRY(const auto lock, FileLock::take(folder.lock()));
-    const SystemClock clock;
-    SystemProcesses processes;
-    TRY_VOID(stop_init(folder.coordinator(), "the coordinator", processes, clock,
-                       clock.steady() + kStops));
-    TRY_VOID(start_coordinator(folder, program_folder(), processes));
-    return {};
+    return runs_elsewhere(folder) ? std::unexpected(outdated_coordinator())
+                                  : restart_local_coordinator(folder);
 }
 
 Result<Json::Value> resume_or_begin(const Json::Value& request, const ClusterChoice& choice,
@@ -54,6 +44,17 @@ Result<Json::Value> resume_or_begin(const Json::Value& request, const ClusterCho
 
 }  // namespace
 
+Result<void> restart_local_coordinator(const ClusterFolder& folder) {
+    constexpr std::chrono::seconds kStops{10};
+    TRY(const auto lock, FileLock::take(folder.lock()));
+    const SystemClock clock;
+    SystemProcesses processes;
+    TRY_VOID(stop_init(folder.coordinator(), "the coordinator", processes, clock,
+                       clock.steady() + kStops));
+    TRY_VOID(start_coordinator(folder, program_folder(), processes));
+    return {};
+}
+
 Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice& choice) {
     constexpr std::chrono::seconds kPlans{60};
     constexpr std::chrono::seconds kLearns{30};
@@ -67,10 +68,8 @@ Result<Json::Value> plan_staged(const Json::Value& request, const ClusterChoice&
                                kPlans);
     };
     auto plan = ask_once();
-    const bool is_outdated =
-        !plan &&
-        ((plan.error().code == "NOT_FOUND" && plan.error().message.contains(kStagedPlanPath)) ||
-         plan.error().message.starts_with("/kind: "));
+    const bool is_outdated = !plan && (lacks_route(plan.error(), kStagedPlanPath) ||
+                                       plan.error().message.starts_with("/kind: "));
     if (is_outdated) {
         TRY_VOID(replace_outdated_coordinator(choice));
     }

@@ -9,8 +9,13 @@
 #include "coordinator/cli/client/cluster_choice.hpp"
 #include "coordinator/cli/frame/deadline.hpp"
 #include "coordinator/cli/output/terminal.hpp"
+#include "coordinator/state/cluster_folder.hpp"
 
 namespace ballast::cli {
+
+// Starts it again with the installed program. Its journal lets it continue, and the nodes do not
+// notice. Errors: refused, timed_out, not_found, io.
+Result<void> restart_local_coordinator(const ClusterFolder& folder);
 
 // POST /v1/plan/operation. A coordinator that has just started gets half a minute to learn the
 // cluster's state, and one on this host that is too old for the request is restarted first. A

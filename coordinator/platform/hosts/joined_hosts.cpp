@@ -70,6 +70,15 @@ Result<RequestsByNode> requests_in(const JsonView& object, const char* key) {
     return requests;
 }
 
+Json::Value to_json_value(const HostPrograms& programs) {
+    Json::Value out;
+    out["running"] = programs.running;
+    out["installed"] = programs.installed;
+    out["agent"] = programs.agent;
+    out["agent_sha256"] = programs.agent_sha256;
+    return out;
+}
+
 Json::Value to_json_value(const HostReport& report) {
     Json::Value out;
     out["kafka_versions"] = text_array(report.kafka_versions);
@@ -77,6 +86,7 @@ Json::Value to_json_value(const HostReport& report) {
     out["done"] = to_json_value(report.done);
     out["running"] = text_array(report.running);
     out["problem"] = report.problem;
+    out["ballast"] = to_json_value(report.ballast);
     return out;
 }
 
@@ -88,6 +98,13 @@ Result<HostReport> parse_host_report(const JsonView& view) {
     TRY(report.done, requests_in(view, "done"));
     TRY(report.running, view.strings("running"));
     TRY(report.problem, view.string_or("problem", ""));
+    if (view.has("ballast")) {
+        TRY(const auto programs, view.object("ballast"));
+        TRY(report.ballast.running, programs.string_or("running", ""));
+        TRY(report.ballast.installed, programs.string_or("installed", ""));
+        TRY(report.ballast.agent, programs.string_or("agent", ""));
+        TRY(report.ballast.agent_sha256, programs.string_or("agent_sha256", ""));
+    }
     if (java < 0 || java > kHighestJava || report.problem.size() > kLongestProblem ||
         std::max({report.kafka_versions.size(), report.done.size(), report.running.size()}) >
             kMostReportEntries) {

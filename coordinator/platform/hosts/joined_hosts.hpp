@@ -45,12 +45,22 @@ Json::Value to_json_value(const RequestsByNode& requests);
 // Reads an array that the function above wrote. Errors: invalid.
 Result<RequestsByNode> requests_in(const JsonView& object, const char* key);
 
+// A host service before 0.3.0 reports none of this.
+struct HostPrograms {
+    std::string running = {};    // the version of the host service
+    std::string installed = {};  // the version of the programs on the disk
+    std::string agent = {};      // the path of the installed agent
+    std::string agent_sha256 = {};
+};
+Json::Value to_json_value(const HostPrograms& programs);
+
 struct HostReport {
     std::vector<std::string> kafka_versions = {};
     int java_version = 0;  // 0: the host has no Java
     RequestsByNode done = {};
     std::vector<std::string> running = {};
     std::string problem = {};
+    HostPrograms ballast = {};
 };
 Json::Value to_json_value(const HostReport& report);
 // Errors: invalid.

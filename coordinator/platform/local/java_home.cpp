@@ -117,6 +117,19 @@ int parse_java_version_output(std::string_view output) {
                : java_feature_version(output.substr(mark + kMark.size()));
 }
 
+std::string passing_java_warning(const std::filesystem::path& home,
+                                 const std::filesystem::path& machine) {
+    const auto java =
+        home.empty() ? Java{} : require_lasting_java(home, machine, "").value_or(Java{});
+    return java.home.parent_path() != machine || java.home == home ||
+                   !java.home.filename().string().starts_with("jre-")
+               ? ""
+               : fmt::format(
+                     "the next update of Java removes {}, and the nodes cannot start then; "
+                     "use --java-home {}",
+                     home.string(), java.home.string());
+}
+
 Result<Java> find_java(const JavaChoices& choices) {
     if (!choices.flag.empty()) {
         return require_java(choices.flag, "--java-home");
@@ -125,7 +138,7 @@ Result<Java> find_java(const JavaChoices& choices) {
         return require_java(choices.document, "jvm.home");
     }
     if (const char* home = std::getenv("JAVA_HOME"); home != nullptr && *home != '\0') {
-        return require_java(home, "JAVA_HOME");
+        return require_lasting_java(home, choices.machine, "JAVA_HOME");
     }
     if (!choices.recorded.empty() && has_java(choices.recorded)) {
         return require_java(choices.recorded, "this cluster's cluster.json");

@@ -37,4 +37,8 @@ struct JavaChoices {
 // where the home has no `release` file. Errors: not_found, with what to do.
 Result<Java> find_java(const JavaChoices& choices);
 
+// For a --java-home that names one of Red Hat's versioned directories. It is empty for any other.
+std::string passing_java_warning(const std::filesystem::path& home,
+                                 const std::filesystem::path& machine = JavaChoices{}.machine);
+
 }  // namespace ballast

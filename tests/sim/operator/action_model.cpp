@@ -125,6 +125,9 @@ Result<ActionReport> CoordinatorModel::act(const Operation& operation, const Act
     if (operation.work.kind == OperationKind::recover_quorum) {
         return act_on_recovery(goal, name);
     }
+    if (operation.work.kind == OperationKind::maintenance) {
+        return act_on_maintenance(action);
+    }
     if (operation.work.kind != OperationKind::scale) {
         return rotate(name);
     }

@@ -136,6 +136,11 @@ class ClusterModel {
     void reset_log(const std::string& name);
     void restart_stranded_brokers(const std::vector<std::string>& voters);
 
+    // Hosts and their maintenance are in maintenance_model.cpp.
+    std::vector<std::string> nodes_on(int host) const;
+    void switch_off(int host);
+    void stop_for_maintenance(const std::string& name);
+
     // Dynamic settings, and the values that crash brokers, are in settings_model.cpp.
     bool has_bad_settings = false;
     std::vector<kafka::ConfigEntry> settings_of(const Node& node) const;

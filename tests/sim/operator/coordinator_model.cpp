@@ -190,7 +190,7 @@ Result<void> CoordinatorModel::begin(OperationRequest request) {
         request.moves.all =
             std::make_shared<const std::vector<PartitionMove>>(std::move(plan.moves));
     }
-    request.by = "alice";
+    request.by = request.by.empty() ? "alice" : request.by;
     const auto* const superseded = book().obstacle_to(request);
     const auto begun = process_.book.begin(request, current_view(), cluster_.wall());
     if (!begun) {

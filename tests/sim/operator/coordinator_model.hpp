@@ -12,6 +12,7 @@
 #include "coordinator/operations/draining.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/reconcile/stage.hpp"
+#include "coordinator/upkeep/healing.hpp"
 #include "tests/sim/operator/cluster_model.hpp"
 #include "tests/sim/operator/history.hpp"
 
@@ -47,6 +48,11 @@ class CoordinatorModel {
     Result<void> begin(coordinator::OperationRequest request);
     Result<void> steer(const std::string& id, coordinator::OperationEvent event);
 
+    // These are in maintenance_model.cpp. The first two return the state that the API reports.
+    std::string start_maintenance(int host);
+    std::string end_maintenance(int host);
+    void heal();
+
     const coordinator::OperationBook& book() const { return process_.book; }
     // Whether the journal has work that applying the configuration again would not make up for.
     bool has_work_to_finish() const;
@@ -66,6 +72,8 @@ class CoordinatorModel {
         coordinator::DrainCopies copies = {};
         coordinator::DrainWatch drains = {};
         std::map<std::string, coordinator::ReorderWatch> reorders = {};
+        coordinator::HealingWatch healing = {};
+        std::map<std::string, coordinator::NodeView> last_reports = {};
     };
 
     ClusterModel& cluster_;
@@ -111,6 +119,8 @@ class CoordinatorModel {
     // This is in recovery_model.cpp.
     Result<coordinator::ActionReport> act_on_recovery(const coordinator::Goal& goal,
                                                       std::string_view action);
+
+    Result<coordinator::ActionReport> act_on_maintenance(const coordinator::Action& action);
 
     // These are in action_model.cpp.
     Result<coordinator::ActionReport> act(const coordinator::Operation& operation,

@@ -52,5 +52,6 @@ struct Violation {
 std::size_t event_kind(std::string_view name);
 std::vector<Event> make_events(std::uint64_t seed);
 Violation run_history(const Setting& setting, const std::vector<Event>& events, Counts& counts);
+Violation run_maintenance_history(const Setting& setting, Counts& counts);
 
 }  // namespace ballast::sim::operators

@@ -115,11 +115,12 @@ int trace_history(std::uint64_t seed, std::vector<Event> events) {
     return 1;
 }
 
-int run_histories(std::uint64_t from, std::uint64_t histories, MakeEvents events) {
+template <class Run>
+int run_histories(std::uint64_t from, std::uint64_t histories, Run run) {
     Counts counts;
     int failures = 0;
     for (auto seed = from; seed < from + histories; ++seed) {
-        const auto violation = run_history({.seed = seed}, events(seed), counts);
+        const auto violation = run(seed, counts);
         if (!violation.invariant.empty()) {
             ++failures;
             fmt::print("seed {}: '{}' is broken: {}\n", seed, violation.invariant,
@@ -263,7 +264,14 @@ int main(int argc, char** argv) {
     const auto* const tls_steps =
         app.add_flag("--tls-steps")
             ->description("interrupt a switch of tls.replication throughout its steps");
+    const auto* const maintenance =
+        app.add_flag("--maintenance")->description("let the hosts patch themselves");
     CLI11_PARSE(app, argc, argv);
+    if (*maintenance) {
+        return run_histories(from, *one ? 1 : histories, [&](std::uint64_t seed, Counts& counts) {
+            return run_maintenance_history({.seed = seed, .traces = !one->empty()}, counts);
+        });
+    }
     if (*tls_steps) {
         return interrupt_tls_switches();
     }
@@ -277,5 +285,8 @@ int main(int argc, char** argv) {
         return find_planted_bugs();
     }
     const auto events = *settings ? make_setting_events : *tls ? make_tls_events : make_events;
-    return *one ? trace_history(from, events(from)) : run_histories(from, histories, events);
+    return *one ? trace_history(from, events(from))
+                : run_histories(from, histories, [&](std::uint64_t seed, Counts& counts) {
+                      return run_history({.seed = seed}, events(seed), counts);
+                  });
 }

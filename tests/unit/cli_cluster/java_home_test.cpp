@@ -99,6 +99,10 @@ TEST_F(FindJava, PrefersTheLinksThatSurviveRedHatsUpdates) {
         make_java(machine_ / "java-17-openjdk-17.0.13.0.11-3.el9.x86_64", "17.0.13"),
         machine_ / "jre-17");
     EXPECT_EQ(find({})->home, machine_ / "jre-17");
+    const ScopedVariable variable("JAVA_HOME", newer.c_str());
+    EXPECT_EQ(find({})->home, machine_ / "jre-21");
+    EXPECT_THAT(passing_java_warning(newer, machine_), HasSubstr("jre-21"));
+    EXPECT_EQ(passing_java_warning(machine_ / "jre-21", machine_), "");
 }
 
 TEST_F(FindJava, AsksAJavaWithoutAReleaseFile) {

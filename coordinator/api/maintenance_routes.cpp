@@ -1,0 +1,191 @@
+#include "coordinator/api/maintenance_routes.hpp"
+
+#include <fmt/format.h>
+#include <json/value.h>
+
+#include <algorithm>
+
+#include "common/base/json.hpp"
+#include "common/http/envelope.hpp"
+#include "coordinator/admin/hosts/host_requests.hpp"
+#include "coordinator/api/api_row.hpp"
+#include "coordinator/api/operation_requests.hpp"
+#include "coordinator/operations/outdated.hpp"
+#include "coordinator/platform/hosts/hosts_file.hpp"
+#include "coordinator/reconcile/maintenance_stages.hpp"
+#include "coordinator/reconcile/reconcile.hpp"
+
+namespace ballast::coordinator {
+namespace {
+
+namespace net = boost::asio;
+
+struct MaintenanceCall {
+    std::string host;
+    bool ends = false;
+    std::string operation;  // The caller only asks how this one is doing.
+    OperationRequest request;
+    Json::Value body;
+};
+
+Result<MaintenanceCall> read_maintenance_call(const http::Request& request) {
+    MaintenanceCall call;
+    TRY(call.body, parse_json(request.body));
+    const JsonView view(call.body);
+    TRY_VOID(view.only({"host", "action", "allow_unavailable", "reason", "operation"}));
+    TRY(call.host, view.string("host"));
+    TRY(const auto action, view.string("action"));
+    TRY(call.operation, view.string_or("operation", ""));
+    TRY(call.request.reason, read_reason(view));
+    TRY_VOID(view.boolean_or("allow_unavailable", false));
+    if (action != "start" && action != "end") {
+        return fail(ErrorKind::invalid, "/action: must be start or end");
+    }
+    if (!is_host_name(call.host)) {
+        return fail(ErrorKind::invalid,
+                    "/host: is not a host name; `ballast hosts` lists the hosts");
+    }
+    call.ends = action == "end";
+    call.request.work.kind = OperationKind::maintenance;
+    call.request.subject = "maintenance host=" + to_json(Json::Value(call.host));
+    call.request.is_session = request.peer.is_session;
+    return call;
+}
+
+net::awaitable<Result<void>> check_host(ApiParts& parts, const http::Request& request,
+                                        const MaintenanceCall& call, bool is_host) {
+    const auto check = [&](const ClusterFolder& folder) -> Result<void> {
+        TRY_VOID(check_runs_on_hosts(folder));
+        TRY_VOID(is_host ? calling_host(folder, {.http = request, .body = call.body})
+                         : read_host(folder, call.host));
+        return {};
+    };
+    Result<void> checked;
+    CO_TRY_VOID(co_await parts.administer([&](const AdminCluster& cluster) {
+        checked = check(cluster.folder);
+        return std::string();
+    }));
+    co_return checked;
+}
+
+Json::Value maintenance_answer(const std::string& operation, const MaintenanceStatus& status) {
+    Json::Value out;
+    out["operation"] = operation;
+    out["state"] = status.state;
+    out["message"] = status.message;
+    return out;
+}
+
+Json::Value maintenance_answer(const Operation& operation) {
+    return maintenance_answer(operation.id, maintenance_status(operation));
+}
+
+// The caller repeats its request while something is in the way that passes by itself.
+Result<Json::Value> wait_or_refuse(const Refusal& refusal) {
+    const auto& error = refusal.error;
+    if (!refusal.operation.empty()) {
+        return maintenance_answer("", {"waiting", refusal.operation + " must end first"});
+    }
+    if (error.code == kCannotSpareYet || error.code == "NOT_KNOWN") {
+        return maintenance_answer("", {"waiting", error.message});
+    }
+    return std::unexpected(to_error(refusal));
+}
+
+net::awaitable<Result<Json::Value>> continue_maintenance(ApiParts& parts, std::string id,
+                                                         const MaintenanceCall& call) {
+    const auto& book = std::as_const(parts.operations).book();
+    if (call.ends) {
+        CO_TRY_VOID(co_await parts.operations.change(id, [&](Operation& operation) {
+            if (std::exchange(operation.staged->goal.step, kMaintenanceEnds) != kMaintenanceEnds) {
+                operation.tell(parts.clock.wall(), "the end was requested by " + call.request.by);
+            }
+        }));
+    }
+    if (const auto state = book.find(id)->state;
+        state == OperationState::halted || state == OperationState::paused) {
+        CO_TRY_VOID(co_await parts.operations.steer(id, OperationEvent::resume, call.request.by));
+    }
+    co_return maintenance_answer(*book.find(id));
+}
+
+net::awaitable<Result<Json::Value>> end_without_operation(ApiParts& parts, MaintenanceCall call) {
+    const auto* const last = last_maintenance(std::as_const(parts.operations).book(), call.host);
+    auto goal = last != nullptr && last->state == OperationState::cancelled
+                    ? leftover_goal(*parts.view(), *last)
+                    : fail(ErrorKind::refused, "", "NOTHING_TO_DO");
+    if (!goal && goal.error().code == "NOTHING_TO_DO") {
+        co_return maintenance_answer(
+            "", {"ended", fmt::format("host {} is not in maintenance", call.host)});
+    }
+    if (!goal) {
+        co_return wait_or_refuse({.error = goal.error(), .blockers = {}, .operation = {}});
+    }
+    CO_TRY_VOID(check_may_act(OperationKind::maintenance, *parts.view()));
+    call.request.staged = plan_stages(OperationKind::maintenance, *std::move(goal));
+    const auto begun = co_await parts.operations.begin(std::move(call.request));
+    co_return begun ? maintenance_answer(begun->operation) : wait_or_refuse(begun.error());
+}
+
+net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Request request,
+                                                       bool is_host) {
+    CO_TRY(auto call, read_maintenance_call(request));
+    CO_TRY_VOID(co_await check_host(parts, request, call, is_host));
+    call.request.by = is_host ? "host " + call.host : request.peer.name;
+    const auto& book = std::as_const(parts.operations).book();
+    if (!call.operation.empty()) {
+        const auto* const known = book.find(call.operation);
+        if (known == nullptr || !known->staged || known->staged->goal.host != call.host) {
+            co_return fail(ErrorKind::not_found, "this host has no such maintenance");
+        }
+        co_return maintenance_answer(*known);
+    }
+    if (const auto* const last = last_maintenance(book, call.host);
+        last != nullptr && !is_over(last->state)) {
+        if (last->state == OperationState::cancelling ||
+            (!call.ends && last->staged->goal.step == kMaintenanceEnds)) {
+            co_return maintenance_answer("", {"waiting", last->id + " must end first"});
+        }
+        co_return co_await continue_maintenance(parts, last->id, call);
+    }
+    if (call.ends) {
+        co_return co_await end_without_operation(parts, std::move(call));
+    }
+    // Unlike the gate, this costs nothing while several hosts wait for their turn.
+    if (const auto* const other = book.obstacle_to(call.request)) {
+        co_return wait_or_refuse(refusal_by(*other));
+    }
+    const auto begun =
+        co_await begin_operation(parts, std::move(call.request), Asker::cluster, request.body);
+    co_return begun ? maintenance_answer(*begun) : wait_or_refuse(begun.error());
+}
+
+template <bool is_host>
+net::awaitable<http::Response> post_maintenance(ApiParts& parts, http::Request request) {
+    const auto answer = co_await change_maintenance(parts, std::move(request), is_host);
+    co_return answer ? http::json_response(*answer) : http::error_response(answer.error());
+}
+
+}  // namespace
+
+std::vector<ApiOperation> make_maintenance_rows(ApiParts& parts) {
+    std::vector rows{
+        api_row(parts, "POST", "/v1/maintenance", post_maintenance<false>, "changeMaintenance",
+                "Starts or ends the maintenance of a joined host, and reports how far that is",
+                "Maintenance"),
+        api_row(parts, "POST", "/v1/host/maintenance", post_maintenance<true>,
+                "changeOwnMaintenance",
+                "Starts or ends the maintenance of the calling host; needs its certificate",
+                "Maintenance")};
+    for (auto& row : rows) {
+        row.body = "MaintenanceRequest";
+        row.refusals = {404, 409};
+        row.route.deadline = std::chrono::seconds{30};
+    }
+    // The handler authenticates the caller itself.
+    rows.back().route.least = http::Role::none;
+    rows.back().route.only_reads = true;
+    return rows;
+}
+
+}  // namespace ballast::coordinator
