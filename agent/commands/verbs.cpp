@@ -81,7 +81,7 @@ Result<Journal> open_journal(const NodeFolder& folders, const std::string& revis
         .held = Finding{
             .code = "JOURNAL_DAMAGED",
             .reason = fmt::format("{}; the journal is saved as {}, and it is unknown whether this "
-                                  "node was stopped or under a maintenance hold",
+                                  "node was stopped or on hold",
                                   journal.error().message, aside),
             .next_step = "if the node should be running, run `ballast node start`"}};
     TRY_VOID(save_journal(folders.journal(), fresh));

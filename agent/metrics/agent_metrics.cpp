@@ -55,7 +55,7 @@ void add_node(prometheus::Registry& now, const MetricsInput& input) {
     add(now, "ballast_node_state", "1 for the current state of the node", states(report.state));
     add(now, "ballast_node_ready", "1 while the node is ready to serve clients",
         {{{}, report.ready ? 1.0 : 0.0}});
-    add(now, "ballast_node_on_hold", "1 while the node is under a maintenance hold",
+    add(now, "ballast_node_on_hold", "1 while the node is on hold",
         {{{}, report.on_hold ? 1.0 : 0.0}});
     add(now, "ballast_node_since_seconds",
         "Time when the node entered its current state, in Unix seconds",

@@ -67,7 +67,7 @@ Result<Admission> admit(const Command& command, const Caller& caller, const Jour
         return refuse(
             "ON_HOLD",
             fmt::format(
-                "the node is under a maintenance hold set by {}{}{}; release the hold first",
+                "the node is on hold, set by {}{}{}; release the hold first",
                 journal.hold->by, journal.hold->reason.empty() ? "" : ": ", journal.hold->reason));
     }
     return Admission::fresh;

@@ -14,6 +14,7 @@
 #include "coordinator/platform/hosts/hosts_file.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -26,6 +27,7 @@ struct MaintenanceCall {
     std::string operation;  // The caller only asks how this one is doing.
     OperationRequest request;
     Json::Value body;
+    std::vector<std::string> nodes;
 };
 
 Result<MaintenanceCall> read_maintenance_call(const http::Request& request) {
@@ -52,15 +54,17 @@ Result<MaintenanceCall> read_maintenance_call(const http::Request& request) {
     return call;
 }
 
-net::awaitable<Result<void>> check_host(ApiParts& parts, const http::Request& request,
+// Returns the nodes of the host.
+net::awaitable<Result<std::vector<std::string>>> check_host(ApiParts& parts, const http::Request& request,
                                         const MaintenanceCall& call, bool is_host) {
-    const auto check = [&](const ClusterFolder& folder) -> Result<void> {
+    const auto check = [&](const ClusterFolder& folder) -> Result<std::vector<std::string>> {
         TRY_VOID(check_runs_on_hosts(folder));
-        TRY_VOID(is_host ? calling_host(folder, {.http = request, .body = call.body})
-                         : read_host(folder, call.host));
-        return {};
+        TRY(const auto host, is_host ? calling_host(folder, {.http = request, .body = call.body})
+                                     : read_host(folder, call.host));
+        TRY(const auto members, read_members(folder));
+        return members_at(members, host.address);
     };
-    Result<void> checked;
+    Result<std::vector<std::string>> checked;
     CO_TRY_VOID(co_await parts.administer([&](const AdminCluster& cluster) {
         checked = check(cluster.folder);
         return std::string();
@@ -110,13 +114,9 @@ net::awaitable<Result<Json::Value>> continue_maintenance(ApiParts& parts, std::s
 }
 
 net::awaitable<Result<Json::Value>> end_without_operation(ApiParts& parts, MaintenanceCall call) {
-    const auto* const last = last_maintenance(std::as_const(parts.operations).book(), call.host);
-    auto goal = last != nullptr && last->state == OperationState::cancelled
-                    ? leftover_goal(*parts.view(), *last)
-                    : fail(ErrorKind::refused, "", "NOTHING_TO_DO");
+    auto goal = leftover_goal(*parts.view(), std::as_const(parts.operations).book(), call.host, call.nodes);
     if (!goal && goal.error().code == "NOTHING_TO_DO") {
-        co_return maintenance_answer(
-            "", {"ended", fmt::format("host {} is not in maintenance", call.host)});
+        co_return maintenance_answer("", {"ended", goal.error().message});
     }
     if (!goal) {
         co_return wait_or_refuse({.error = goal.error(), .blockers = {}, .operation = {}});
@@ -130,7 +130,7 @@ net::awaitable<Result<Json::Value>> end_without_operation(ApiParts& parts, Maint
 net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Request request,
                                                        bool is_host) {
     CO_TRY(auto call, read_maintenance_call(request));
-    CO_TRY_VOID(co_await check_host(parts, request, call, is_host));
+    CO_TRY(call.nodes, co_await check_host(parts, request, call, is_host));
     call.request.by = is_host ? "host " + call.host : request.peer.name;
     const auto& book = std::as_const(parts.operations).book();
     if (!call.operation.empty()) {
@@ -142,6 +142,13 @@ net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Re
     }
     if (const auto* const last = last_maintenance(book, call.host);
         last != nullptr && !is_over(last->state)) {
+        // The administrator may be about to switch the host off.
+        if (is_host && (last->by != call.request.by || last->state == OperationState::paused)) {
+            co_return fail(ErrorKind::refused,
+                           fmt::format("an administrator has started or paused {}, so the host "
+                                       "cannot steer it; use a workstation", last->id),
+                           "OPERATION_ACTIVE");
+        }
         if (last->state == OperationState::cancelling ||
             (!call.ends && last->staged->goal.step == kMaintenanceEnds)) {
             co_return maintenance_answer("", {"waiting", last->id + " must end first"});

@@ -18,6 +18,11 @@ bool keeps_drained(const Operation& operation) {
     return operation.work.kind == OperationKind::drain && drain_state_of(operation).keeps_drained();
 }
 
+bool is_maintenance_drain(const Operation& operation) {
+    return operation.work.kind == OperationKind::drain &&
+           operation.request_key.starts_with("maintenance-");
+}
+
 OperationEvent event_that_ends(const Operation& drain) {
     return drain_state_of(drain).phase == DrainPhase::drained ? OperationEvent::resume
                                                               : OperationEvent::cancel;
@@ -43,8 +48,8 @@ std::vector<Notice> drain_notices(const OperationBook& book) {
         if (drain.phase == DrainPhase::drained) {
             notices.push_back({.code = "BROKER_DRAINED",
                                .message = message,
-                               .next_step = operation.request_key.starts_with("maintenance-")
-                                                ? ""
+                               .next_step = is_maintenance_drain(operation)
+                                                ? "`ballast maintenance end` also ends this drain"
                                                 : "run " + undrain + " after the maintenance",
                                .degrades = drain.has_problem});
         } else if (drain.has_problem && drain.phase == DrainPhase::ended) {

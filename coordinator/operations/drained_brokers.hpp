@@ -13,6 +13,7 @@ namespace ballast::coordinator {
 bool is_open_drain(const Operation& operation);
 // Whether it is a drain whose end nobody has requested.
 bool keeps_drained(const Operation& operation);
+bool is_maintenance_drain(const Operation& operation);
 // Resuming ends a complete drain, and only a cancel ends any other.
 OperationEvent event_that_ends(const Operation& drain);
 std::set<std::int32_t> drained_brokers(const OperationBook& book);

@@ -59,7 +59,7 @@ std::vector<Blocker> node_blockers(const ClusterView& view, const NodeView& node
     } else if (node.on_hold) {
         blockers.push_back(
             {.code = "NODE_ON_HOLD",
-             .message = fmt::format("{} is on maintenance hold: {}", node.name,
+             .message = fmt::format("{} is on hold: {}", node.name,
                                     node.reason.empty() ? "release it first" : node.reason),
              .node = node.name});
     } else if (!node.incarnation.empty() && node.state != "SERVING" &&

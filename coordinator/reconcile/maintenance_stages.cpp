@@ -35,6 +35,30 @@ std::vector<const NodeView*> own_nodes(const StageInput& input) {
     return nodes;
 }
 
+bool is_stopped_for_maintenance(const NodeView& node, const std::string& host) {
+    return node.intent == "stopped" && node.reason.ends_with(maintenance_reason(host));
+}
+
+// This may also be that of an earlier maintenance, which a restore or a take-over has cut short.
+const Operation* maintenance_drain(const OperationBook& book,
+                                   const std::vector<std::string>& nodes) {
+    for (const auto& drain : std::views::reverse(book.all())) {
+        if (is_maintenance_drain(drain) && std::ranges::any_of(drain.nodes, [&](const auto& node) {
+                return std::ranges::count(nodes, node.name) > 0;
+            })) {
+            return &drain;
+        }
+    }
+    return nullptr;
+}
+
+// Waiting is safe here, and the command has its own timeout.
+Decision wait_patiently(std::string code, std::string message) {
+    auto decision = Decision::wait(std::move(code), std::move(message));
+    decision.is_patient = true;
+    return decision;
+}
+
 // As for an eviction, each role is judged by itself.
 MayStop may_stop_for_maintenance(const ClusterView& view, const std::string& node,
                                  bool allow_unavailable) {
@@ -45,7 +69,7 @@ MayStop may_stop_for_maintenance(const ClusterView& view, const std::string& nod
 Decision drain_leaders(const StageInput& input) {
     const auto nodes = own_nodes(input);
     const auto broker = std::ranges::find(nodes, Role::kafka, &NodeView::role);
-    if (is_ending(input.goal) || broker == nodes.end()) {
+    if (is_ending(input.goal) || broker == nodes.end() || (*broker)->intent == "stopped") {
         return Decision::skip();
     }
     if (input.child != nullptr) {
@@ -55,7 +79,7 @@ Decision drain_leaders(const StageInput& input) {
                    : Decision::done(drain.message);
     }
     if (input.seen.view.own.drained.contains((*broker)->id)) {
-        return Decision::skip((*broker)->name + " is already drained, and stays so afterwards");
+        return Decision::skip((*broker)->name + " is already drained");
     }
     const auto begun = run_child(
         input, {.work = {.kind = OperationKind::drain, .options = {.nodes = {(*broker)->name}}}},
@@ -76,7 +100,7 @@ Decision stop_own_nodes(const StageInput& input) {
             continue;
         }
         if (!is_fresh(view, node->heard)) {
-            return Decision::wait("NODE_SILENT", describe_silence(view, *node));
+            return wait_patiently("NODE_SILENT", describe_silence(view, *node));
         }
         if (node->intent != "stopped") {
             const auto may =
@@ -84,10 +108,10 @@ Decision stop_own_nodes(const StageInput& input) {
             return may.answer == Answer::yes
                        ? perform(input, {.name = kStopForMaintenance, .nodes = {node->name}},
                                  "stopping " + node->name)
-                       : Decision::wait(may.blockers.front().code, may.blockers.front().message);
+                       : wait_patiently(may.blockers.front().code, may.blockers.front().message);
         }
         if (!node->incarnation.empty()) {
-            return Decision::wait("STAGE_RUNS", node->name + " is shutting down");
+            return wait_patiently("STAGE_RUNS", node->name + " is shutting down");
         }
     }
     return Decision::done();
@@ -99,19 +123,15 @@ Decision await_end(const StageInput& input) {
         return Decision::done();
     }
     const auto nodes = own_nodes(input);
-    const auto started = std::ranges::find_if(nodes, [&](const NodeView* node) {
-        return is_fresh(input.seen.view, node->heard) && node->intent == "running";
-    });
-    auto decision =
-        started == nodes.end()
-            ? Decision::wait(kMaySwitchOff,
-                             fmt::format("host {} may be switched off", input.goal.host))
-            : Decision::wait(kNodeStarted,
-                             fmt::format("{} was started again, so the host must not be switched "
-                                         "off; end this maintenance, and start another one",
-                                         (*started)->name));
-    decision.is_patient = true;
-    return decision;
+    const auto started = std::ranges::find(nodes, "running", &NodeView::intent);
+    return started == nodes.end()
+               ? wait_patiently(kMaySwitchOff,
+                                fmt::format("host {} may be switched off", input.goal.host))
+               : wait_patiently(
+                     kNodeStarted,
+                     fmt::format("{} was started again, so the host must not be switched "
+                                 "off; end this maintenance, and start another one",
+                                 (*started)->name));
 }
 
 Decision request_starts(const StageInput& input) {
@@ -144,28 +164,22 @@ Decision await_in_sync(const StageInput& input) {
             return Decision::wait("NOT_KNOWN", "waiting for Kafka's metadata");
         }
         if (const auto behind = catching_up(view.kafka.partitions, node->id); behind.count > 0) {
-            auto decision = Decision::wait(
+            return wait_patiently(
                 "CATCHING_UP", fmt::format("{} is catching up on {}", node->name, words(behind)));
-            decision.is_patient = true;
-            return decision;
         }
     }
     return Decision::done();
 }
 
-const Operation* own_drain(const StageInput& input) {
-    return input.seen.book.find(input.operation.staged->find(kDrainLeadersStage)->operation);
-}
-
 Decision request_drain_end(const StageInput& input) {
-    const auto* const drain = own_drain(input);
+    const auto* const drain = maintenance_drain(input.seen.book, input.goal.nodes);
     return drain != nullptr && keeps_drained(*drain)
                ? perform(input, {.name = kEndDrain, .nodes = {drain->id}}, "ending " + drain->id)
                : Decision::done();
 }
 
 Decision return_leadership(const StageInput& input) {
-    const auto* const drain = own_drain(input);
+    const auto* const drain = maintenance_drain(input.seen.book, input.goal.nodes);
     if (auto requested = request_drain_end(input); drain == nullptr || !requested.is_done()) {
         return requested;
     }
@@ -183,7 +197,6 @@ std::string maintenance_reason(const std::string& host) {
 
 Result<Goal> maintenance_goal(const ClusterView& view, const std::string& host,
                               const std::vector<std::string>& nodes, bool allow_unavailable) {
-    Goal goal{.allow_unavailable = allow_unavailable, .host = host};
     for (const auto& name : nodes) {
         const auto* const node = find_node(view, name);
         if (node != nullptr && is_fresh(view, node->heard) && node->intent == "stopped" &&
@@ -192,35 +205,36 @@ Result<Goal> maintenance_goal(const ClusterView& view, const std::string& host,
         }
         const auto may = may_stop_for_maintenance(view, name, allow_unavailable);
         if (may.answer == Answer::yes) {
-            goal.nodes.push_back(name);
-        } else if (may_stop_for_maintenance(view, name, true).answer == Answer::yes) {
+            continue;
+        }
+        if (may_stop_for_maintenance(view, name, true).answer == Answer::yes) {
             return fail(ErrorKind::refused,
                         may.blockers.front().message +
                             "; waiting does not change that, and --allow-unavailable accepts it",
                         "NOT_SAFE");
-        } else {
-            return fail(ErrorKind::refused, may.blockers.front().message, kCannotSpareYet);
         }
+        return fail(ErrorKind::refused, may.blockers.front().message, kCannotSpareYet);
     }
-    return goal;
+    return Goal{.allow_unavailable = allow_unavailable, .nodes = nodes, .host = host};
 }
 
-Result<Goal> leftover_goal(const ClusterView& view, const Operation& cancelled) {
-    const auto& earlier = cancelled.staged->goal;
-    Goal goal{.step = kMaintenanceEnds, .host = earlier.host};
-    for (const auto& name : earlier.nodes) {
+Result<Goal> leftover_goal(const ClusterView& view, const OperationBook& book,
+                           const std::string& host, const std::vector<std::string>& nodes) {
+    const auto* const drain = maintenance_drain(book, nodes);
+    bool has_leftovers = drain != nullptr && keeps_drained(*drain);
+    for (const auto& name : nodes) {
         const auto* const node = find_node(view, name);
         if (node != nullptr && !is_fresh(view, node->heard)) {
             return fail(ErrorKind::refused, describe_silence(view, *node), kCannotSpareYet);
         }
-        if (node != nullptr && node->intent == "stopped") {
-            goal.nodes.push_back(name);
-        }
+        has_leftovers =
+            has_leftovers || (node != nullptr && is_stopped_for_maintenance(*node, host));
     }
-    if (goal.nodes.empty()) {
-        return fail(ErrorKind::refused, "no node is left stopped", "NOTHING_TO_DO");
+    if (!has_leftovers) {
+        return fail(ErrorKind::refused, fmt::format("host {} is not in maintenance", host),
+                    "NOTHING_TO_DO");
     }
-    return goal;
+    return Goal{.step = kMaintenanceEnds, .nodes = nodes, .host = host};
 }
 
 std::vector<Stage> maintenance_stages(const Goal& /*goal*/) {
@@ -261,11 +275,16 @@ MaintenanceStatus maintenance_status(const Operation& operation) {
     const auto& goal = operation.staged->goal;
     const auto* const stage = operation.staged->current();
     if (stage == nullptr) {
-        return {"ended", fmt::format("the maintenance of host {} has ended", goal.host)};
+        const auto& note = operation.staged->stages.back().message;
+        return {"ended", fmt::format("the maintenance of host {} has ended{}", goal.host,
+                                     note.starts_with("warning") ? "; " + note : "")};
     }
     if (operation.state != OperationState::running) {
-        return {"failed", fmt::format("{} is {}: {}", operation.id,
-                                      to_lower(to_string(operation.state)), operation.message)};
+        return {
+            "failed",
+            fmt::format("{} is {}: {}; `ballast maintenance end {}` returns the host to service",
+                        operation.id, to_lower(to_string(operation.state)), operation.message,
+                        goal.host)};
     }
     if (is_ending(goal)) {
         return {"starting", stage->name == kAwaitEndStage ? "" : stage->message};

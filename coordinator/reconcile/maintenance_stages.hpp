@@ -25,9 +25,10 @@ std::string maintenance_reason(const std::string& host);
 Result<Goal> maintenance_goal(const ClusterView& view, const std::string& host,
                               const std::vector<std::string>& nodes, bool allow_unavailable);
 
-// The goal that starts the nodes which a cancelled maintenance has left stopped. Errors: refused
+// The goal that undoes what a cancelled or forgotten maintenance has left. Errors: refused
 // (NOTHING_TO_DO, kCannotSpareYet).
-Result<Goal> leftover_goal(const ClusterView& view, const Operation& cancelled);
+Result<Goal> leftover_goal(const ClusterView& view, const OperationBook& book,
+                           const std::string& host, const std::vector<std::string>& nodes);
 
 // The newest maintenance of the host, or null.
 const Operation* last_maintenance(const OperationBook& book, const std::string& host);

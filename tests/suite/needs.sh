@@ -28,6 +28,7 @@ packages_for() {
     kerberos) say krb5-kdc krb5-admin-server krb5-user libsasl2-modules-gssapi-mit ;;
     schemathesis) say python3-venv ;;
     faketime | jq | kcat | nftables | debootstrap | qemu-user-static | skopeo) say "$1" ;;
+    ansible) say ansible-core ;;
     systemd) ! is_root || say systemd-container ;;
     slow-links) ! is_root || say vde-switch vde-wirefilter ;;
     kubernetes)
@@ -44,6 +45,7 @@ fetch_for() {
       fetch_kafka_with_tools "$KAFKA_DEFAULT"
       fetch_kafka_with_tools "$KAFKA_WITHOUT_ZOOKEEPER"
       ;;
+    mirror-maker) fetch_mirror_maker ;;
     streams)
       fetch_jars "$BALLAST_CACHE/kafka/$KAFKA_WITHOUT_ZOOKEEPER/streams-libs" \
         "org.apache.kafka:kafka-streams:$KAFKA_WITHOUT_ZOOKEEPER"

@@ -18,6 +18,8 @@
 namespace ballast::cli {
 namespace {
 
+constexpr const char* kNoAnswer = "the coordinator is not responding: ";
+
 struct MaintenanceClient {
     std::string host;
     std::function<Result<Json::Value>(Json::Value body)> send;
@@ -63,18 +65,20 @@ Result<Json::Value> ask_or_wait(const MaintenanceClient& client, const Json::Val
     Json::Value waiting;
     waiting["operation"] = body.get("operation", "");
     waiting["state"] = "waiting";
-    waiting["message"] = "the coordinator is not responding: " + answer.error().message;
+    waiting["message"] = kNoAnswer + answer.error().message;
     return waiting;
 }
 
 // Otherwise the nodes would stop later, when the script that asked has moved on.
-std::string withdraw_start(const MaintenanceClient& client, bool has_begun) {
+std::string withdraw_start(const MaintenanceClient& client, const Json::Value& answer) {
+    if (answer["operation"] == "" && !answer["message"].asString().starts_with(kNoAnswer)) {
+        return "nothing was stopped";
+    }
     Json::Value body;
     body["action"] = "end";
-    return !has_begun ? "nothing was stopped"
-           : client.send(body)
+    return client.send(body)
                ? "the maintenance is being undone"
-               : fmt::format("run `ballast maintenance end {}` to undo it", client.host);
+               : fmt::format("run `ballast maintenance end {}` to undo what may have begun", client.host);
 }
 
 Result<void> await_maintenance(const MaintenanceClient& client, const Reader& read,
@@ -113,7 +117,7 @@ Result<void> await_maintenance(const MaintenanceClient& client, const Reader& re
             return fail(ErrorKind::timed_out,
                         fmt::format("timed out after {}; {}", format_duration(limit),
                                     starts ? "the host must not be switched off, and " +
-                                                 withdraw_start(client, body.isMember("operation"))
+                                                 withdraw_start(client, answer)
                                            : "run the command again to keep waiting"));
         }
         if (interrupt.wait(std::chrono::seconds{1})) {

@@ -1,6 +1,7 @@
 // `ballast update`: the coordinator first, then the host services, then the agents.
 #include <fmt/format.h>
 #include <json/value.h>
+#include <unistd.h>
 
 #include <algorithm>
 
@@ -26,6 +27,7 @@
 #include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/cluster_site.hpp"
+#include "coordinator/platform/hosts/machine_units.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -43,9 +45,15 @@ bool is_newer_than_own(const std::string& other) {
     return numbers(other) > numbers(version());
 }
 
+// A host's directory is not in the user's list of clusters, so it is used directly.
+Result<Json::Value> ask_cluster(const ClusterFolder& folder, http::ClientRequest request) {
+    TRY(const auto coordinator, find_coordinator(folder));
+    return ask_coordinator(coordinator, std::move(request));
+}
+
 // Only the first release does not report its version.
 Result<std::string> coordinator_version(const ClusterFolder& folder) {
-    TRY(const auto health, ask({.dir = folder.root}, {.target = "/v1/health"}));
+    TRY(const auto health, ask_cluster(folder, {.target = "/v1/health"}));
     auto running = health.get("coordinator_version", "0.1.0").asString();
     if (is_newer_than_own(running)) {
         return fail(ErrorKind::refused,
@@ -107,19 +115,26 @@ Result<void> update_this_host(const JoinOutcome& site, Terminal& terminal) {
 class ClusterUpdate {
   public:
     ClusterUpdate(ClusterFolder folder, Terminal& terminal)
-        : folder_(std::move(folder)), choice_{.dir = folder_.root}, terminal_(terminal) {}
+        : folder_(std::move(folder)), terminal_(terminal) {}
 
     Result<void> run() {
         if (site_of(folder_).deployment == Deployment::hosts) {
             TRY_VOID(update_hosts());
         } else {
+            if (const auto found = find_coordinator(folder_); found && found->owner != ::geteuid()) {
+                return fail(ErrorKind::refused,
+                            "the coordinator would restart as another user; run the command as "
+                            "the user who owns " + folder_.root.string());
+            }
             TRY_VOID(update_own_coordinator(
                 folder_, [&] { return restart_local_coordinator(folder_); }, terminal_));
             if (!is_attached(folder_)) {
                 TRY(nodes_, current_nodes(folder_));
             }
         }
-        if (!nodes_.empty()) {
+        if (!nodes_.empty() && !operator_agents(folder_)) {
+            open_steps.emplace_back("to upgrade the agents, run `ballast update` on a workstation");
+        } else if (!nodes_.empty()) {
             TRY_VOID(update_agents());
             find_later_steps();
         }
@@ -132,7 +147,6 @@ class ClusterUpdate {
 
   private:
     ClusterFolder folder_;
-    ClusterChoice choice_;
     Terminal& terminal_;
     Json::Value hosts_;  // the answer of GET /v1/hosts
     std::vector<NodeIdentity> nodes_;
@@ -149,7 +163,7 @@ class ClusterUpdate {
         Json::Value body;
         body["version"] = std::string(version());
         const auto asked =
-            ask(choice_, {.method = "POST", .target = "/v1/update", .body = to_json(body)});
+            ask_cluster(folder_, {.method = "POST", .target = "/v1/update", .body = to_json(body)});
         if (!asked && lacks_route(asked.error(), "/v1/update")) {
             open_steps.push_back(fmt::format(
                 "the coordinator runs Ballast {}; install the package on its host, run `sudo "
@@ -165,11 +179,11 @@ class ClusterUpdate {
                                             host["last_contact"].asString() > asked_at);
         };
         repeat_until(kServiceRestarts, [&] {
-            hosts_ = ask(choice_, {.target = "/v1/hosts"}).value_or(Json::Value());
+            hosts_ = ask_cluster(folder_, {.target = "/v1/hosts"}).value_or(Json::Value());
             return !hosts_.isNull() &&
                    std::ranges::all_of(std::as_const(hosts_)["hosts"], is_settled);
         });
-        TRY(hosts_, ask(choice_, {.target = "/v1/hosts"}));
+        TRY(hosts_, ask_cluster(folder_, {.target = "/v1/hosts"}));
         for (const auto& host : hosts_["hosts"]) {
             note_host(host);
         }
@@ -268,7 +282,7 @@ class ClusterUpdate {
                 "the coordinator lacks the CA key, which joining hosts and changing users need; "
                 "run `ballast secrets import` where you created the host bundles");
         }
-        const auto health = ask(choice_, {.target = "/v1/health"}).value_or(Json::Value());
+        const auto health = ask_cluster(folder_, {.target = "/v1/health"}).value_or(Json::Value());
         if (std::ranges::any_of(health["findings"], [](const Json::Value& finding) {
                 return finding["code"] == "NODE_CONFIG_DIFFERS";
             })) {
@@ -276,8 +290,9 @@ class ClusterUpdate {
                 "some nodes run another configuration; read `ballast diff`, and run `ballast "
                 "apply`");
         }
-        const auto document = document_in_force(choice_);
-        if (document && document::has_legacy_mapping(*document)) {
+        const auto coordinator = find_coordinator(folder_);
+        const auto present = coordinator ? present_document(*coordinator) : std::unexpected(coordinator.error());
+        if (present && document::has_legacy_mapping(present->document)) {
             later_steps.emplace_back(
                 "mTLS listeners use the legacy principal mapping; to switch, check and apply "
                 "`--set "
@@ -287,10 +302,10 @@ class ClusterUpdate {
         if (!had_first_release_) {
             return;
         }
-        if (document && std::ranges::any_of(document->kafka.listeners, [](const auto& listener) {
+        if (present && std::ranges::any_of(present->document.kafka.listeners, [](const auto& listener) {
                 return listener.tls || !listener.authentication.empty();
             })) {
-            later_steps.emplace_back("run `ballast roll`, so that the listeners get the new rules");
+            later_steps.emplace_back("once all agents are upgraded, run `ballast roll`, so that the listeners get the new rules");
         }
         later_steps.emplace_back("run `ballast backup`, because earlier backups are not protected");
     }
@@ -336,7 +351,12 @@ Result<int> update_from_here(const ClusterChoice& choice, Terminal& terminal) {
     if (!home) {
         return folder ? update_cluster(*folder, terminal) : std::unexpected(folder.error());
     }
+    const bool is_root = ::geteuid() == 0;
     TRY(const auto site, enter_installed_host(*home));
+    if (!is_root && (is_present(std::filesystem::path(kUnits) / unit_name(site.cluster, "host")) ||
+                     is_present(std::filesystem::path(kUnits) / unit_name(site.cluster, "coordinator")))) {
+        return fail(ErrorKind::refused, "systemd runs this host's services; use `sudo ballast update`");
+    }
     TRY_VOID(update_this_host(site, terminal));
     if (folder && folder->root != *home) {  // It is the calling user's own directory.
         Result<int> code;

@@ -257,7 +257,7 @@ CommandSpec node_restart_spec() {
 CommandSpec node_hold_spec() {
     return {.path = "node hold",
             .run = run_node_order_command,
-            .summary = "Put nodes under a maintenance hold",
+            .summary = "Put nodes on hold",
             .text =
                 "Leaves each node's JVM as it is. Until you run `ballast node release`, nothing "
                 "except `ballast down` starts, stops or restarts the JVM, and such requests are "
@@ -266,14 +266,14 @@ CommandSpec node_hold_spec() {
             .options = order_options(false),
             .examples = {{"ballast node hold kafka-1 --reason 'analyzing a heap dump'",
                           "Keep Ballast from restarting a broker"}},
-            .exit_codes = order_exit_codes("the nodes are under a maintenance hold")};
+            .exit_codes = order_exit_codes("the nodes are on hold")};
 }
 
 CommandSpec node_release_spec() {
     return {
         .path = "node release",
         .run = run_node_order_command,
-        .summary = "Release the maintenance hold on nodes",
+        .summary = "Release the hold on nodes",
         .text =
             "Resumes normal supervision. If a node should be running but is not, it is started.",
         .arguments = one_or_more_nodes(),

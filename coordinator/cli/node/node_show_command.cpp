@@ -85,7 +85,7 @@ CommandSpec node_show_spec() {
             .summary = "Show a node's state, problems and history",
             .text =
                 "Shows the node's state and how long it has been in it, any problem with the "
-                "recommended next step, and who set a maintenance hold. It also shows state "
+                "recommended next step, and who set a hold. It also shows state "
                 "changes, JVM exits and their causes, probes, disks, log recovery progress, "
                 "versions and the certificate's expiry date.",
             .arguments = {{.value = value(ValueKind::node, "NODE"),

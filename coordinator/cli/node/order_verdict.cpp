@@ -44,12 +44,12 @@ std::optional<std::string> already_there(Verb verb, const NodeReport& report) {
         case restart:
             return std::nullopt;
         case hold:
-            return report.on_hold ? std::optional("already under a maintenance hold set by " +
+            return report.on_hold ? std::optional("already on hold, set by " +
                                                   report.on_hold->by)
                                   : std::nullopt;
         case release:
             return report.on_hold ? std::nullopt
-                                  : std::optional<std::string>("not under a maintenance hold");
+                                  : std::optional<std::string>("not on hold");
         default:
             return std::nullopt;
     }
@@ -73,7 +73,7 @@ OrderVerdict judge_order(Verb verb, const std::string& before, const NodeReport&
         case restart:
             return judge_start(report, report.incarnation != before, "restarted");
         case hold:
-            return report.on_hold ? OrderVerdict{Step::done, "maintenance hold set"}
+            return report.on_hold ? OrderVerdict{Step::done, "hold set"}
                                   : OrderVerdict{};
         case release:
             if (report.on_hold) {

@@ -57,10 +57,9 @@ Result<ActionReport> start_after_maintenance(const ActionContext& context,
         const auto seen = agent_api::ask_nodes(agents, {node}).front();
         if (!seen) {
             report.pending = fmt::format("the agent of {} is not responding", node.name);
-        } else if (!seen->run_wanted() && seen->pid != 0) {
+        } else if (!seen->run_wanted() && seen->code != "STOPPED_ON_PURPOSE") {
             report.pending = node.name + " is still shutting down";
-        } else if (!seen->run_wanted() &&
-                   (seen->code != "STOPPED_ON_PURPOSE" || seen->reason.ends_with(reason))) {
+        } else if (!seen->run_wanted() && seen->reason.ends_with(reason)) {
             const auto command =
                 agent_api::make_command(agent_api::Verb::start, "the " + reason + " has ended");
             if (const auto started = give_maintenance_command(agents, node, command); !started) {

@@ -291,7 +291,7 @@ Result<void> check_replaceable(const NodeIdentity& node,
     }
     if (report && report->on_hold) {
         return fail(ErrorKind::refused,
-                    fmt::format("{0} is under a maintenance hold set by {1}; run `ballast node "
+                    fmt::format("{0} is on hold, set by {1}; run `ballast node "
                                 "release {0}`, then repeat this command",
                                 node.name, report->on_hold->by),
                     "ON_HOLD");

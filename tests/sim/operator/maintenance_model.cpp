@@ -13,6 +13,18 @@ namespace ballast::sim::operators {
 
 using namespace coordinator;
 
+namespace {
+
+// Only maintenances stop nodes here.
+ClusterView view_with_reasons(ClusterView view, int host) {
+    for (auto& node : view.nodes) {
+        node.reason = maintenance_reason(std::to_string(host));
+    }
+    return view;
+}
+
+}  // namespace
+
 // Each host has a broker, and the first three also have a controller or a ZooKeeper server.
 std::vector<std::string> ClusterModel::nodes_on(int host) const {
     std::vector<std::string> names{fmt::format("kafka-{}", host)};
@@ -89,10 +101,7 @@ std::string CoordinatorModel::start_maintenance(int host) {
 
 std::string CoordinatorModel::end_maintenance(int host) {
     const auto* const last = last_maintenance(book(), std::to_string(host));
-    if (last == nullptr || last->state == OperationState::done) {
-        return "ended";
-    }
-    if (!is_over(last->state)) {
+    if (last != nullptr && !is_over(last->state)) {
         auto& operation = *process_.book.find_to_change(last->id);
         const auto before = operation;
         operation.staged->goal.step = kMaintenanceEnds;
@@ -100,7 +109,7 @@ std::string CoordinatorModel::end_maintenance(int host) {
         (void)steer(last->id, OperationEvent::resume);
         return "starting";
     }
-    const auto goal = leftover_goal(current_view(), *last);
+    const auto goal = leftover_goal(view_with_reasons(current_view(), host), book(), std::to_string(host), cluster_.nodes_on(host));
     if (goal) {
         (void)begin({.work = {.kind = OperationKind::maintenance},
                      .staged = plan_stages(OperationKind::maintenance, *goal)});

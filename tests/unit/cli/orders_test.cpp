@@ -81,10 +81,10 @@ TEST_F(Orders, RepeatedAreHarmless) {
     EXPECT_EQ(give(Verb::start), 0);
     EXPECT_THAT(fake.out, HasSubstr("already running"));
     EXPECT_EQ(give(Verb::release), 0);
-    EXPECT_THAT(fake.out, HasSubstr("not under a maintenance hold"));
+    EXPECT_THAT(fake.out, HasSubstr("not on hold"));
     agents.nodes["kafka-0"].reports = {report(0, "SERVING", kOnHold)};
     EXPECT_EQ(give(Verb::hold), 0);
-    EXPECT_THAT(fake.out, HasSubstr("already under a maintenance hold set by alice"));
+    EXPECT_THAT(fake.out, HasSubstr("already on hold, set by alice"));
     EXPECT_TRUE(agents.sent.empty());
 }
 
