@@ -32,6 +32,7 @@
 #include "coordinator/upkeep/slow_broker_keeper.hpp"
 #include "coordinator/upkeep/state_keeper.hpp"
 #include "coordinator/usage/client_load_keeper.hpp"
+#include "coordinator/usage/mirror_keeper.hpp"
 #include "coordinator/usage/usage_keeper.hpp"
 
 namespace ballast::coordinator {
@@ -311,6 +312,9 @@ int Coordinator::run() {
     net::co_spawn(loop_,
                   keep_lag(loop_, api_, api_.usage, upkeep_parts(NoticesOf::lag).set_notices),
                   rethrow_failure);
+    net::co_spawn(
+        loop_, keep_mirrors(loop_, api_, api_.usage, upkeep_parts(NoticesOf::mirrors).set_notices),
+        rethrow_failure);
     net::co_spawn(loop_, keep_load_history(api_, api_.usage), rethrow_failure);
     net::co_spawn(loop_, keep_topic_use(api_, api_.usage), rethrow_failure);
     net::co_spawn(loop_, run_reconciler(api_, [this] { return settings_.catch_up(); }),

@@ -59,7 +59,8 @@ class Coordinator {
         healing,
         slow_brokers,
         drains,
-        lag
+        lag,
+        mirrors
     };
 
     Inputs in_;

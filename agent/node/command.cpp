@@ -64,11 +64,10 @@ Result<Admission> admit(const Command& command, const Caller& caller, const Jour
                                                        *command.expected_incarnation));
     }
     if (journal.hold && acts_on_jvm(command.verb)) {
-        return refuse(
-            "ON_HOLD",
-            fmt::format(
-                "the node is on hold, set by {}{}{}; release the hold first",
-                journal.hold->by, journal.hold->reason.empty() ? "" : ": ", journal.hold->reason));
+        return refuse("ON_HOLD",
+                      fmt::format("the node is on hold, set by {}{}{}; release the hold first",
+                                  journal.hold->by, journal.hold->reason.empty() ? "" : ": ",
+                                  journal.hold->reason));
     }
     return Admission::fresh;
 }

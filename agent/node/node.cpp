@@ -476,8 +476,7 @@ std::string Node::incarnation() const {
 
 Finding Node::hold_finding() const {
     return {.code = kOnHold,
-            .reason =
-                with_reason("hold set by " + journal_.hold->by, journal_.hold->reason),
+            .reason = with_reason("hold set by " + journal_.hold->by, journal_.hold->reason),
             .next_step = fmt::format("ballast node release {}", identity_.name)};
 }
 

@@ -101,6 +101,8 @@ operations:
   window: ""                   # maintenance window for changed values, in UTC, e.g. "Sat 02:00-05:00"
   throttle: auto               # for each broker while scaling moves replicas, e.g. 50MB/s
 
+mirrors: []                    # e.g. [{name: old, sourceSecret: old-client, targetSecret: demo-user-mirror}]
+
 coordinator:
   resources:
     requests: {cpu: 20m, memory: 64Mi}

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "common/kafka/mirror_topic_name.hpp"
 #include "common/kafka/wire.hpp"
 
 namespace ballast {
@@ -97,11 +98,26 @@ bool is_consumer_fetch(const kafka::RequestHead& head, std::string_view frame) {
     return head.version == kFetchVersion && reader.int32() == -1;
 }
 
+// No other topic can be written through an agent.
+bool writes_mirror_state(const kafka::RequestHead& head, std::string_view frame) {
+    constexpr int kProduceVersion = 9;
+    kafka::Reader reader(frame.substr(8));
+    reader.nullable_string();  // client id
+    reader.skip_tags();
+    reader.compact_nullable_view();  // transactional ID
+    reader.raw(2 + 4);               // acks and timeout
+    return head.version == kProduceVersion && reader.compact_array(1) == 1 &&
+           reader.compact_string().starts_with(kafka::kMirrorTopics);
+}
+
 }  // namespace
 
 RelayRight right_of(const kafka::RequestHead& head, std::string_view frame) {
     if (kafka::ApiKey{head.key} == fetch) {
         return is_consumer_fetch(head, frame) ? RelayRight::reads_records : RelayRight::none;
+    }
+    if (kafka::ApiKey{head.key} == produce) {
+        return writes_mirror_state(head, frame) ? RelayRight::changes : RelayRight::none;
     }
     const auto* const found =
         std::ranges::find(kAllowed, kafka::ApiKey{head.key}, &AllowedApi::key);

@@ -2,6 +2,7 @@
 #include "common/kafka/metadata.hpp"
 
 #include "common/kafka/canary_topic_name.hpp"
+#include "common/kafka/mirror_topic_name.hpp"
 
 namespace ballast::kafka {
 
@@ -60,7 +61,7 @@ class TopicCollector : public TopicVisitor {
 }  // namespace
 
 bool is_internal(const Topic& topic) {
-    return topic.internal || topic.name == kCanaryTopic;
+    return topic.internal || topic.name == kCanaryTopic || topic.name.starts_with(kMirrorTopics);
 }
 
 Broker read_broker(Reader& reader) {

@@ -8,17 +8,17 @@ namespace ballast::kafka {
 namespace {
 
 // Source: DefaultRecordBatch of Kafka 3.9.
-std::string empty_record_batch(std::int64_t timestamp) {
+std::string record_batch(std::int64_t timestamp, std::int32_t count, std::string_view records) {
     Writer checked;
-    checked.int16(0);  // attributes
-    checked.int32(0);  // last offset delta
+    checked.int16(0);          // attributes
+    checked.int32(count - 1);  // last offset delta
     checked.int64(timestamp);
     checked.int64(timestamp);
-    checked.int64(-1);                       // producer ID
-    checked.int16(-1);                       // producer epoch
-    checked.int32(-1);                       // sequence
-    checked.int32(1);                        // records
-    checked.raw({"\x0c\0\0\0\x01\0\0", 7});  // six bytes: no deltas, a null key, an empty value
+    checked.int64(-1);  // producer ID
+    checked.int16(-1);  // producer epoch
+    checked.int32(-1);  // sequence
+    checked.int32(count);
+    checked.raw(records);
     BatchChecksum crc32c;
     crc32c.process_bytes(checked.bytes().data(), checked.bytes().size());
     Writer batch;
@@ -31,10 +31,9 @@ std::string empty_record_batch(std::int64_t timestamp) {
     return batch.take();
 }
 
-}  // namespace
-
-std::string encode_produce_probe(std::string_view topic, std::int32_t partition, WallTime now,
-                                 std::chrono::milliseconds timeout) {
+std::string produce_request(std::string_view topic, std::int32_t partition, std::int32_t count,
+                            std::string_view records, WallTime now,
+                            std::chrono::milliseconds timeout) {
     Writer body;
     body.compact_nullable_string(std::nullopt);  // transactional ID
     body.int16(-1);                              // acks
@@ -43,12 +42,51 @@ std::string encode_produce_probe(std::string_view topic, std::int32_t partition,
     body.compact_string(topic);
     body.compact_array(1);
     body.int32(partition);
-    body.compact_bytes(empty_record_batch(
-        std::chrono::duration_cast<std::chrono::milliseconds>(now.time_since_epoch()).count()));
+    body.compact_bytes(record_batch(
+        std::chrono::duration_cast<std::chrono::milliseconds>(now.time_since_epoch()).count(),
+        count, records));
     body.no_tags();
     body.no_tags();
     body.no_tags();
     return body.take();
+}
+
+// The numbers within a record are zigzag encoded.
+void write_size(Writer& out, std::size_t size) {
+    out.unsigned_varint(static_cast<std::uint32_t>(2 * size));
+}
+
+}  // namespace
+
+std::string encode_produce(std::string_view topic, std::int32_t partition,
+                           const std::map<std::string, std::string>& records, WallTime now,
+                           std::chrono::milliseconds timeout) {
+    Writer all;
+    std::size_t count = 0;
+    for (const auto& [key, value] : records) {
+        Writer record;
+        record.int16(0);  // attributes and timestamp delta
+        write_size(record, count++);
+        write_size(record, key.size());
+        record.raw(key);
+        if (value.empty()) {
+            record.unsigned_varint(1);  // null
+        } else {
+            write_size(record, value.size());
+            record.raw(value);
+        }
+        record.int8(0);  // headers
+        write_size(all, record.bytes().size());
+        all.raw(record.bytes());
+    }
+    return produce_request(topic, partition, static_cast<std::int32_t>(count), all.bytes(), now,
+                           timeout);
+}
+
+std::string encode_produce_probe(std::string_view topic, std::int32_t partition, WallTime now,
+                                 std::chrono::milliseconds timeout) {
+    // The record has six bytes: no deltas, a null key and an empty value.
+    return produce_request(topic, partition, 1, {"\x0c\0\0\0\x01\0\0", 7}, now, timeout);
 }
 
 Result<void> decode_produce(std::string_view body) {

@@ -8,6 +8,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/maven.sh"
 KAFKA_DEFAULT=3.9.2
 # shellcheck disable=SC2034
 KAFKA_WITHOUT_ZOOKEEPER=4.4.0
+MIRROR_MAKER=4.3.2
 
 # fetch_kafka_jars ARTIFACT VERSION FOLDER: with what makes it log.
 fetch_kafka_jars() {
@@ -31,6 +32,11 @@ fetch_kafka_tools() {
 fetch_kafka_with_tools() {
   fetch_kafka "$1"
   fetch_kafka_tools "$1"
+}
+
+# One version serves every source and target of `ballast mirror`.
+fetch_mirror_maker() {
+  fetch_kafka_jars connect-mirror "$MIRROR_MAKER" "$BALLAST_CACHE/mirror-maker/libs"
 }
 
 # Another ZooKeeper than Kafka brings: its own two jars and, for TLS, its Netty, which take the place

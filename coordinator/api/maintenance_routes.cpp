@@ -12,9 +12,9 @@
 #include "coordinator/api/operation_requests.hpp"
 #include "coordinator/operations/outdated.hpp"
 #include "coordinator/platform/hosts/hosts_file.hpp"
+#include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
 #include "coordinator/reconcile/reconcile.hpp"
-#include "coordinator/platform/hosts/joined_hosts.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -55,8 +55,10 @@ Result<MaintenanceCall> read_maintenance_call(const http::Request& request) {
 }
 
 // Returns the nodes of the host.
-net::awaitable<Result<std::vector<std::string>>> check_host(ApiParts& parts, const http::Request& request,
-                                        const MaintenanceCall& call, bool is_host) {
+net::awaitable<Result<std::vector<std::string>>> check_host(ApiParts& parts,
+                                                            const http::Request& request,
+                                                            const MaintenanceCall& call,
+                                                            bool is_host) {
     const auto check = [&](const ClusterFolder& folder) -> Result<std::vector<std::string>> {
         TRY_VOID(check_runs_on_hosts(folder));
         TRY(const auto host, is_host ? calling_host(folder, {.http = request, .body = call.body})
@@ -114,7 +116,8 @@ net::awaitable<Result<Json::Value>> continue_maintenance(ApiParts& parts, std::s
 }
 
 net::awaitable<Result<Json::Value>> end_without_operation(ApiParts& parts, MaintenanceCall call) {
-    auto goal = leftover_goal(*parts.view(), std::as_const(parts.operations).book(), call.host, call.nodes);
+    auto goal =
+        leftover_goal(*parts.view(), std::as_const(parts.operations).book(), call.host, call.nodes);
     if (!goal && goal.error().code == "NOTHING_TO_DO") {
         co_return maintenance_answer("", {"ended", goal.error().message});
     }
@@ -146,7 +149,8 @@ net::awaitable<Result<Json::Value>> change_maintenance(ApiParts& parts, http::Re
         if (is_host && (last->by != call.request.by || last->state == OperationState::paused)) {
             co_return fail(ErrorKind::refused,
                            fmt::format("an administrator has started or paused {}, so the host "
-                                       "cannot steer it; use a workstation", last->id),
+                                       "cannot steer it; use a workstation",
+                                       last->id),
                            "OPERATION_ACTIVE");
         }
         if (last->state == OperationState::cancelling ||

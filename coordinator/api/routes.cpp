@@ -181,7 +181,7 @@ net::awaitable<Response> get_metrics(ApiParts& parts, Request /*request*/) {
         .content_type = std::string(kMetricsType),
         .body = parts.metrics.text(parts.view().get(), now_of(parts), parts.events.subscribers(),
                                    {parts.operations.book(), parts.operations.last_step()}) +
-                consumer_metrics(parts.usage.lag)};
+                consumer_metrics(parts.usage.lag) + parts.usage.mirror_metrics};
 }
 
 net::awaitable<Response> get_healthz(ApiParts& /*parts*/, Request /*request*/) {

@@ -8,6 +8,7 @@
 #include "common/tls/authority.hpp"
 #include "common/tls/chain_expiry.hpp"
 #include "common/tls/served_certificate.hpp"
+#include "coordinator/admin/direct_agents.hpp"
 #include "coordinator/admin/groups/group_reader.hpp"
 #include "coordinator/agents/metadata_reader.hpp"
 #include "coordinator/direct/topic_rights.hpp"
@@ -28,15 +29,6 @@ Settings to_settings(const kafka::ResourceConfig& config) {
         }
     }
     return settings;
-}
-
-std::vector<BrokerAgent> direct_agents(const std::shared_ptr<DirectCluster>& cluster) {
-    std::vector<BrokerAgent> agents;
-    for (const auto& [id, broker] : cluster->brokers()) {
-        agents.push_back(
-            {.name = broker_name(id), .id = id, .api = std::make_unique<DirectAgent>(cluster, id)});
-    }
-    return agents;
 }
 
 class Examination {

@@ -226,8 +226,7 @@ void add_node(const ClusterView& view, const NodeView& node, bool is_planned,
         return;
     }
     if (node.on_hold) {
-        add("NODE_ON_HOLD", Severity::info, true,
-            fmt::format("{} is on hold", node.name),
+        add("NODE_ON_HOLD", Severity::info, true, fmt::format("{} is on hold", node.name),
             fmt::format("ballast node release {}", node.name));
     }
     if (!node.next_start_held.empty() && node.state == "SERVING") {

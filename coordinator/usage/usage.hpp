@@ -38,6 +38,7 @@ struct TopicUse {
 // Only the event loop uses this.
 struct Usage {
     LagReading lag;
+    std::string mirror_metrics;
     std::deque<LoadSample> history;
     std::unordered_map<std::string, TopicUse> topics;
     // Measuring all topics is costly for the brokers, so it happens only after a request.

@@ -8,7 +8,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
-steps=(install_declared pod_settings application roll_back revoke super_user rotate_ca rotate_password)
+steps=(install_declared pod_settings application roll_back revoke super_user mirror rotate_ca rotate_password)
 values=(--values "$here/applications_test.yaml")
 pods=4
 
@@ -111,6 +111,44 @@ super_user() {
   check "a new coordinator does not let the earlier values bring it back" \
     fails_with 'allow-less-security' helm_waits upgrade --set 'authorization.superUsers={leaver}'
   check "the current values apply again" helm_waits upgrade
+}
+
+start_source() {
+  kube create -f - <<POD
+apiVersion: v1
+kind: Pod
+metadata: {name: old, labels: {app: old}}
+spec:
+  terminationGracePeriodSeconds: 0
+  containers:
+    - name: kafka
+      image: $(node_image)
+      command: [sh, -euc]
+      args:
+        - |
+          printf '%s\\n' node.id=1 process.roles=broker,controller log.dirs=/tmp/data controller.listener.names=RAFT \\
+            listeners=PLAINTEXT://:9092,RAFT://localhost:9093 advertised.listeners=PLAINTEXT://old:9092 \\
+            controller.quorum.voters=1@localhost:9093 offsets.topic.replication.factor=1 >/tmp/server
+          java -cp '/opt/kafka/libs/*' kafka.tools.StorageTool format -t bmV2ZXItYS1mYWxzZS15ZQ -c /tmp/server
+          exec java -Xmx256m -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*' kafka.Kafka /tmp/server
+      readinessProbe: {tcpSocket: {port: 9092}, periodSeconds: 1}
+POD
+  kube expose pod old --port 9092 && kube wait pod old --for=condition=Ready --timeout=120s
+}
+
+mirror() {
+  local mirrored=(--set 'users[3].name=mirror,mirrors[0].name=old,mirrors[0].targetSecret=demo-user-mirror')
+  check "another Kafka runs" start_source
+  check "and has records" prints '"acked":100' kube exec old -- java -cp '/opt/kafka/libs/*:/opt/kafka/tools-libs/*' \
+    org.apache.kafka.tools.VerifiableProducer --topic moved --max-messages 100 --bootstrap-server old:9092
+  check "the values have a mirror that does not exist yet" helm_waits upgrade "${mirrored[@]}"
+  check "it is created" ballast mirror create old --from old:9092 --user mirror
+  check "its pod catches up" says 'at most 0 records' ballast mirror status old
+  check "the records have arrived" prints "moved:0:100" ballast kafka get-offsets --topic moved
+  check "the cluster is healthy" settled
+  check "the mirror leaves the values" helm_waits upgrade
+  check "and is deleted" says 'deleted the mirror' ballast mirror delete old --yes
+  kube delete pod,service old
 }
 
 secret_value() {

@@ -37,3 +37,25 @@ tests:
     promql_expr_test:
       - {expr: &unknown 'count by (job) (ALERTS{alertname="BallastConsumerLagUnknown", alertstate="firing"})', eval_time: 14m}
       - {expr: *unknown, eval_time: 17m, exp_samples: [{labels: '{job="denied"}', value: 1}]}
+
+  - name: a mirror that has a lasting problem or stays behind
+    interval: 1m
+    input_series:
+      - {series: 'ballast_mirror_problem{mirror="stopped", code="MIRROR_STOPPED"}', values: 1x20}
+      - {series: 'ballast_mirror_problem{mirror="restarted", code="MIRROR_STOPPED"}', values: 0x15 1x2 0x5}
+      - {series: 'ballast_mirror_lag_seconds{mirror="slow"}', values: 600x20}
+      - {series: 'ballast_mirror_lag_seconds{mirror="current"}', values: 3x20}
+    promql_expr_test:
+      - expr: 'count by (mirror) (ALERTS{alertname=~"BallastMirror.*", alertstate="firing"})'
+        eval_time: 18m
+        exp_samples: [{labels: '{mirror="stopped"}', value: 1}, {labels: '{mirror="slow"}', value: 1}]
+
+  - name: declarations that are outdated while Kafka differs from them
+    interval: 1m
+    input_series:
+      - {series: 'ballast_cluster_findings{job="differs", code="DECLARATIONS_OUTDATED", severity="warning"}', values: 1x20}
+      - {series: 'ballast_cluster_findings{job="same", code="DECLARATIONS_OUTDATED", severity="info"}', values: 1x20}
+    promql_expr_test:
+      - expr: 'count by (job) (ALERTS{alertname="BallastDeclarationsOutdated", alertstate="firing"})'
+        eval_time: 17m
+        exp_samples: [{labels: '{job="differs"}', value: 1}]

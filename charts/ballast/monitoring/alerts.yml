@@ -67,6 +67,20 @@ groups:
         annotations:
           summary: The declarations are not applied, and Kafka differs from them
           description: Declared users' certificates are not renewed. Run `ballast diff`, and apply your current file.
+      - alert: BallastMirrorProblem
+        expr: ballast_mirror_problem > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The mirror {{ $labels.mirror }} does not copy everything ({{ $labels.code }})
+          description: Run `ballast mirror status` to see the cause and the next step.
+      - alert: BallastMirrorBehind
+        expr: ballast_mirror_lag_seconds > 300
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The mirror {{ $labels.mirror }} is more than five minutes behind
+          description: A failover would lose the records that are not copied. Run `ballast mirror status`.
       - alert: KafkaCoordinatorFailed
         expr: ballast_cluster_findings{code=~"GROUP_COORDINATOR_FAILED|GROUP_STATE_TOO_LARGE|SHARE_COORDINATOR_FAILED|TRANSACTION_COORDINATOR_FAILED", severity!="info"} > 0
         for: 1m

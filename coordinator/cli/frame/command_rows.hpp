@@ -53,6 +53,7 @@ std::vector<CommandSpec> machine_rows();
 std::vector<CommandSpec> host_rows();
 std::vector<CommandSpec> maintenance_rows();
 std::vector<CommandSpec> update_rows();
+std::vector<CommandSpec> mirror_rows();
 std::vector<CommandSpec> join_rows();
 std::vector<CommandSpec> uninstall_rows();
 std::vector<CommandSpec> adopt_rows();
@@ -117,6 +118,7 @@ inline constexpr std::array kCommandRows{up_rows,
                                          host_rows,
                                          maintenance_rows,
                                          update_rows,
+                                         mirror_rows,
                                          context_rows,
                                          agent_upgrade_rows,
                                          backup_rows,

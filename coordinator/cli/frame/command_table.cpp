@@ -29,6 +29,7 @@ std::span<const GroupSpec> command_groups() {
         GroupSpec{"acl", "Manage access control lists (ACLs)"},
         GroupSpec{"token", "Manage API tokens"},
         GroupSpec{"secrets", "Import keys and credentials, and rotate the inter-broker password"},
+        GroupSpec{"mirror", "Copy topics and consumer groups from another Kafka cluster"},
         GroupSpec{"migrate", "Migrate from ZooKeeper to KRaft"},
         GroupSpec{"quota", "Manage client quotas"},
         GroupSpec{"overrides", "List and drop the changes that override declarations", true},
@@ -50,7 +51,7 @@ std::span<const GroupSpec> command_groups() {
 std::span<const SubjectSpec> command_subjects() {
     static const std::vector<SubjectSpec> kSubjects{
         {"Start and stop", {"up", "down"}},
-        {"Existing clusters", {"doctor", "attach", "detach"}},
+        {"Existing clusters", {"doctor", "attach", "detach", "mirror"}},
         {"Observe", {"status", "health", "top", "logs", "events", "dashboard", "metrics"}},
         {"Topics and consumers", {"topic", "group", "quota", "export", "import", "kafka"}},
         {"Configuration", {"diff", "apply", "edit", "revisions", "drift", "overrides", "config"}},

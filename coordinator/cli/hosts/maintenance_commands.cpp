@@ -78,7 +78,8 @@ std::string withdraw_start(const MaintenanceClient& client, const Json::Value& a
     body["action"] = "end";
     return client.send(body)
                ? "the maintenance is being undone"
-               : fmt::format("run `ballast maintenance end {}` to undo what may have begun", client.host);
+               : fmt::format("run `ballast maintenance end {}` to undo what may have begun",
+                             client.host);
 }
 
 Result<void> await_maintenance(const MaintenanceClient& client, const Reader& read,

@@ -24,10 +24,10 @@
 #include "coordinator/cli/operations/staged_operation.hpp"
 #include "coordinator/cli/output/errors.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/platform/hosts/machine_units.hpp"
 #include "coordinator/platform/placed_cluster.hpp"
 #include "coordinator/state/cluster_index.hpp"
 #include "coordinator/state/cluster_site.hpp"
-#include "coordinator/platform/hosts/machine_units.hpp"
 
 namespace ballast::cli {
 namespace {
@@ -121,10 +121,12 @@ class ClusterUpdate {
         if (site_of(folder_).deployment == Deployment::hosts) {
             TRY_VOID(update_hosts());
         } else {
-            if (const auto found = find_coordinator(folder_); found && found->owner != ::geteuid()) {
+            if (const auto found = find_coordinator(folder_);
+                found && found->owner != ::geteuid()) {
                 return fail(ErrorKind::refused,
                             "the coordinator would restart as another user; run the command as "
-                            "the user who owns " + folder_.root.string());
+                            "the user who owns " +
+                                folder_.root.string());
             }
             TRY_VOID(update_own_coordinator(
                 folder_, [&] { return restart_local_coordinator(folder_); }, terminal_));
@@ -291,7 +293,8 @@ class ClusterUpdate {
                 "apply`");
         }
         const auto coordinator = find_coordinator(folder_);
-        const auto present = coordinator ? present_document(*coordinator) : std::unexpected(coordinator.error());
+        const auto present =
+            coordinator ? present_document(*coordinator) : std::unexpected(coordinator.error());
         if (present && document::has_legacy_mapping(present->document)) {
             later_steps.emplace_back(
                 "mTLS listeners use the legacy principal mapping; to switch, check and apply "
@@ -302,10 +305,13 @@ class ClusterUpdate {
         if (!had_first_release_) {
             return;
         }
-        if (present && std::ranges::any_of(present->document.kafka.listeners, [](const auto& listener) {
+        if (present &&
+            std::ranges::any_of(present->document.kafka.listeners, [](const auto& listener) {
                 return listener.tls || !listener.authentication.empty();
             })) {
-            later_steps.emplace_back("once all agents are upgraded, run `ballast roll`, so that the listeners get the new rules");
+            later_steps.emplace_back(
+                "once all agents are upgraded, run `ballast roll`, so that the listeners get the "
+                "new rules");
         }
         later_steps.emplace_back("run `ballast backup`, because earlier backups are not protected");
     }
@@ -353,9 +359,11 @@ Result<int> update_from_here(const ClusterChoice& choice, Terminal& terminal) {
     }
     const bool is_root = ::geteuid() == 0;
     TRY(const auto site, enter_installed_host(*home));
-    if (!is_root && (is_present(std::filesystem::path(kUnits) / unit_name(site.cluster, "host")) ||
-                     is_present(std::filesystem::path(kUnits) / unit_name(site.cluster, "coordinator")))) {
-        return fail(ErrorKind::refused, "systemd runs this host's services; use `sudo ballast update`");
+    if (!is_root &&
+        (is_present(std::filesystem::path(kUnits) / unit_name(site.cluster, "host")) ||
+         is_present(std::filesystem::path(kUnits) / unit_name(site.cluster, "coordinator")))) {
+        return fail(ErrorKind::refused,
+                    "systemd runs this host's services; use `sudo ballast update`");
     }
     TRY_VOID(update_this_host(site, terminal));
     if (folder && folder->root != *home) {  // It is the calling user's own directory.

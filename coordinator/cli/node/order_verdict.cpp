@@ -44,12 +44,10 @@ std::optional<std::string> already_there(Verb verb, const NodeReport& report) {
         case restart:
             return std::nullopt;
         case hold:
-            return report.on_hold ? std::optional("already on hold, set by " +
-                                                  report.on_hold->by)
+            return report.on_hold ? std::optional("already on hold, set by " + report.on_hold->by)
                                   : std::nullopt;
         case release:
-            return report.on_hold ? std::nullopt
-                                  : std::optional<std::string>("not on hold");
+            return report.on_hold ? std::nullopt : std::optional<std::string>("not on hold");
         default:
             return std::nullopt;
     }
@@ -73,8 +71,7 @@ OrderVerdict judge_order(Verb verb, const std::string& before, const NodeReport&
         case restart:
             return judge_start(report, report.incarnation != before, "restarted");
         case hold:
-            return report.on_hold ? OrderVerdict{Step::done, "hold set"}
-                                  : OrderVerdict{};
+            return report.on_hold ? OrderVerdict{Step::done, "hold set"} : OrderVerdict{};
         case release:
             if (report.on_hold) {
                 return {};

@@ -1,12 +1,10 @@
 // `ballast kafka TOOL`: becomes the tool, so that terminal, signals and exit code are its own.
 #include <fmt/format.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
-#include <cstdlib>
 #include <cstring>
 #include <iterator>
 #include <system_error>
@@ -22,6 +20,7 @@
 #include "coordinator/cli/client/cluster_status.hpp"
 #include "coordinator/cli/frame/command.hpp"
 #include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/topics/java_launch.hpp"
 #include "coordinator/cli/topics/kafka_tools.hpp"
 #include "coordinator/platform/local/java_home.hpp"
 #include "coordinator/platform/local/kafka_home.hpp"
@@ -33,24 +32,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// What KAFKA_HEAP_OPTS and the like hold, split as Kafka's scripts do.
-void add_options(std::vector<std::string>& argv, const char* variable,
-                 const std::string& fallback) {
-    const char* set = std::getenv(variable);
-    for (const auto word : split(set == nullptr || *set == '\0' ? fallback.c_str() : set, ' ')) {
-        if (!word.empty()) {
-            argv.emplace_back(word);
-        }
-    }
-}
-
 // A file's name; it outlives exec, and nobody else reads it.
 Result<std::string> in_memory(const char* name, std::string_view text) {
-    const int fd = ::memfd_create(name, 0);
-    if (fd < 0 || ::write(fd, text.data(), text.size()) != std::ssize(text)) {
-        return std::unexpected(system_error("cannot create an in-memory file", errno));
-    }
-    return fmt::format("/proc/self/fd/{}", fd);
+    TRY(const int file, write_in_memory(name, text));
+    return path_of_descriptor(file);
 }
 
 // Tools tell their warnings on standard error, as with Kafka's own config/tools-log4j.properties,
@@ -68,8 +53,7 @@ std::string log_option(const fs::path& kafka_home) {
     if (!kafka_version_in(kafka_home).starts_with("3.")) {
         // Log4j 2 knows a file by its extension, which ours lacks, and without a file it writes to
         // standard output, among a consumer's records. Its simple logger uses standard error.
-        return "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple."
-               "SimpleLoggerContextFactory -Dorg.apache.logging.log4j.simplelog.level=WARN";
+        return std::string(kSimpleLogger) + " -Dorg.apache.logging.log4j.simplelog.level=WARN";
     }
     constexpr std::string_view kSettings =
         "log4j.rootLogger=WARN, stderr\n"
@@ -193,10 +177,11 @@ Result<std::vector<std::string>> command_line(const Reader& read, const ClusterC
     const auto kafka_home = present_kafka_home(cluster.folder, node);
     TRY(const auto path, class_path(kafka_home));
     std::vector<std::string> argv{(java.home / "bin" / "java").string()};
-    add_options(argv, "KAFKA_HEAP_OPTS", "-Xmx256m");
-    add_options(argv, "KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
-    add_options(argv, "KAFKA_LOG4J_OPTS", log_option(kafka_home));
-    add_options(argv, "KAFKA_OPTS", "");
+    add_java_options(argv, "KAFKA_HEAP_OPTS", "-Xmx256m");
+    add_java_options(argv, "KAFKA_JVM_PERFORMANCE_OPTS",
+                     "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    add_java_options(argv, "KAFKA_LOG4J_OPTS", log_option(kafka_home));
+    add_java_options(argv, "KAFKA_OPTS", "");
     TRY(const auto tool, tool_in_version(*listed, kafka_version_in(kafka_home)));
     argv.insert(argv.end(), {"-cp", path, std::string(tool.main_class)});
     TRY(const auto arguments, connected_arguments(tool, {words.begin() + 1, words.end()}, cluster));
@@ -210,10 +195,7 @@ int run_kafka_tool(const Reader& read, const ClusterChoice& choice, Terminal& te
     if (!words) {
         return report_error(terminal, words.error());
     }
-    std::vector<char*> argv;
-    std::ranges::transform(*words, std::back_inserter(argv),
-                           [](std::string& word) { return word.data(); });
-    argv.push_back(nullptr);
+    const auto argv = to_argv(*words);
     std::signal(SIGPIPE, SIG_DFL);
     ::execv(argv.front(), argv.data());
     return report_error(

@@ -102,7 +102,7 @@ constexpr std::array kRefused{
             "server"},
     Refused{"zookeeper-",
             "use `ballast top` or `ballast node show NODE` to see the state of ZooKeeper"},
-    Refused{"connect-", "it is a separate service; run it from the Kafka distribution"},
+    Refused{"connect-", "use `ballast mirror`"},
     Refused{"mirror-maker", "it is a separate service; run it from the Kafka distribution"},
     Refused{"run-class", "specify the tool by name; `ballast kafka --help` lists the tools"}};
 

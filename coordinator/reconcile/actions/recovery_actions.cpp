@@ -351,8 +351,7 @@ Result<void> check_surveyed_nodes(const ClusterView& view, const LogSurvey& surv
         if (node.log && node.is_controller && is_heard && seen->on_hold) {
             return fail(
                 ErrorKind::refused,
-                fmt::format("{0} is on hold; run `ballast node release {0}` first",
-                            node.node),
+                fmt::format("{0} is on hold; run `ballast node release {0}` first", node.node),
                 "ON_HOLD");
         }
     }

@@ -259,7 +259,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: f00838dfedc270b01f91aa88f93e30efe8233f92f6123225a3ab09665e38c6b5
+          value: 4f9c485b941a53232f3d2290d74da73dd8023bba6e87e8befc11df208f2dbb5b
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -365,6 +365,113 @@ spec:
                 path: orders-user-billing-app-9bc06a98/password
               name: billing-login
               optional: true
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: mirror-old
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: ballast
+    app.kubernetes.io/version: 0.3.0
+    cost-center: orders
+    helm.sh/chart: ballast-0.3.0
+  name: orders-mirror-old
+  namespace: team-a
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: mirror-old
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: ballast
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: mirror-old
+        app.kubernetes.io/instance: orders
+        app.kubernetes.io/name: ballast
+        cost-center: orders
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - --command-config=/source/client.properties
+        - --target-config=/etc/kafka/client.properties
+        command:
+        - ballast
+        - mirror
+        - run
+        - old
+        env:
+        - name: KAFKA_HEAP_OPTS
+          value: -XX:MaxRAMPercentage=65
+        image: registry.example.com/ballast/coordinator:0.3.0
+        imagePullPolicy: Always
+        name: mirror
+        resources:
+          limits:
+            memory: 1536Mi
+          requests:
+            cpu: 100m
+            memory: 768Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - mountPath: /tmp
+          name: tmp
+        - mountPath: /source
+          name: source
+          readOnly: true
+        - mountPath: /etc/kafka
+          name: target
+          readOnly: true
+        workingDir: /source
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      nodeSelector:
+        disks: slow
+        kubernetes.io/arch: amd64
+      priorityClassName: important
+      securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      tolerations:
+      - effect: NoExecute
+        key: node.kubernetes.io/not-ready
+        operator: Exists
+        tolerationSeconds: 15
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
+        operator: Exists
+        tolerationSeconds: 15
+      - key: kafka
+        operator: Exists
+      volumes:
+      - emptyDir: {}
+        name: tmp
+      - name: source
+        secret:
+          defaultMode: 288
+          secretName: old-client
+      - name: target
+        secret:
+          defaultMode: 288
+          secretName: mirror-client
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

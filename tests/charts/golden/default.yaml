@@ -82,7 +82,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: b383b0ed4ad975420b73c05bd792b008889abb21acf43ba2f686c1fb2d588865
+          value: 788e9552b805770d2cb5bc91d8becd4e9e7b32609eb8777ed096a4be02aa4ab3
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:

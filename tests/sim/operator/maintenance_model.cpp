@@ -109,7 +109,8 @@ std::string CoordinatorModel::end_maintenance(int host) {
         (void)steer(last->id, OperationEvent::resume);
         return "starting";
     }
-    const auto goal = leftover_goal(view_with_reasons(current_view(), host), book(), std::to_string(host), cluster_.nodes_on(host));
+    const auto goal = leftover_goal(view_with_reasons(current_view(), host), book(),
+                                    std::to_string(host), cluster_.nodes_on(host));
     if (goal) {
         (void)begin({.work = {.kind = OperationKind::maintenance},
                      .staged = plan_stages(OperationKind::maintenance, *goal)});

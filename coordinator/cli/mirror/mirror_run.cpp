@@ -1,0 +1,331 @@
+// `ballast mirror run` supervises MirrorMaker, measures the lag and translates the groups' offsets.
+#include <fmt/format.h>
+
+#include "common/base/display_width.hpp"
+#include "common/base/files.hpp"
+#include "common/base/plural.hpp"
+#include "common/base/properties.hpp"
+#include "common/base/text.hpp"
+#include "coordinator/cli/client/bootstrap.hpp"
+#include "coordinator/cli/client/chosen_nodes.hpp"
+#include "coordinator/cli/frame/interrupt_wait.hpp"
+#include "coordinator/cli/mirror/maker_process.hpp"
+#include "coordinator/cli/mirror/mirror_clients.hpp"
+#include "coordinator/cli/output/errors.hpp"
+#include "coordinator/cli/output/exit_codes.hpp"
+#include "coordinator/mirror/maker_settings.hpp"
+#include "coordinator/mirror/mirror_report.hpp"
+#include "coordinator/mirror/mirror_survey.hpp"
+
+namespace ballast::cli {
+namespace {
+
+using namespace mirror;
+using namespace std::chrono_literals;
+
+constexpr int kMostMakerRestarts = 3;
+constexpr auto kMirrorStall = 60s;
+
+Result<MakerClient> maker_client(const coordinator::DirectCluster& cluster,
+                                 const std::string& file) {
+    MakerClient client{.bootstrap = bootstrap_text(cluster)};
+    if (file.empty()) {
+        return client;
+    }
+    std::error_code error;
+    client.file = std::filesystem::absolute(file, error);
+    if (!std::filesystem::is_regular_file(client.file, error) ||
+        client.file.string().find_first_of(":}") != std::string::npos) {
+        return fail(ErrorKind::invalid,
+                    file +
+                        " must be a regular file without ':' or '}' in its path, because "
+                        "MirrorMaker reads it too");
+    }
+    TRY(const auto text, read_file(client.file));
+    for (const auto& [key, value] : parse_properties(text)) {
+        client.keys.push_back(key);
+    }
+    return client;
+}
+
+class MirrorRunner {
+  public:
+    MirrorRunner(const Reader& read, Terminal& terminal,
+                 std::shared_ptr<coordinator::DirectCluster> target, std::vector<std::string> java)
+        : read_(read),
+          terminal_(terminal),
+          name_(read.argument()),
+          direct_target_(std::move(target)),
+          maker_(std::move(java)) {}
+
+    // Only wrong input and a MirrorMaker that keeps exiting end it; either cluster may return.
+    Result<void> run() {
+        InterruptWait interrupt;
+        for (bool ends = false; !ends;) {
+            const auto began = clock_.steady();
+            const auto done = run_round();
+            if (!done &&
+                (done.error().kind == ErrorKind::invalid || done.error().kind == ErrorKind::io)) {
+                return done;
+            }
+            log_change(failure_, done ? "" : done.error().message);
+            do {
+                ends = interrupt.wait(1s);
+            } while (!ends && clock_.steady() - began < 10s && !has_new_phase());
+        }
+        const bool was_in_charge = maker_.runs();
+        maker_.stop();
+        if (was_in_charge && target_) {
+            state_.reading.is_running = false;
+            (void)store_.store(*target_, state_.reading);  // Otherwise its age tells.
+        }
+        return {};
+    }
+
+  private:
+    const Reader& read_;
+    Terminal& terminal_;
+    std::string name_;
+    std::shared_ptr<coordinator::DirectCluster> direct_target_;
+    MakerProcess maker_;
+    SystemClock clock_;
+    MirrorStore store_{name_};
+    MirrorStore summary_{name_, MirrorStore::Scope::summary};
+    CompactedTopic offsets_{state_topic(name_) + ".offsets"};
+    CompactedTopic status_{state_topic(name_) + ".status"};
+    std::shared_ptr<coordinator::DirectCluster> direct_source_;
+    std::string source_address_;
+    std::unique_ptr<MirrorCluster> target_;
+    MirrorState state_;
+    std::map<std::string, std::int64_t> copied_;  // MirrorMaker runs with these partition counts.
+    SteadyTime started_;
+    SteadyTime next_translation_;
+    int restarts_ = 0;
+    std::string failure_;
+    std::string group_failure_;
+    std::string reported_;
+
+    void log(const std::string& line) {
+        terminal_.write_error(fmt::format("{} {}\n", to_rfc3339(clock_.wall()), line));
+    }
+
+    void log_change(std::string& last, const std::string& line) {
+        if (std::exchange(last, line) != line && !line.empty()) {
+            log(line);
+        }
+    }
+
+    void stop_maker(std::string_view why) {
+        if (maker_.runs()) {
+            log(fmt::format("stopping MirrorMaker, because {}", why));
+            maker_.stop();
+        }
+        copied_.clear();
+    }
+
+    bool has_new_phase() {
+        const auto state = target_ ? summary_.load(*target_) : fail(ErrorKind::unreachable, "");
+        return state && !state_.name.empty() &&
+               std::exchange(state_.phase, state->phase) != state->phase;
+    }
+
+    Result<void> run_round() {
+        target_.reset();
+        TRY(target_, MirrorCluster::connect(direct_target_, MirrorCluster::Side::target));
+        auto loaded = store_.load(*target_);
+        if (!loaded && loaded.error().kind == ErrorKind::not_found) {
+            stop_maker("the mirror no longer exists");
+            loaded.error().message += "; with ACLs, its --user lets this login see it";
+        }
+        TRY(state_, std::move(loaded));
+        if (state_.phase != Phase::copying) {
+            stop_maker(fmt::format("the mirror is in the phase {}", to_string(state_.phase)));
+        } else if (!maker_.runs()) {
+            TRY(const bool is_taken, target_->has_members(state_topic(name_)));
+            if (is_taken) {
+                return fail(ErrorKind::refused,
+                            "waiting until another MirrorMaker of this mirror has ended");
+            }
+        }
+        auto& reading = state_.reading;
+        const auto measured = measure();
+        reading.written = to_millis(clock_.wall());
+        reading.is_running = true;
+        reading.reaches_source = measured || measured.error().code != kSourceUnreadable;
+        reading.failure = measured ? "" : measured.error().message;
+        TRY_VOID(store_.store(*target_, reading));
+        std::vector<std::string> lines;
+        for (const auto& [code, message] : reading.problems) {
+            lines.push_back(fmt::format("{}: {}", code, printable(message)));
+        }
+        log_change(reported_, join(lines, "\n"));
+        return measured;
+    }
+
+    Result<void> measure() {
+        const auto& definition = state_.definition;
+        if (!direct_source_ ||
+            std::exchange(source_address_, definition.bootstrap) != definition.bootstrap ||
+            direct_source_->cluster_id() != definition.cluster_id) {
+            TRY(direct_source_, open_mirror_source(read_, definition));
+        }
+        TRY(const auto source, MirrorCluster::connect(direct_source_, MirrorCluster::Side::source));
+        if (state_.phase == Phase::copying) {
+            TRY_VOID(forget_earlier_positions());
+        }
+        const auto now = to_millis(clock_.wall());
+        MirrorSurvey survey(*source, *target_, state_);
+        TRY_VOID(survey.measure(offsets_, now, false));
+        auto& reading = state_.reading;
+        if (state_.phase != Phase::copying) {
+            if (has_switched(state_.phase) && !survey.behind.empty()) {
+                reading.problems.clear();
+                add_problem(reading.problems, kLateWrites,
+                            fmt::format("up to {} on the source will never be copied from",
+                                        counted(survey.records, "record")),
+                            survey.behind);
+            }
+            return {};
+        }
+        Records changes;
+        for (const auto& [id, topic] : survey.topics) {
+            put(changes, id, state_.progress[id]);
+        }
+        TRY_VOID(store_.write(*target_, changes));
+        reading.measured = now;
+        reading.records = survey.records;
+        reading.seconds = survey.seconds;
+        reading.problems = survey.problems;
+        TRY_VOID(supervise(*source, survey));
+        translate_if_due(survey, now);
+        return {};
+    }
+
+    // A topic without progress is new to the mirror, but an earlier one may have had its name.
+    Result<void> forget_earlier_positions() {
+        Records tombstones;
+        TRY_VOID(offsets_.refresh(*target_));
+        for (const auto& [id, topic] : state_.topics) {
+            if (!state_.progress.contains(id)) {
+                if (!copied_.empty() && tombstones.empty()) {
+                    stop_maker("the topics have changed");
+                    TRY_VOID(offsets_.refresh(*target_));
+                }
+                for (const auto& [name, number] : partitions_of(topic.name, topic.partitions)) {
+                    tombstones[position_key(name, number)] = "";
+                }
+            }
+        }
+        return offsets_.write(*target_, tombstones);
+    }
+
+    Result<void> supervise(const MirrorCluster& source, const MirrorSurvey& survey) {
+        std::map<std::string, std::int64_t> wanted;
+        for (const auto& [id, topic] : survey.topics) {
+            wanted[id] = topic.partitions;
+        }
+        if (wanted != copied_) {
+            stop_maker("the topics have changed");
+            restarts_ = 0;
+        }
+        const bool has_exited = !copied_.empty() && !maker_.runs();
+        const bool is_stalled = maker_.runs() && survey.stalled_seconds >= kMirrorStall.count();
+        const bool had_time = clock_.steady() - started_ >= kMirrorStall;
+        if (is_stalled && (had_time || restarts_ > 0)) {
+            TRY_VOID(status_.refresh(*target_));
+            auto cause = task_failure(status_.values());
+            if (cause.empty() && !survey.in_transaction.empty()) {
+                cause = "a transaction is open in " + survey.in_transaction.front();
+            }
+            add_problem(state_.reading.problems, kMirrorStalled,
+                        fmt::format("{}nothing has been copied for a minute or longer from",
+                                    cause.empty() ? "" : cause + "; "),
+                        survey.behind);
+        } else if (maker_.runs() && had_time) {
+            restarts_ = 0;
+        }
+        if (has_exited && restarts_ >= kMostMakerRestarts) {
+            return fail(ErrorKind::io,
+                        "MirrorMaker keeps exiting; its output above has the reason");
+        }
+        if (has_exited || (is_stalled && had_time && restarts_ < kMostMakerRestarts)) {
+            ++restarts_;
+            stop_maker("the copy has stalled");
+        }
+        if (maker_.runs() || wanted.empty()) {
+            return {};
+        }
+        copied_ = std::move(wanted);
+        return start_maker(source, survey.topics);
+    }
+
+    // At its start, MirrorMaker would add the missing partitions by itself.
+    Result<void> start_maker(const MirrorCluster& source,
+                             std::map<std::string, MirroredTopic> topics) {
+        std::erase_if(topics, [&](const auto& entry) {
+            return std::ssize(source.find(entry.second.name)->partitions) !=
+                   entry.second.partitions;
+        });
+        if (topics.empty()) {
+            copied_.clear();
+            return {};
+        }
+        TRY(const auto from,
+            maker_client(*direct_source_, read_.text("command-config").value_or("")));
+        TRY(const auto to, maker_client(*direct_target_, read_.text("target-config").value_or("")));
+        log(
+            fmt::format("starting MirrorMaker for {}; its checkpoint and heartbeat connectors are "
+                        "turned off, and it reports that as two errors",
+                        counted(topics.size(), "topic")));
+        started_ = clock_.steady();
+        return maker_.start(maker_settings(name_, from, to, topics));
+    }
+
+    // The lag matters more, so this takes at most a fifth of the time, and its failure is only
+    // noted.
+    void translate_if_due(MirrorSurvey& survey, Millis now) {
+        if (const auto began = clock_.steady(); began >= next_translation_) {
+            const auto done = store_positions(survey);
+            log_change(group_failure_, done ? "" : done.error().message);
+            state_.reading.translated = done ? now : state_.reading.translated;
+            next_translation_ = began + 5 * (clock_.steady() - began);
+        }
+        if (!group_failure_.empty() && !is_recent(state_.reading.translated, now)) {
+            state_.reading.problems.push_back({kPositionsOld, group_failure_});
+        }
+    }
+
+    Result<void> store_positions(MirrorSurvey& survey) {
+        constexpr std::int64_t kMostScanned = 100'000;
+        TRY(const auto groups, survey.read_groups());
+        TRY(const auto positions, survey.translate_groups(groups, kMostScanned));
+        Records changes;
+        put(changes, "group", positions, state_.groups);
+        return store_.write(*target_, changes);
+    }
+};
+
+Result<void> supervise_mirror(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    TRY_VOID(check_mirror_name(read.argument()));
+    const auto file = read.text("target-config").value_or("");
+    auto bootstrap = read.text("to").value_or("");
+    if (bootstrap.empty() && file.empty()) {
+        TRY(const auto cluster, find_nodes(choice, {}));
+        bootstrap = bootstrap_of(cluster.nodes);
+    }
+    TRY(auto target,
+        open_java_client(
+            {.bootstrap = bootstrap, .properties = file, .directory = {}, .allows_changes = true}));
+    TRY_VOID(maker_client(*target, file));
+    TRY(auto java, MakerProcess::find_command(read.text("kafka-home").value_or("")));
+    return MirrorRunner(read, terminal, std::move(target), std::move(java)).run();
+}
+
+}  // namespace
+
+int run_mirror(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
+    const auto done = supervise_mirror(read, choice, terminal);
+    return done ? kExitDone : report_error(terminal, done.error());
+}
+
+}  // namespace ballast::cli

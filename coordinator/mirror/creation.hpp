@@ -1,0 +1,35 @@
+// Creates a mirror and its topics, extends it by new topics and partitions, and deletes it.
+#pragma once
+
+#include "coordinator/admin/topics/topic_client.hpp"
+#include "coordinator/mirror/mirror_survey.hpp"
+
+namespace ballast::mirror {
+
+struct CreationPlan {
+    std::string name;
+    Definition definition;
+    std::vector<MirroredTopic> topics = {};  // The mirror will have these.
+    std::vector<guard::TopicCreation> creations = {};
+    std::vector<guard::TopicChange> changes = {};
+    std::vector<std::string> warnings = {};
+};
+
+// `earlier` is null for a new mirror. It changes nothing. Errors: refused, with every reason.
+Result<CreationPlan> plan_creation(CreationPlan plan, const MirrorState* earlier,
+                                   MirrorCluster& source, MirrorCluster& target,
+                                   TopicClient& client);
+
+// It can be repeated after a failure.
+Result<void> create_mirror(const CreationPlan& plan, MirrorStore& store, MirrorCluster& target,
+                           TopicClient& client);
+
+// Gives the topics that the mirror has created the timestamp settings that clients need.
+Result<void> restore_timestamp_settings(const MirrorState& state, MirrorCluster& target,
+                                        TopicClient& client);
+
+// It keeps the copied topics. Errors: refused, not_found.
+Result<void> delete_mirror(const std::string& name, MirrorCluster& target, TopicClient& client,
+                           const guard::Consent& consent);
+
+}  // namespace ballast::mirror

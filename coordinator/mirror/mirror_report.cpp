@@ -1,0 +1,137 @@
+#include "coordinator/mirror/mirror_report.hpp"
+
+#include <fmt/format.h>
+#include <prometheus/metric_family.h>
+#include <prometheus/text_serializer.h>
+
+#include <algorithm>
+#include <array>
+
+#include "common/base/display_width.hpp"
+#include "common/base/plural.hpp"
+#include "common/base/text.hpp"
+
+namespace ballast::mirror {
+namespace {
+
+struct ProblemKind {
+    std::string_view code;
+    std::string_view next_step;  // NAME stands for the mirror.
+};
+
+constexpr std::array<ProblemKind, 8> kProblemKinds{{
+    {kMirrorStopped, "start `ballast mirror run NAME`, or repeat a switch that was interrupted"},
+    {kMirrorStalled, "remove the cause, and restart `ballast mirror run NAME`"},
+    {kLagUnknown, "check both clusters, and the log of `ballast mirror run NAME`"},
+    {kTopicRecreated,
+     "delete the topic on the target and repeat `ballast mirror create NAME`, or leave it out of "
+     "--topics"},
+    {kRecordsLost, "`ballast mirror cutover NAME` now needs --accept-loss"},
+    {kNotCopied, "repeat `ballast mirror create NAME`"},
+    {kPositionsOld, "check that the source's login may describe the groups"},
+    {kLateWrites, "move the remaining producers to this cluster, and recover those records"},
+}};
+
+void add_gauge(prometheus::MetricFamily& family,
+               std::vector<prometheus::ClientMetric::Label> labels, std::int64_t value) {
+    auto& series = family.metric.emplace_back();
+    series.label = std::move(labels);
+    series.gauge.value = static_cast<double>(value);
+}
+
+}  // namespace
+
+bool is_recent(Millis time, Millis now) {
+    constexpr Millis kRecent = 60'000;
+    return time > 0 && std::abs(now - time) <= kRecent;
+}
+
+void add_problem(std::vector<Problem>& problems, const char* code, std::string_view text,
+                 const std::vector<std::string>& subjects) {
+    constexpr std::size_t kNamed = 10;
+    if (const auto named = std::min(subjects.size(), kNamed); named > 0) {
+        const auto more = subjects.size() - named;
+        problems.push_back(
+            {code, fmt::format("{}: {}{}", text, join({subjects.data(), named}, ", "),
+                               more == 0 ? "" : fmt::format(" and {} more", more))});
+    }
+}
+
+MirrorReport report_on(const MirrorState& state, Millis now) {
+    const auto& reading = state.reading;
+    const bool runs = reading.is_running && is_recent(reading.written, now);
+    MirrorReport report{.name = state.name,
+                        .phase = state.phase,
+                        .reading = reading,
+                        .is_lag_known = runs && is_recent(reading.measured, now)};
+    auto& problems = report.problems;
+    if (has_switched(state.phase)) {
+        report.summary = "nothing is copied any more";
+        std::ranges::copy_if(reading.problems, std::back_inserter(problems),
+                             [](const Problem& problem) { return problem.code == kLateWrites; });
+        return report;
+    }
+    const auto lag = fmt::format("at most {} and {} s behind", counted(reading.records, "record"),
+                                 reading.seconds);
+    report.summary =
+        report.is_lag_known ? fmt::format("{} (measured {} s ago)", lag,
+                                          std::max<Millis>(now - reading.measured, 0) / 1000)
+        : reading.measured == 0
+            ? "the lag is unknown"
+            : fmt::format("the lag is unknown; at {} it was {}", time_text(reading.measured), lag);
+    if (state.phase != Phase::copying) {
+        problems.push_back({kMirrorStopped, "a cutover or failover has not finished"});
+    } else if (!runs) {
+        problems.push_back({kMirrorStopped, reading.written == 0 ? "it has never run"
+                                                                 : "it has not run since " +
+                                                                       time_text(reading.written)});
+    } else if (!report.is_lag_known) {
+        problems.push_back({kLagUnknown, printable(reading.failure)});
+    }
+    for (const auto& problem : reading.problems) {
+        if (runs || problem.code != kMirrorStalled) {
+            problems.push_back({printable(problem.code), printable(problem.message)});
+        }
+    }
+    return report;
+}
+
+MirrorReport unreadable_report(const std::string& name, const Error& error) {
+    return {.name = name,
+            .summary = "the lag is unknown",
+            .problems = {{kLagUnknown, printable(error.message)}}};
+}
+
+std::string next_step_for(const Problem& problem, const std::string& name) {
+    const auto* const kind = std::ranges::find(kProblemKinds, problem.code, &ProblemKind::code);
+    std::string step(kind == kProblemKinds.end() ? "" : kind->next_step);
+    const auto at = step.find("NAME");
+    return at == std::string::npos ? step : step.replace(at, 4, name);
+}
+
+std::string mirror_metrics(const std::vector<MirrorReport>& reports) {
+    constexpr auto kGauge = prometheus::MetricType::Gauge;
+    std::vector<prometheus::MetricFamily> families{
+        {"ballast_mirror_lag_records",
+         "Upper bound for the records that a mirror has not copied",
+         kGauge,
+         {}},
+        {"ballast_mirror_lag_seconds",
+         "Age of the oldest record that a mirror has not copied",
+         kGauge,
+         {}},
+        {"ballast_mirror_problem", "1 while a mirror has the problem with this code", kGauge, {}}};
+    for (const auto& report : reports) {
+        if (report.is_lag_known && !has_switched(report.phase)) {
+            add_gauge(families[0], {{"mirror", report.name}}, report.reading.records);
+            add_gauge(families[1], {{"mirror", report.name}}, report.reading.seconds);
+        }
+        for (const auto& kind : kProblemKinds) {
+            add_gauge(families[2], {{"mirror", report.name}, {"code", std::string(kind.code)}},
+                      std::ranges::count(report.problems, kind.code, &Problem::code) > 0 ? 1 : 0);
+        }
+    }
+    return reports.empty() ? "" : prometheus::TextSerializer().Serialize(families);
+}
+
+}  // namespace ballast::mirror

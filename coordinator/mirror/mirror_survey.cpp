@@ -1,0 +1,265 @@
+#include "coordinator/mirror/mirror_survey.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "common/base/plural.hpp"
+#include "common/kafka/list_offsets.hpp"
+#include "coordinator/mirror/maker_settings.hpp"
+#include "coordinator/mirror/mirror_report.hpp"
+
+namespace ballast::mirror {
+
+Result<NamePattern> NamePattern::parse(const std::string& text, const char* option) {
+    static const boost::regex kComma(R"(\s*,\s*(?![^{]*\}))");
+    NamePattern parsed;
+    parsed.pattern_.assign(boost::regex_replace(text, kComma, "|"), boost::regex::no_except);
+    if (parsed.pattern_.status() != 0) {
+        return fail(ErrorKind::invalid,
+                    fmt::format("{} must be a regular expression, such as 'orders.*,payments', or "
+                                "'.*' for all",
+                                option));
+    }
+    return parsed;
+}
+
+bool NamePattern::matches(const std::string& name) const {
+    try {
+        return boost::regex_match(name, pattern_);
+    } catch (const std::runtime_error&) {  // Boost gives up on a match that takes too long.
+        return false;
+    }
+}
+
+Result<void> MirrorSurvey::compare_topics() {
+    TRY(const auto pattern, NamePattern::parse(state_.definition.topics, "--topics"));
+    std::vector<std::string> recreated;
+    std::vector<std::string> deleted;
+    std::vector<std::string> replaced;
+    std::vector<std::string> grown;
+    std::set<std::string> known;
+    for (const auto& [id, topic] : state_.topics) {
+        known.insert(topic.name);
+        const auto* const original = source_.find(topic.name);
+        const auto* const copy = target_.find(topic.name);
+        if (original == nullptr) {
+            deleted.push_back(topic.name);
+        } else if ((!topic.source_id.empty() && id_of(*original) != topic.source_id) ||
+                   std::ssize(original->partitions) < topic.partitions) {
+            recreated.push_back(topic.name);
+        } else if (copy == nullptr || id_of(*copy) != id) {
+            replaced.push_back(topic.name);
+        } else {
+            topics[id] = topic;
+            if (std::ssize(original->partitions) > topic.partitions) {
+                grown.push_back(topic.name);
+            }
+        }
+    }
+    std::vector<std::string> added;
+    for (const auto& [name, topic] : source_.topics()) {
+        if (!known.contains(name) && can_be_mirrored(name) && pattern.matches(name)) {
+            added.push_back(name);
+        }
+    }
+    add_problem(
+        problems, kTopicRecreated,
+        "these topics were recreated on the source, so they are no longer copied, and their "
+        "copies may end with some of the new records",
+        recreated);
+    add_problem(problems, kRecordsLost,
+                "these topics were deleted on the source, or its login may no longer see them",
+                deleted);
+    add_problem(problems, kNotCopied, "these topics were deleted or replaced on the target",
+                replaced);
+    add_problem(problems, kNotCopied, "these topics have new partitions", grown);
+    add_problem(problems, kNotCopied, "these topics are new", added);
+    return {};
+}
+
+// The order of the requests is the one that CopiedPartition needs.
+Result<void> MirrorSurvey::take_samples(const CompactedTopic& offsets) {
+    std::vector<PartitionName> all;
+    for (const auto& [id, topic] : topics) {
+        std::ranges::move(partitions_of(topic.name, topic.partitions), std::back_inserter(all));
+    }
+    TRY(const auto target_ends, target_.offsets(all, kafka::kLatestOffset));
+    TRY(const auto target_starts, target_.offsets(all, kafka::kEarliestOffset));
+    TRY(const auto starts, source_.offsets(all, kafka::kEarliestOffset));
+    TRY(const auto stable, source_.offsets(all, kStableOffset));
+    TRY(const auto ends, source_.offsets(all, kafka::kLatestOffset));
+    for (const auto& [id, topic] : topics) {
+        for (const auto& name : partitions_of(topic.name, topic.partitions)) {
+            // A position without progress is that of an earlier topic of this name.
+            samples[id].push_back(
+                {.last_copied =
+                     state_.progress.contains(id)
+                         ? last_copied(offsets.values(), position_key(name.first, name.second))
+                         : std::nullopt,
+                 .target_start = target_starts.at(name),
+                 .target_end = target_ends.at(name),
+                 .start = starts.at(name),
+                 .stable = stable.at(name),
+                 .end = ends.at(name)});
+        }
+    }
+    return {};
+}
+
+CopiedPartition MirrorSurvey::partition_of(const std::string& id, std::int32_t number) {
+    const PartitionName name{topics.at(id).name, number};
+    const auto& sample = samples.at(id).at(static_cast<std::size_t>(number));
+    return {.last_copied = sample.last_copied,
+            .target = target_.log_of(name, sample.target_start, sample.target_end),
+            .source = source_.log_of(name, sample.start, sample.stable)};
+}
+
+// Aborted records and transaction markers are never copied, so they are passed over here.
+Result<void> MirrorSurvey::find_oldest_records(Millis now, bool is_thorough) {
+    constexpr std::size_t kMostFetches = 200;
+    std::vector<std::tuple<bool, std::int64_t, std::string, std::int32_t>> waiting;
+    for (const auto& [id, partitions] : samples) {
+        for (std::size_t i = 0; i < partitions.size(); ++i) {
+            const auto& [done, waits_since] = state_.progress[id].partitions[i];
+            if (done < partitions[i].stable) {
+                waiting.emplace_back(waits_since == now, done - partitions[i].stable, id, i);
+            }
+        }
+    }
+    std::ranges::sort(waiting);
+    waiting.resize(is_thorough ? waiting.size() : std::min(waiting.size(), kMostFetches));
+    for (const auto& [has_moved, lead, id, number] : waiting) {
+        const auto at = static_cast<std::size_t>(number);
+        auto& [done, waits_since] = state_.progress[id].partitions[at];
+        TRY(const auto oldest, first_record(partition_of(id, number).source, done));
+        done = oldest ? oldest->offset : samples[id][at].stable;
+        waits_since = done < samples[id][at].end ? waits_since : 0;
+        if (oldest && oldest->timestamp >= 0) {
+            seconds = std::max(seconds, (now - oldest->timestamp) / 1000);
+        }
+    }
+    return {};
+}
+
+void MirrorSurvey::sum_up(Millis now) {
+    std::multimap<Millis, std::string> waiting;
+    for (const auto& [id, partitions] : samples) {
+        for (std::size_t i = 0; i < partitions.size(); ++i) {
+            const auto& [done, waits_since] = state_.progress[id].partitions[i];
+            const auto name = fmt::format("{}-{}", topics[id].name, i);
+            if (done < partitions[i].end) {
+                records += partitions[i].end - done;
+                waiting.emplace(waits_since, name);
+            }
+            if (partitions[i].stable < partitions[i].end) {
+                in_transaction.push_back(name);
+            }
+        }
+    }
+    for (const auto& [since, name] : waiting) {
+        stalled_seconds = std::max(stalled_seconds, (now - since) / 1000);
+        behind.push_back(name);
+    }
+    seconds = std::max(seconds, stalled_seconds);
+    std::vector<std::string> lost;
+    for (const auto& [id, topic] : state_.topics) {
+        const auto progress = state_.progress.find(id);
+        if (progress != state_.progress.end() && progress->second.deleted > 0) {
+            lost.push_back(
+                fmt::format("{} (the source has deleted up to {} before they were copied)",
+                            topic.name, counted(progress->second.deleted, "record")));
+        }
+        if (progress != state_.progress.end() && !progress->second.doubt.empty()) {
+            lost.push_back(fmt::format("{} ({})", topic.name, progress->second.doubt));
+        }
+    }
+    add_problem(problems, kRecordsLost, "these copies may be incomplete", lost);
+}
+
+Result<void> MirrorSurvey::measure(CompactedTopic& offsets, Millis now, bool is_thorough) {
+    TRY_VOID(source_.read_topics({.all = true, .names = {}}));
+    TRY_VOID(target_.read_topics({.all = true, .names = {}}));
+    TRY_VOID(compare_topics());
+    TRY_VOID(offsets.refresh(target_));
+    TRY_VOID(take_samples(offsets));
+    for (const auto& [id, topic] : topics) {
+        advance_progress(state_.progress[id], topic, samples[id], state_.reading.measured, now);
+    }
+    TRY_VOID(find_oldest_records(now, is_thorough));
+    sum_up(now);
+    return {};
+}
+
+Result<std::vector<Group>> MirrorSurvey::read_groups() {
+    TRY(const auto pattern, NamePattern::parse(state_.definition.groups, "--groups"));
+    std::set<std::string> names;
+    for (const auto& [id, topic] : state_.topics) {
+        names.insert(topic.name);
+    }
+    TRY(auto groups, source_.groups());
+    std::erase_if(groups, [&](Group& group) {
+        std::erase_if(group.partitions,
+                      [&](const auto& one) { return !names.contains(one.topic); });
+        return group.partitions.empty() || group.type == kafka::GroupType::share ||
+               !pattern.matches(group.name);
+    });
+    return groups;
+}
+
+Result<GroupPositions> MirrorSurvey::translate_groups(const std::vector<Group>& groups,
+                                                      std::int64_t most_records) {
+    std::map<PartitionName, std::multimap<std::int64_t, std::string>> readers;
+    GroupPositions translated;
+    for (const auto& group : groups) {
+        translated[group.name] = state_.groups[group.name];
+        // A topic that is no longer copied keeps the positions that it had.
+        std::erase_if(translated[group.name], [&](const auto& entry) {
+            return topics.contains(entry.first) || !state_.topics.contains(entry.first);
+        });
+        for (const auto& partition : group.partitions) {
+            if (partition.committed) {
+                readers[{partition.topic, partition.partition}].emplace(*partition.committed,
+                                                                        group.name);
+            }
+        }
+    }
+    std::vector<std::string> names;
+    for (const auto& [id, topic] : topics) {
+        names.push_back(topic.name);
+    }
+    TRY(auto settings, target_.settings(names, {"cleanup.policy"}));
+    for (const auto& [id, topic] : topics) {
+        for (const auto& name : partitions_of(topic.name, topic.partitions)) {
+            auto partition = partition_of(id, name.second);
+            partition.is_compacted = settings[topic.name]["cleanup.policy"] != "delete";
+            partition.most_records = most_records;
+            for (const auto& [committed, group] : readers[name]) {
+                TRY(translated[group][id][name.second],
+                    translate(partition, committed, state_.groups[group][id][name.second]));
+            }
+        }
+    }
+    return translated;
+}
+
+Result<std::vector<std::string>> MirrorSurvey::find_other_ends() {
+    std::vector<std::string> differing;
+    for (const auto& [id, topic] : topics) {
+        for (const auto& name : partitions_of(topic.name, topic.partitions)) {
+            const auto [copied, target, source, is_compacted, most] = partition_of(id, name.second);
+            TRY(const auto original, first_record(source, copied.value_or(source.end)));
+            TRY(const auto copy, first_record(target, target.end - 1));
+            // Either cluster may have deleted that record by its retention.
+            const bool is_kept = original && original->offset == copied;
+            if ((!copied && copy) ||
+                (is_kept && (copy ? !is_copy_of(*copy, *original) : target.end == 0))) {
+                differing.push_back(to_string(name));
+            }
+        }
+    }
+    return differing;
+}
+
+}  // namespace ballast::mirror

@@ -1,0 +1,226 @@
+#!/usr/bin/env python3
+"""Mirrors from Kafka 3.9 with ZooKeeper, TLS and a SCRAM login that may only read, into Kafka 4.4
+with ACLs. The first is cut over. The second loses records, and then its source."""
+
+import os
+import pathlib
+import signal
+import subprocess
+import threading
+import unittest
+
+import bare_kafka
+from bare_kafka import wait_for
+from mirroring import Mirroring
+
+SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required"
+KEYS = """
+keytool -genkeypair -alias own -keyalg RSA -dname CN=localhost -ext san=dns:localhost -validity 365 \
+  -keystore own.jks -storetype JKS -storepass s3cret -keypass s3cret
+keytool -exportcert -alias own -keystore own.jks -storepass s3cret -file own.crt
+keytool -importcert -noprompt -file own.crt -keystore trust.jks -storetype JKS -storepass s3cret
+"""
+TARGET = """controllers: {replicas: 0}
+kafka:
+  version: 4.4.0
+  replicas: 3
+  jvm: {heap: 256Mi}
+  config: {offsets.topic.num.partitions: 3}
+  listeners: [{name: login, port: 9095, type: internal, tls: true, authentication: scram-sha-512}]
+authorization: {superUsers: [admin]}
+"""
+PLAIN_TOPICS = [f"app.orders-{number}" for number in range(8)]
+TOPICS = [*PLAIN_TOPICS, "app.transactions", "app.compacted", "app.trimmed", "app.stamped"]
+QUICK = ("--quiet-period", "5s")
+
+
+class Secured(Mirroring):
+    def start_clusters(self):
+        self.prepare("3.9.2")
+        folder = self.folder
+        subprocess.run(["sh", "-ec", KEYS], cwd=folder, check=True, capture_output=True)
+        self.start_source({
+            "listeners": "APPS://localhost:19000,PEERS://localhost:19200",
+            "listener.security.protocol.map": "APPS:SASL_SSL,PEERS:PLAINTEXT",
+            "inter.broker.listener.name": "PEERS",
+            "sasl.enabled.mechanisms": "SCRAM-SHA-512",
+            "listener.name.apps.scram-sha-512.sasl.jaas.config": SCRAM + ";",
+            "ssl.keystore.location": folder / "own.jks",
+            "ssl.keystore.password": "s3cret",
+            "authorizer.class.name": "kafka.security.authorizer.AclAuthorizer",
+            "super.users": "User:ANONYMOUS",
+            "log.retention.hours": 500,
+            "log.cleaner.backoff.ms": 500,
+        })
+        for words in (
+            "kafka.admin.ConfigCommand --alter --entity-type users --entity-name reader "
+            "--add-config SCRAM-SHA-512=[password=s3cret]",
+            "kafka.admin.AclCommand --add --allow-principal User:reader --topic * --operation Read "
+            "--operation DescribeConfigs",
+            "kafka.admin.AclCommand --add --allow-principal User:reader --group * --operation Describe",
+        ):
+            command = self.kafka.java(*words.split(), "--bootstrap-server", "localhost:19200")
+            subprocess.run(command, check=True, capture_output=True)
+        self.source_file = ("--command-config", bare_kafka.write_properties(folder / "reader", {
+            "security.protocol": "SASL_SSL",
+            "sasl.mechanism": "SCRAM-SHA-512",
+            "sasl.jaas.config": f'{SCRAM} username="reader" password="s3cret";',
+            "ssl.truststore.location": folder / "trust.jks",
+            "ssl.truststore.password": "s3cret",
+        }))
+        self.source = self.applications("source", {"bootstrap.servers": "localhost:19200"})
+        self.start_target(TARGET)
+        for user in ("admin", "mirror"):
+            self.ballast("user", "create", user)
+        (folder / "writer").write_text(self.ballast("client-config", "mirror", "--with-password"))
+        self.target_file = ("--target-config", folder / "writer")
+        self.target = self.applications("target", self.ballast("client-config", "admin", "--with-password"))
+
+    def fill_source(self):
+        source = self.source
+        for topic in (*PLAIN_TOPICS, "app.transactions", "app.trimmed"):
+            source.create(topic, 3)
+        source.create("app.stamped", 2, "message.timestamp.type=LogAppendTime")
+        source.create("app.compacted", 1, "cleanup.policy=compact", "segment.bytes=4000",
+                      "min.cleanable.dirty.ratio=0.01")
+        for _ in range(6):
+            for topic in TOPICS:
+                source.send(topic, 150)
+            for outcome in (source.commit, source.abort):
+                source.begin("app.transactions", 90)
+                outcome()
+        source.trim("app.trimmed", 170)
+        wait_for("compaction", lambda: len(source.unread("nobody", "app.compacted").split()) < 800)
+
+    def check_refusals(self):
+        self.source.join("busy", TOPICS[0])
+        self.source.begin("app.transactions", 30)
+        self.source.create("app.later", 1)
+        self.source.grow(TOPICS[1], 4)
+        stops = threading.Event()
+
+        def produce():
+            while not stops.wait(0.1):
+                self.source.send(TOPICS[0], 30)
+
+        producer = threading.Thread(target=produce)
+        producer.start()
+        try:
+            os.kill(self.maker_pid(), signal.SIGKILL)
+            self.ballast("mirror", "failover", "old", "--accept-loss", code=4, says=["still reached"])
+            self.mirror("cutover", "old", code=4, says=[
+                "SOURCE_STILL_WRITTEN", "GROUP_ACTIVE", "OPEN_TRANSACTION", "NOT_CAUGHT_UP",
+                "are new: app.later", "new partitions: " + TOPICS[1]])
+        finally:
+            stops.set()
+            producer.join()
+        self.source.leave()
+        self.source.abort()
+        wait_for("health reports the new topic", lambda: "app.later" in self.ballast("health", code=None))
+        self.mirror("create", "old", "--user", "mirror", says=["app.later", "3 -> 4"])
+        self.source.send(TOPICS[1], 40)
+
+    def check_secrets(self):
+        password = (self.folder / "writer").read_text().split("password")[1].split('"')[1].rstrip("\\")
+        texts = [pathlib.Path(f"/proc/{self.maker_pid()}/{name}").read_bytes() for name in ("cmdline", "environ")]
+        texts += [file.read_bytes() for file in self.folder.glob("new/**/__ballast_mirror.*/*.log")]
+        self.assertTrue(any(b"${file:" in text for text in texts) or len(texts) > 8)
+        for secret in ("s3cret", password):
+            self.assertFalse(any(secret.encode() in text for text in texts))
+            self.assertNotIn(secret, (self.folder / "mirror.log").read_text())
+
+    def check_cutover(self):
+        self.fill_source()
+        self.mirror("create", "old", "--from", self.kafka.bootstrap, "--topics", r"app\..*", "--user", "mirror")
+        self.assertIn("1800000000", self.ballast("topic", "describe", TOPICS[0], "-o", "json"))
+        self.ballast("mirror", "status", "old", code=1, says=["never run"])
+        self.run_mirror("old")
+        self.await_caught_up("old")
+        self.assertIn('ballast_mirror_lag_records{mirror="old"}', self.ballast("metrics"))
+        self.check_refusals()
+        groups = {f"group-{percent}": percent for percent in (0, 3, 10, 25, 33, 50, 61, 75, 80, 90, 99, 100)}
+        for group, percent in groups.items():
+            self.source.position(group, percent, *TOPICS)
+        before = self.source.snapshot()
+        self.await_caught_up("old")
+        self.check_secrets()
+        self.target.position("group-50", 0, TOPICS[0])
+        self.mirror("cutover", "old", *QUICK, code=4, says=["GROUP_HAS_OFFSETS"])
+        said = self.mirror("cutover", "old", "--overwrite-offsets", says=["later writes to the source"])
+        self.assertIn("12 consumer groups", said)
+        for group in groups:
+            for topic in TOPICS:
+                unread, gets = (one.unread(group, topic).split() for one in (self.source, self.target))
+                self.assertEqual(set(unread) - set(gets), set(), (group, topic))
+                if topic != "app.compacted":  # The target keeps what the source has compacted since.
+                    self.assertEqual(set(gets) - set(unread), set(), (group, topic))
+        self.assertEqual(before, self.source.snapshot())
+        self.assertIn("LogAppendTime", self.ballast("topic", "describe", "app.stamped"))
+        self.mirror("cutover", "old", says=["already complete"])
+        self.source.send(TOPICS[2], 3)
+        self.await_problem("old", "MIRROR_LATE_WRITES", "3 records")
+        self.stop_mirror()
+        self.ballast("mirror", "delete", "old", code=4, says=["--yes"])
+        self.ballast("mirror", "delete", "old", "--yes")
+
+    def check_losses(self):
+        source = self.source
+        for topic in ("dr.recreated", "dr.overtaken", "dr.large", "dr.events"):
+            source.create(topic, 1, "max.message.bytes=3000000")
+            source.send(topic, 100)
+        source.position("analytics", 50, "dr.events")
+        self.mirror("create", "dr", "--from", self.kafka.bootstrap, "--topics", r"dr\..*", "--user", "mirror")
+        self.run_mirror("dr")
+        self.await_caught_up("dr")
+        self.stop_mirror()
+        wait_for("health reports the stop", lambda: "MIRROR_STOPPED" in self.ballast("health", code=None))
+        source.delete("dr.recreated")
+        wait_for("the topic is gone", lambda: source.exists("dr.recreated") == "false")
+        source.create("dr.recreated", 1)
+        source.send("dr.recreated", 150)
+        source.send("dr.overtaken", 100)
+        source.trim("dr.overtaken", 160)
+        self.run_mirror("dr")
+        self.await_problem("dr", "MIRROR_TOPIC_RECREATED")
+        self.await_problem("dr", "MIRROR_RECORDS_LOST", "up to 60 records")
+        self.await_caught_up("dr")
+        self.assertEqual(self.target.total("dr.recreated"), "100")
+        self.ballast("topic", "delete", "dr.recreated", "--yes")
+        self.mirror("create", "dr", "--user", "mirror")
+        self.await_caught_up("dr")
+        self.assertEqual(self.target.total("dr.recreated"), "150")
+        self.mirror("cutover", "dr", *QUICK, code=4, says=["--accept-loss"])
+        self.mirror("cutover", "dr", *QUICK, "--accept-loss", "--dry-run", says=["possible now"])
+
+    def check_failover(self):
+        self.ballast("topic", "alter", "dr.large", "--config", "max.message.bytes=100000", "--yes")
+        self.source.send("dr.large", 1, 2000000)
+        self.await_problem("dr", "MIRROR_STALLED", "RecordTooLarge")
+        self.source.send("dr.events", 25)
+        wait_for("the lag is measured", lambda: self.status("dr")["lag_records"] in (1, 26))
+        topics = ("dr.events", "dr.large")
+        written = sum(int(self.source.total(topic)) for topic in topics)
+        unread = set(self.source.unread("analytics", "dr.events").split())
+        measured = self.status("dr")["measured"]
+        wait_for("the next reading", lambda: self.status("dr")["measured"] != measured)
+        bare_kafka.stop(self.folder, 1, signal.SIGKILL)
+        wait_for("the source is known to be lost",
+                 lambda: "lost:" in self.ballast("mirror", "failover", "dr", "--dry-run", code=None))
+        self.ballast("mirror", "failover", "dr", code=4, says=["--accept-loss"])
+        said = self.ballast("mirror", "failover", "dr", "--accept-loss", says=["up to 60 records"])
+        lost = written - sum(int(self.target.total(topic)) for topic in topics)
+        print("really lost:", lost)
+        self.assertTrue(0 < lost <= int(said.split("at most ")[1].split()[0]))
+        gets = set(self.target.unread("analytics", "dr.events").split())
+        self.assertLessEqual(gets, unread)
+        self.assertEqual(len(unread - gets), lost - 1)
+
+    def test_both_mirrors(self):
+        self.start_clusters()
+        self.check_cutover()
+        self.check_losses()
+        self.check_failover()
+
+
+if __name__ == "__main__":
+    unittest.main()

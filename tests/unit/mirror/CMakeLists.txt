@@ -1,0 +1,2 @@
+ballast_test(mirror_rules_test SOURCES rules_test.cpp translation_test.cpp
+  DEPS ballast_coordinator_mirror_rules ballast_kafka_records)
