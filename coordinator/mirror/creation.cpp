@@ -45,6 +45,7 @@ class CreationPlanner {
         TRY(const auto names, choose_topics());
         std::vector<std::string> keys{kCopiedSettings.begin(), kCopiedSettings.end()};
         keys.emplace_back(kTimestampType);
+        keys.insert(keys.end(), kTimestampLimits.begin(), kTimestampLimits.end());
         std::vector<std::string> existing;
         std::ranges::copy_if(names, std::back_inserter(existing), [&](const std::string& name) {
             return target_.find(name) != nullptr && !pinned_.contains(name);
@@ -85,7 +86,9 @@ class CreationPlanner {
         }
         for (const auto& [name, topic] : pinned_) {
             if (!pattern.matches(name)) {
-                plan_.warnings.push_back(name + " is no longer copied, and its copy stays");
+                plan_.warnings.push_back(
+                    name +
+                    " is no longer copied; its copy stays, but groups get no position in it");
             } else if (source_.find(name) == nullptr) {
                 plan_.topics.push_back(topic);  // Its loss must not be forgotten.
             }
@@ -119,6 +122,10 @@ class CreationPlanner {
             plan_.creations.push_back(creation_of(name, count, settings));
         } else if (const auto known = pinned_.find(name); known == pinned_.end()) {
             TRY_VOID(check_existing(*copy, settings, present));
+            // An interrupted run may have created it.
+            topic.is_created = std::ranges::all_of(kTimestampLimits, [&](const char* key) {
+                return present[key] == std::to_string(INT64_MAX);
+            });
         } else if (!known->second.source_id.empty() && known->second.source_id != topic.source_id) {
             refused_
                 ["these topics were recreated on the source; delete their copies first, or "
@@ -211,21 +218,22 @@ Result<CreationPlan> plan_creation(CreationPlan plan, const MirrorState* earlier
         return fail(ErrorKind::refused, fmt::format("the mirror {} is in the phase {}", plan.name,
                                                     to_string(earlier->phase)));
     }
-    TRY_VOID(NamePattern::parse(plan.definition.groups, "--groups"));
     TRY_VOID(source.read_topics({.all = true, .names = {}}));
     TRY_VOID(target.read_topics({.all = true, .names = {}}));
     if (source.id() == target.id()) {
         return fail(ErrorKind::refused, "the source is this cluster itself");
     }
     plan.definition.cluster_id = source.id();
-    TRY_VOID(source.groups());
     TRY_VOID(CreationPlanner(plan, earlier, source, target).run());
+    std::set<std::string> names;
+    std::ranges::transform(plan.topics, std::inserter(names, names.end()), &MirroredTopic::name);
+    TRY(const auto groups, read_mirrored_groups(source, plan.definition.groups, names));
+    std::ranges::transform(groups, std::back_inserter(plan.groups), &Group::name);
     for (const auto& [topic, unused] : target.topics()) {
         if (const auto other = mirror_of(topic); other && *other != plan.name) {
             const auto state = MirrorStore(*other).load(target).value_or(MirrorState{});
             for (const auto& [id, taken] : state.topics) {
-                if (!has_switched(state.phase) &&
-                    std::ranges::count(plan.topics, taken.name, &MirroredTopic::name) > 0) {
+                if (!has_switched(state.phase) && names.contains(taken.name)) {
                     return fail(ErrorKind::refused,
                                 fmt::format("the mirror {} already copies {}", *other, taken.name));
                 }
@@ -285,10 +293,14 @@ Result<void> restore_timestamp_settings(const MirrorState& state, MirrorCluster&
                                         TopicClient& client) {
     for (const auto& [id, topic] : state.topics) {
         const auto* const copy = target.find(topic.name);
-        if (!topic.is_created || copy == nullptr || id_of(*copy) != id) {
+        if ((!topic.is_created && !topic.has_append_time) || copy == nullptr ||
+            id_of(*copy) != id) {
             continue;
         }
-        TopicAlterOptions options{.unset = {kTimestampLimits.begin(), kTimestampLimits.end()}};
+        TopicAlterOptions options;
+        if (topic.is_created) {
+            options.unset = {kTimestampLimits.begin(), kTimestampLimits.end()};
+        }
         if (topic.has_append_time) {
             options.config[kTimestampType] = "LogAppendTime";
         }

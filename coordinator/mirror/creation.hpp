@@ -12,6 +12,7 @@ struct CreationPlan {
     std::vector<MirroredTopic> topics = {};  // The mirror will have these.
     std::vector<guard::TopicCreation> creations = {};
     std::vector<guard::TopicChange> changes = {};
+    std::vector<std::string> groups = {};  // These read them now.
     std::vector<std::string> warnings = {};
 };
 
@@ -24,7 +25,7 @@ Result<CreationPlan> plan_creation(CreationPlan plan, const MirrorState* earlier
 Result<void> create_mirror(const CreationPlan& plan, MirrorStore& store, MirrorCluster& target,
                            TopicClient& client);
 
-// Gives the topics that the mirror has created the timestamp settings that clients need.
+// Gives the copies the timestamp settings that clients need.
 Result<void> restore_timestamp_settings(const MirrorState& state, MirrorCluster& target,
                                         TopicClient& client);
 

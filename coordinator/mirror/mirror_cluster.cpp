@@ -80,7 +80,7 @@ std::unexpected<Error> MirrorCluster::failure(std::string_view what, const std::
     const bool is_source = side_ == Side::source;
     return fail(ErrorKind::unreachable,
                 fmt::format("cannot {} on the {}: {}", what, is_source ? "source" : "target", why),
-                is_source ? kSourceUnreadable : "TARGET_UNREADABLE");
+                is_source ? "SOURCE_UNREADABLE" : "TARGET_UNREADABLE");
 }
 
 template <class Decode>

@@ -15,8 +15,6 @@ using Settings = std::map<std::string, std::string>;
 
 // Stands for the last stable offset in offsets().
 inline constexpr std::int64_t kStableOffset = -100;
-// Every error of the source has this code.
-inline constexpr const char* kSourceUnreadable = "SOURCE_UNREADABLE";
 
 class MirrorCluster {
   public:

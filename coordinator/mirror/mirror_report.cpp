@@ -24,10 +24,10 @@ constexpr std::array<ProblemKind, 8> kProblemKinds{{
     {kMirrorStalled, "remove the cause, and restart `ballast mirror run NAME`"},
     {kLagUnknown, "check both clusters, and the log of `ballast mirror run NAME`"},
     {kTopicRecreated,
-     "delete the topic on the target and repeat `ballast mirror create NAME`, or leave it out of "
-     "--topics"},
+     "the copy may have the only remaining records. To keep it, repeat `ballast mirror create "
+     "NAME` without it in --topics; to copy the new topic instead, delete the copy first"},
     {kRecordsLost, "`ballast mirror cutover NAME` now needs --accept-loss"},
-    {kNotCopied, "repeat `ballast mirror create NAME`"},
+    {kNotCopied, "repeat `ballast mirror create NAME`, with the source's --command-config"},
     {kPositionsOld, "check that the source's login may describe the groups"},
     {kLateWrites, "move the remaining producers to this cluster, and recover those records"},
 }};

@@ -28,6 +28,7 @@ Result<void> read_definition(const JsonView& view, Definition& definition) {
     TRY(definition.cluster_id, view.string("cluster_id"));
     TRY(definition.topics, view.string("topics"));
     TRY(definition.groups, view.string("groups"));
+    TRY(definition.user, view.string("user"));
     return {};
 }
 
@@ -182,7 +183,8 @@ void put(Records& records, const Definition& definition) {
     records["mirror"] = to_json(object_of({{"bootstrap", definition.bootstrap},
                                            {"cluster_id", definition.cluster_id},
                                            {"topics", definition.topics},
-                                           {"groups", definition.groups}}));
+                                           {"groups", definition.groups},
+                                           {"user", definition.user}}));
 }
 
 void put(Records& records, Phase phase) {

@@ -29,6 +29,7 @@ struct Definition {
     std::string cluster_id;
     std::string topics;  // Both patterns are regular expressions for whole names.
     std::string groups;
+    std::string user = {};  // `create` gives it the ACLs for each new topic.
 };
 
 enum class Phase : std::uint8_t { copying, cutting_over, cut_over, failing_over, failed_over };

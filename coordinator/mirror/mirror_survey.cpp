@@ -3,9 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
+#include <ranges>
 
 #include "common/base/plural.hpp"
+#include "common/base/text.hpp"
 #include "common/kafka/list_offsets.hpp"
 #include "coordinator/mirror/maker_settings.hpp"
 #include "coordinator/mirror/mirror_report.hpp"
@@ -60,8 +61,8 @@ Result<void> MirrorSurvey::compare_topics() {
     }
     std::vector<std::string> added;
     for (const auto& [name, topic] : source_.topics()) {
-        if (!known.contains(name) && can_be_mirrored(name) && pattern.matches(name)) {
-            added.push_back(name);
+        if (!known.contains(name) && !kafka::is_internal(topic) && pattern.matches(name)) {
+            (can_be_mirrored(name) ? added : reserved).push_back(name);
         }
     }
     add_problem(
@@ -72,7 +73,9 @@ Result<void> MirrorSurvey::compare_topics() {
     add_problem(problems, kRecordsLost,
                 "these topics were deleted on the source, or its login may no longer see them",
                 deleted);
-    add_problem(problems, kNotCopied, "these topics were deleted or replaced on the target",
+    add_problem(problems, kNotCopied,
+                "these topics were deleted or replaced on the target, or the mirror's user may not "
+                "see them",
                 replaced);
     add_problem(problems, kNotCopied, "these topics have new partitions", grown);
     add_problem(problems, kNotCopied, "these topics are new", added);
@@ -133,7 +136,11 @@ Result<void> MirrorSurvey::find_oldest_records(Millis now, bool is_thorough) {
     for (const auto& [has_moved, lead, id, number] : waiting) {
         const auto at = static_cast<std::size_t>(number);
         auto& [done, waits_since] = state_.progress[id].partitions[at];
-        TRY(const auto oldest, first_record(partition_of(id, number).source, done));
+        const auto found = first_record(partition_of(id, number).source, done);
+        if (!found && !is_thorough) {
+            continue;  // A quota may throttle it, and the lag remains an upper bound.
+        }
+        TRY(const auto oldest, found);
         done = oldest ? oldest->offset : samples[id][at].stable;
         waits_since = done < samples[id][at].end ? waits_since : 0;
         if (oldest && oldest->timestamp >= 0) {
@@ -192,32 +199,46 @@ Result<void> MirrorSurvey::measure(CompactedTopic& offsets, Millis now, bool is_
     return {};
 }
 
-Result<std::vector<Group>> MirrorSurvey::read_groups() {
-    TRY(const auto pattern, NamePattern::parse(state_.definition.groups, "--groups"));
-    std::set<std::string> names;
-    for (const auto& [id, topic] : state_.topics) {
-        names.insert(topic.name);
-    }
-    TRY(auto groups, source_.groups());
-    std::erase_if(groups, [&](Group& group) {
+Result<std::vector<Group>> read_mirrored_groups(MirrorCluster& source, const std::string& pattern,
+                                                const std::set<std::string>& topics) {
+    TRY(const auto wanted, NamePattern::parse(pattern, "--groups"));
+    TRY(auto groups, source.groups());
+    for (auto& group : groups) {
         std::erase_if(group.partitions,
-                      [&](const auto& one) { return !names.contains(one.topic); });
+                      [&](const auto& one) { return !topics.contains(one.topic); });
+    }
+    std::erase_if(groups, [&](const Group& group) {
         return group.partitions.empty() || group.type == kafka::GroupType::share ||
-               !pattern.matches(group.name);
+               !wanted.matches(group.name);
     });
     return groups;
 }
 
+Result<std::vector<Group>> MirrorSurvey::read_groups() {
+    std::set<std::string> names;
+    for (const auto& [id, topic] : state_.topics) {
+        names.insert(topic.name);
+    }
+    return read_mirrored_groups(source_, state_.definition.groups, names);
+}
+
+std::vector<std::string> MirrorSurvey::topic_names() const {
+    std::vector<std::string> names;
+    names.reserve(topics.size());
+    for (const auto& [id, topic] : topics) {
+        names.push_back(topic.name);
+    }
+    return names;
+}
+
 Result<GroupPositions> MirrorSurvey::translate_groups(const std::vector<Group>& groups,
-                                                      std::int64_t most_records) {
+                                                      TranslationPass& pass) {
     std::map<PartitionName, std::multimap<std::int64_t, std::string>> readers;
     GroupPositions translated;
     for (const auto& group : groups) {
         translated[group.name] = state_.groups[group.name];
-        // A topic that is no longer copied keeps the positions that it had.
-        std::erase_if(translated[group.name], [&](const auto& entry) {
-            return topics.contains(entry.first) || !state_.topics.contains(entry.first);
-        });
+        std::erase_if(translated[group.name],
+                      [&](const auto& entry) { return !state_.topics.contains(entry.first); });
         for (const auto& partition : group.partitions) {
             if (partition.committed) {
                 readers[{partition.topic, partition.partition}].emplace(*partition.committed,
@@ -225,16 +246,20 @@ Result<GroupPositions> MirrorSurvey::translate_groups(const std::vector<Group>& 
             }
         }
     }
-    std::vector<std::string> names;
-    for (const auto& [id, topic] : topics) {
-        names.push_back(topic.name);
-    }
-    TRY(auto settings, target_.settings(names, {"cleanup.policy"}));
-    for (const auto& [id, topic] : topics) {
+    TRY(auto settings, target_.settings(topic_names(), {"cleanup.policy"}));
+    const auto first = topics.lower_bound(std::exchange(pass.next_topic, ""));
+    for (const auto& [id, topic] : std::ranges::subrange(first, topics.end())) {
+        if (id != first->first && SystemClock().steady() > pass.until) {
+            pass.next_topic = id;
+            break;
+        }
+        for (auto& [group, positions] : translated) {
+            positions.erase(id);
+        }
         for (const auto& name : partitions_of(topic.name, topic.partitions)) {
             auto partition = partition_of(id, name.second);
             partition.is_compacted = settings[topic.name]["cleanup.policy"] != "delete";
-            partition.most_records = most_records;
+            partition.most_records = pass.most_records;
             for (const auto& [committed, group] : readers[name]) {
                 TRY(translated[group][id][name.second],
                     translate(partition, committed, state_.groups[group][id][name.second]));
@@ -260,6 +285,31 @@ Result<std::vector<std::string>> MirrorSurvey::find_other_ends() {
         }
     }
     return differing;
+}
+
+// The clusters delete at different moments, so a record that has expired on both does not count.
+Result<std::vector<std::string>> MirrorSurvey::find_expired_copies(Millis now) {
+    std::vector<std::string> expired;
+    TRY(auto settings, source_.settings(topic_names(), {"retention.ms"}));
+    for (const auto& [id, topic] : topics) {
+        const auto kept = parse_integer(settings[topic.name]["retention.ms"]).value_or(-1);
+        for (const auto& name : partitions_of(topic.name, topic.partitions)) {
+            const auto partition = partition_of(id, name.second);
+            if (partition.target.start == 0) {
+                continue;
+            }
+            TRY(const auto from,
+                partition.source.find_time(kept < 0 ? 0 : std::max<Millis>(now - kept, 0)));
+            TRY(const auto original,
+                first_record(partition.source, from < 0 ? partition.source.end : from));
+            TRY(const auto oldest, first_record(partition.target, 0));
+            if (original && original->offset <= partition.last_copied &&
+                (!oldest || oldest->timestamp > original->timestamp)) {
+                expired.push_back(to_string(name));
+            }
+        }
+    }
+    return expired;
 }
 
 }  // namespace ballast::mirror

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/regex.hpp>
+#include <set>
 
 #include "coordinator/mirror/compacted_topic.hpp"
 #include "coordinator/mirror/progress.hpp"
@@ -17,6 +18,17 @@ class NamePattern {
   private:
     boost::regex pattern_;
 };
+
+struct TranslationPass {
+    std::int64_t most_records = 0;
+    // Topics that are not reached by then keep their positions, and the next call begins with them.
+    SteadyTime until = SteadyTime::max();
+    std::string next_topic = {};  // It is empty once the pass is complete.
+};
+
+// Returns the source's groups that match the pattern and read one of the topics.
+Result<std::vector<Group>> read_mirrored_groups(MirrorCluster& source, const std::string& pattern,
+                                                const std::set<std::string>& topics);
 
 class MirrorSurvey {
   public:
@@ -36,14 +48,16 @@ class MirrorSurvey {
     std::int64_t stalled_seconds = 0;
     std::vector<std::string> behind;  // The partition that has waited longest comes first.
     std::vector<std::string> in_transaction;
+    std::vector<std::string> reserved;  // These topics match, but cannot be mirrored.
     std::vector<Problem> problems;
 
-    // Returns the source's groups that match the mirror and read its topics.
     Result<std::vector<Group>> read_groups();
     Result<GroupPositions> translate_groups(const std::vector<Group>& groups,
-                                            std::int64_t most_records);
+                                            TranslationPass& pass);
     // Returns the partitions whose last record on the target is not the last one that was copied.
     Result<std::vector<std::string>> find_other_ends();
+    // Returns the partitions in which the target has deleted what the source's retention keeps.
+    Result<std::vector<std::string>> find_expired_copies(Millis now);
 
   private:
     MirrorCluster& source_;
@@ -54,6 +68,7 @@ class MirrorSurvey {
     Result<void> take_samples(const CompactedTopic& offsets);
     Result<void> find_oldest_records(Millis now, bool is_thorough);
     void sum_up(Millis now);
+    std::vector<std::string> topic_names() const;
     CopiedPartition partition_of(const std::string& id, std::int32_t number);
 };
 

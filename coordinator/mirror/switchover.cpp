@@ -115,6 +115,12 @@ Result<void> Switchover::check_records(MirrorSurvey& survey) {
                     "is not the source's in",
                     differing);
     }
+    TRY(const auto expired, survey.find_expired_copies(millis_now()));
+    add_problem(problems, kRecordsLost,
+                "the target's retention has deleted records that the source keeps in", expired);
+    add_problem(outcome_.warnings, "NAME_RESERVED",
+                "these topics stay behind, because MirrorMaker reserves their names",
+                survey.reserved);
     for (auto& problem : problems) {
         const guard::Effect loss{.kind = guard::EffectKind::loses_records};
         const bool is_accepted = problem.code == kRecordsLost &&
@@ -154,25 +160,30 @@ Result<std::vector<std::string>> Switchover::watch_source(MirrorCluster& source,
 }
 
 // The positions are stored first, so that a repeated command recognizes them.
-Result<void> Switchover::commit(const GroupPositions& positions) {
+Result<void> Switchover::commit(GroupPositions positions) {
     std::vector<std::string> uncertain;
-    for (const auto& [name, topics] : positions) {
+    for (auto& [name, topics] : positions) {
+        const bool has_own = has_own_offsets(name);
         TRY(const auto group, target_.reader().locate_for_commit(name));
         std::map<PartitionName, std::int64_t> own;
         for (const auto& partition : group.partitions) {
-            if (partition.committed && has_own_offsets(name)) {
+            if (partition.committed && has_own) {
                 own[{partition.topic, partition.partition}] = *partition.committed;
             }
         }
         guard::OffsetChange change{.group = name};
-        for (const auto& [id, partitions] : topics) {
+        for (auto& [id, partitions] : topics) {
             const auto topic = state_.topics.find(id);
             const auto* const copy =
                 topic == state_.topics.end() ? nullptr : target_.find(topic->second.name);
             if (copy == nullptr || id_of(*copy) != id) {
                 continue;
             }
-            for (const auto& [number, position] : partitions) {
+            TRY(auto starts, target_.offsets(partitions_of(copy->name, topic->second.partitions),
+                                             kafka::kEarliestOffset));
+            for (auto& [number, position] : partitions) {
+                // Below the log start, auto.offset.reset would decide, and by default skip all.
+                position.target = std::max(position.target, starts[{copy->name, number}]);
                 change.offsets.push_back({copy->name, number, position.target});
                 if (const auto known = own.find({copy->name, number}); known != own.end()) {
                     change.skipped_records +=
@@ -202,8 +213,9 @@ Result<void> Switchover::commit(const GroupPositions& positions) {
 Result<void> Switchover::switch_groups(MirrorCluster& source, MirrorSurvey& survey,
                                        const std::vector<Group>& groups) {
     constexpr std::int64_t kMostScanned = 2'000'000;
-    TRY(const auto positions, survey.translate_groups(groups, kMostScanned));
-    TRY_VOID(commit(positions));
+    TranslationPass pass{.most_records = kMostScanned};
+    TRY(auto positions, survey.translate_groups(groups, pass));
+    TRY_VOID(commit(std::move(positions)));
     TRY(const auto written, watch_source(source, survey, 0s));
     add_problem(outcome_.refusals, kStillWritten, "a producer has returned to", written);
     TRY(const auto later, survey.read_groups());
@@ -228,6 +240,9 @@ Result<SwitchOutcome> Switchover::cut_over(MirrorCluster& source) {
     add_problem(outcome_.refusals, kStillWritten, "stop the producers of", written);
 
     TRY(state_, store_.load(target_));
+    if (state_.phase != Phase::copying && state_.phase != Phase::cutting_over) {
+        return fail(ErrorKind::refused, "another command has switched this mirror meanwhile");
+    }
     MirrorSurvey survey(source, target_, state_);
     TRY_VOID(survey.measure(offsets, millis_now(), true));
     TRY_VOID(check_records(survey));
@@ -241,6 +256,7 @@ Result<SwitchOutcome> Switchover::cut_over(MirrorCluster& source) {
         outcome_.refusals.push_back({kGroupActive, "a group has only just stopped; try again"});
     }
     if (options_.is_dry_run) {
+        std::ranges::transform(groups, std::back_inserter(outcome_.groups), &Group::name);
         return outcome_;
     }
     if (outcome_.refusals.empty()) {
@@ -249,7 +265,8 @@ Result<SwitchOutcome> Switchover::cut_over(MirrorCluster& source) {
         TRY_VOID(switch_groups(source, survey, groups));
     }
     if (!outcome_.refusals.empty()) {
-        TRY_VOID(enter(Phase::copying));
+        TRY(state_, store_.load(target_));
+        TRY_VOID(enter(state_.phase == Phase::cutting_over ? Phase::copying : state_.phase));
         return outcome_;
     }
     TRY_VOID(enter(Phase::cut_over));
@@ -284,7 +301,7 @@ Result<SwitchOutcome> Switchover::fail_over() {
     add_problem(outcome_.warnings, kGroupActive,
                 "these groups get no position, because they have members on the target", active);
     add_problem(outcome_.warnings, kGroupHasOffsets, kOwnOffsets, with_offsets);
-    TRY_VOID(commit(positions));
+    TRY_VOID(commit(std::move(positions)));
     TRY_VOID(enter(Phase::failed_over));
     TRY_VOID(restore_timestamp_settings(state_, target_, client_));
     return outcome_;

@@ -49,7 +49,7 @@ class Switchover {
                                                   std::chrono::milliseconds time);
     Result<void> switch_groups(MirrorCluster& source, MirrorSurvey& survey,
                                const std::vector<Group>& groups);
-    Result<void> commit(const GroupPositions& positions);
+    Result<void> commit(GroupPositions positions);
 };
 
 // The lines that say what a failover may lose and repeat. Errors: refused.

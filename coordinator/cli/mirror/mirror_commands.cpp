@@ -41,6 +41,7 @@ class MirrorCommand {
             earlier ? earlier->definition : Definition{.topics = ".*", .groups = ".*"};
         definition.bootstrap = read_.text("from").value_or(definition.bootstrap);
         definition.topics = read_.text("topics").value_or(definition.topics);
+        definition.user = read_.text("user").value_or(definition.user);
         definition.groups = read_.text("groups").value_or(definition.groups);
         if (definition.bootstrap.empty() && !read_.flag("command-config")) {
             return fail(ErrorKind::invalid, "name a broker of the source with --from HOST:PORT");
@@ -62,6 +63,7 @@ class MirrorCommand {
             terminal_.write(fmt::format("topic {}: {} -> {} partitions\n", change.topic,
                                         change.partitions_from, change.partitions_to));
         }
+        print_groups(plan.groups);
         if (read_.flag("dry-run")) {
             return kExitDone;
         }
@@ -163,6 +165,14 @@ class MirrorCommand {
         print_warning(terminal_, printable(text));
     }
 
+    void print_groups(const std::vector<std::string>& groups) {
+        terminal_.result()["groups"] = text_array(groups);
+        terminal_.write(fmt::format(
+            "{}: {}\n", counted(groups.size(), "consumer group"),
+            groups.empty() ? "check --groups, and that the source's login may describe them"
+                           : printable(join(groups, ", "))));
+    }
+
     SwitchOptions switch_options() const {
         return {.accepts_loss = read_.flag("accept-loss"),
                 .overwrites_offsets = read_.flag("overwrite-offsets"),
@@ -183,15 +193,15 @@ class MirrorCommand {
     }
 
     Result<void> grant_rights(const CreationPlan& plan) {
-        const auto user = read_.text("user");
-        if (!user) {
+        const auto& user = plan.definition.user;
+        if (user.empty()) {
             return {};
         }
         Json::Value body;
         const auto allow = [&](const char* operation, const char* resource, const std::string& name,
                                const char* pattern = "LITERAL") {
             auto& acl = body["acls"].append(Json::Value());
-            acl["principal"] = *user;
+            acl["principal"] = user;
             acl["permission"] = "ALLOW";
             acl["operation"] = operation;
             acl["resource"] = resource;
@@ -256,13 +266,11 @@ class MirrorCommand {
         if (!outcome.refusals.empty()) {
             return kExitRefused;
         }
-        terminal_.result()["groups"] = text_array(outcome.groups);
-        terminal_.write(
-            read_.flag("dry-run")
-                ? "yes: the cutover is possible now\n"
-                : fmt::format("committed the positions of {}\nlater writes to the source are not "
-                              "copied\nnext: start the clients on this cluster\n",
-                              counted(outcome.groups.size(), "consumer group")));
+        print_groups(outcome.groups);
+        terminal_.write(read_.flag("dry-run")
+                            ? "yes: the cutover is possible now\n"
+                            : "their positions are committed, and later writes to the source are "
+                              "not copied\nnext: start the clients on this cluster\n");
         return kExitDone;
     }
 };
@@ -303,8 +311,8 @@ std::vector<CommandSpec> mirror_rows() {
          .summary = "Prepare to copy topics from another Kafka cluster",
          .text = "Creates the topics with the source's partitions, retention, cleanup policy and "
                  "record size. A topic that exists must be empty. The source is never changed.\n"
-                 "Repeat the command to add new topics and partitions; it remembers --from, "
-                 "--topics and --groups.",
+                 "Repeat the command to add new topics and partitions; it remembers all options "
+                 "but --command-config.",
          .arguments = {name},
          .options = {text_option("from", "HOST:PORT",
                                  "Brokers of the source (default: bootstrap.servers in the file)"),
@@ -314,9 +322,7 @@ std::vector<CommandSpec> mirror_rows() {
                      text_option("user", "USER",
                                  "Give this user the ACLs that `mirror run` needs on this cluster"),
                      dry_run(), result_output()},
-         .examples = {{"ballast mirror create old --from old:9093 --command-config old.properties "
-                       "--topics 'orders.*'",
-                       ""}},
+         .examples = {{"ballast mirror create old --from old:9092 --topics 'orders.*'", ""}},
          .exit_codes = {{0, "the mirror has its topics"}, unreachable, refused}},
         {.path = "mirror run",
          .run = run_mirror,
@@ -336,8 +342,7 @@ std::vector<CommandSpec> mirror_rows() {
                      {.name = "kafka-home",
                       .value = value(ValueKind::folder, "DIR"),
                       .help = "Use the MirrorMaker of this unpacked Kafka 4"}},
-         .examples = {{"ballast mirror run old --command-config old.properties --target-config "
-                       "mirror.properties",
+         .examples = {{"ballast mirror run old --command-config old.conf --target-config new.conf",
                        ""}},
          .exit_codes = {{0, "it was interrupted"},
                         {1, "MirrorMaker is not installed, or keeps exiting"}},
@@ -356,7 +361,7 @@ std::vector<CommandSpec> mirror_rows() {
                         unreachable}},
         {.path = "mirror cutover",
          .run = run_on_target<&MirrorCommand::cut_over>,
-         .summary = "End a mirror once everything is copied, and position the groups",
+         .summary = "End a mirror once everything is copied",
          .text = "Stop the source's producers and consumers first. The command refuses, with every "
                  "reason, until all records that the source still has are copied. It then stops "
                  "MirrorMaker and commits each group's position. A position that is uncertain may "

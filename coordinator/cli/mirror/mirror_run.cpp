@@ -98,7 +98,10 @@ class MirrorRunner {
     std::unique_ptr<MirrorCluster> target_;
     MirrorState state_;
     std::map<std::string, std::int64_t> copied_;  // MirrorMaker runs with these partition counts.
+    std::set<std::string> started_names_;
     SteadyTime started_;
+    TranslationPass pass_{.most_records = 100'000};
+    Millis pass_began_ = 0;
     SteadyTime next_translation_;
     int restarts_ = 0;
     std::string failure_;
@@ -121,6 +124,7 @@ class MirrorRunner {
             maker_.stop();
         }
         copied_.clear();
+        started_names_.clear();
     }
 
     bool has_new_phase() {
@@ -151,7 +155,6 @@ class MirrorRunner {
         const auto measured = measure();
         reading.written = to_millis(clock_.wall());
         reading.is_running = true;
-        reading.reaches_source = measured || measured.error().code != kSourceUnreadable;
         reading.failure = measured ? "" : measured.error().message;
         TRY_VOID(store_.store(*target_, reading));
         std::vector<std::string> lines;
@@ -169,7 +172,9 @@ class MirrorRunner {
             direct_source_->cluster_id() != definition.cluster_id) {
             TRY(direct_source_, open_mirror_source(read_, definition));
         }
+        state_.reading.reaches_source = false;
         TRY(const auto source, MirrorCluster::connect(direct_source_, MirrorCluster::Side::source));
+        state_.reading.reaches_source = true;
         if (state_.phase == Phase::copying) {
             TRY_VOID(forget_earlier_positions());
         }
@@ -203,17 +208,18 @@ class MirrorRunner {
 
     // A topic without progress is new to the mirror, but an earlier one may have had its name.
     Result<void> forget_earlier_positions() {
-        Records tombstones;
         TRY_VOID(offsets_.refresh(*target_));
+        Records tombstones;
         for (const auto& [id, topic] : state_.topics) {
-            if (!state_.progress.contains(id)) {
-                if (!copied_.empty() && tombstones.empty()) {
-                    stop_maker("the topics have changed");
-                    TRY_VOID(offsets_.refresh(*target_));
-                }
-                for (const auto& [name, number] : partitions_of(topic.name, topic.partitions)) {
-                    tombstones[position_key(name, number)] = "";
-                }
+            if (state_.progress.contains(id)) {
+                continue;
+            }
+            for (const auto& [name, number] : partitions_of(topic.name, topic.partitions)) {
+                tombstones[position_key(name, number)] = "";
+            }
+            if (started_names_.contains(topic.name)) {
+                stop_maker("the topics have changed");
+                TRY_VOID(offsets_.refresh(*target_));
             }
         }
         return offsets_.write(*target_, tombstones);
@@ -278,17 +284,23 @@ class MirrorRunner {
                         "turned off, and it reports that as two errors",
                         counted(topics.size(), "topic")));
         started_ = clock_.steady();
+        for (const auto& [id, topic] : topics) {
+            started_names_.insert(topic.name);
+        }
         return maker_.start(maker_settings(name_, from, to, topics));
     }
 
-    // The lag matters more, so this takes at most a fifth of the time, and its failure is only
+    // The lag matters more, so this takes at most a third of the time, and its failure is only
     // noted.
     void translate_if_due(MirrorSurvey& survey, Millis now) {
         if (const auto began = clock_.steady(); began >= next_translation_) {
+            pass_began_ = pass_.next_topic.empty() ? now : pass_began_;
+            pass_.until = began + 10s;
             const auto done = store_positions(survey);
             log_change(group_failure_, done ? "" : done.error().message);
-            state_.reading.translated = done ? now : state_.reading.translated;
-            next_translation_ = began + 5 * (clock_.steady() - began);
+            state_.reading.translated =
+                done && pass_.next_topic.empty() ? pass_began_ : state_.reading.translated;
+            next_translation_ = began + 3 * (clock_.steady() - began);
         }
         if (!group_failure_.empty() && !is_recent(state_.reading.translated, now)) {
             state_.reading.problems.push_back({kPositionsOld, group_failure_});
@@ -296,9 +308,8 @@ class MirrorRunner {
     }
 
     Result<void> store_positions(MirrorSurvey& survey) {
-        constexpr std::int64_t kMostScanned = 100'000;
         TRY(const auto groups, survey.read_groups());
-        TRY(const auto positions, survey.translate_groups(groups, kMostScanned));
+        TRY(const auto positions, survey.translate_groups(groups, pass_));
         Records changes;
         put(changes, "group", positions, state_.groups);
         return store_.write(*target_, changes);

@@ -3,6 +3,7 @@ import java.io.FileReader;
 import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.*;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
@@ -69,14 +70,14 @@ public class Applications {
   }
 
   /** Returns what the group would read next, without committing it. */
-  static String unread(String group, List<TopicPartition> all) {
+  static String read(String group, List<TopicPartition> all, Function<ConsumerRecord<String, String>, String> text) {
     var found = new StringJoiner(" ");
     try (var consumer = newConsumer(group)) {
       consumer.assign(all);
       var ends = consumer.endOffsets(all);
       while (all.stream().anyMatch(one -> consumer.position(one) < ends.get(one))) {
         for (var record : consumer.poll(Duration.ofMillis(50))) {
-          found.add(record.topic() + ":" + record.partition() + ":" + record.timestamp() + ":" + record.value().split("/")[0]);
+          found.add(text.apply(record));
         }
       }
     }
@@ -135,7 +136,13 @@ public class Applications {
         while (member.assignment().isEmpty()) member.poll(Duration.ofMillis(100));
       }
       case "leave" -> member.close();
-      case "unread" -> { return unread(words[1], partitions(words[2])); }
+      case "unread" -> {
+        var all = new ArrayList<TopicPartition>();
+        for (int i = 2; i < words.length; i++) all.addAll(partitions(words[i]));
+        return read(words[1], all,
+            record -> record.topic() + ":" + record.partition() + ":" + record.timestamp() + ":" + record.value().split("/")[0]);
+      }
+      case "dump" -> { return read("nobody", partitions(words[1]), record -> record.value()); }
       case "total" -> { return total(words[1]); }
       case "snapshot" -> { return snapshot(); }
       default -> throw new IllegalArgumentException(words[0]);

@@ -2,12 +2,14 @@
 """Mirrors from Kafka 3.9 with ZooKeeper, TLS and a SCRAM login that may only read, into Kafka 4.4
 with ACLs. The first is cut over. The second loses records, and then its source."""
 
+import json
 import os
 import pathlib
 import signal
 import subprocess
 import threading
 import unittest
+import urllib.request
 
 import bare_kafka
 from bare_kafka import wait_for
@@ -117,14 +119,20 @@ class Secured(Mirroring):
         self.source.leave()
         self.source.abort()
         wait_for("health reports the new topic", lambda: "app.later" in self.ballast("health", code=None))
-        self.mirror("create", "old", "--user", "mirror", says=["app.later", "3 -> 4"])
+        self.mirror("create", "old", says=["app.later", "3 -> 4"])
         self.source.send(TOPICS[1], 40)
+
+    def metrics(self):
+        address = json.loads((self.folder / "new/coordinator/coordinator.json").read_text())["address"]
+        with urllib.request.urlopen(f"http://{address}:9404/metrics", timeout=10) as answer:
+            return answer.read().decode()
 
     def check_secrets(self):
         password = (self.folder / "writer").read_text().split("password")[1].split('"')[1].rstrip("\\")
         texts = [pathlib.Path(f"/proc/{self.maker_pid()}/{name}").read_bytes() for name in ("cmdline", "environ")]
-        texts += [file.read_bytes() for file in self.folder.glob("new/**/__ballast_mirror.*/*.log")]
-        self.assertTrue(any(b"${file:" in text for text in texts) or len(texts) > 8)
+        for topic in {one.name.rpartition("-")[0] for one in self.folder.glob("new/**/__ballast_mirror.*")}:
+            texts.append(self.target.dump(topic).encode())
+        self.assertTrue(any(b"${file:" in text for text in texts))
         for secret in ("s3cret", password):
             self.assertFalse(any(secret.encode() in text for text in texts))
             self.assertNotIn(secret, (self.folder / "mirror.log").read_text())
@@ -136,7 +144,7 @@ class Secured(Mirroring):
         self.ballast("mirror", "status", "old", code=1, says=["never run"])
         self.run_mirror("old")
         self.await_caught_up("old")
-        self.assertIn('ballast_mirror_lag_records{mirror="old"}', self.ballast("metrics"))
+        wait_for("the lag is exported", lambda: 'ballast_mirror_lag_records{mirror="old"} 0' in self.metrics())
         self.check_refusals()
         groups = {f"group-{percent}": percent for percent in (0, 3, 10, 25, 33, 50, 61, 75, 80, 90, 99, 100)}
         for group, percent in groups.items():
@@ -149,11 +157,10 @@ class Secured(Mirroring):
         said = self.mirror("cutover", "old", "--overwrite-offsets", says=["later writes to the source"])
         self.assertIn("12 consumer groups", said)
         for group in groups:
-            for topic in TOPICS:
-                unread, gets = (one.unread(group, topic).split() for one in (self.source, self.target))
-                self.assertEqual(set(unread) - set(gets), set(), (group, topic))
-                if topic != "app.compacted":  # The target keeps what the source has compacted since.
-                    self.assertEqual(set(gets) - set(unread), set(), (group, topic))
+            unread, gets = (set(one.unread(group, *TOPICS).split()) for one in (self.source, self.target))
+            self.assertEqual(unread - gets, set(), group)
+            # The target keeps what the source has compacted since.
+            self.assertEqual({one for one in gets - unread if "compacted" not in one}, set(), group)
         self.assertEqual(before, self.source.snapshot())
         self.assertIn("LogAppendTime", self.ballast("topic", "describe", "app.stamped"))
         self.mirror("cutover", "old", says=["already complete"])
@@ -163,9 +170,25 @@ class Secured(Mirroring):
         self.ballast("mirror", "delete", "old", code=4, says=["--yes"])
         self.ballast("mirror", "delete", "old", "--yes")
 
+    def creates_again(self):
+        try:
+            return self.source.create("dr.recreated", 1) == ""
+        except RuntimeError as error:
+            self.assertIn("TopicExistsException", str(error))
+            return False
+
+    def check_expired_copies(self):
+        """A group whose records the target has deleted must not be left to auto.offset.reset."""
+        self.source.send("dr.short", 50)
+        self.source.position("late", 10, "dr.short")
+        self.await_caught_up("dr")
+        self.target.trim("dr.short", 100)
+        self.mirror("cutover", "dr", *QUICK, "--accept-loss", "--dry-run",
+                    says=["possible now", "source keeps in: dr.short-0"])
+
     def check_losses(self):
         source = self.source
-        for topic in ("dr.recreated", "dr.overtaken", "dr.large", "dr.events"):
+        for topic in ("dr.recreated", "dr.overtaken", "dr.large", "dr.events", "dr.short"):
             source.create(topic, 1, "max.message.bytes=3000000")
             source.send(topic, 100)
         source.position("analytics", 50, "dr.events")
@@ -175,8 +198,7 @@ class Secured(Mirroring):
         self.stop_mirror()
         wait_for("health reports the stop", lambda: "MIRROR_STOPPED" in self.ballast("health", code=None))
         source.delete("dr.recreated")
-        wait_for("the topic is gone", lambda: source.exists("dr.recreated") == "false")
-        source.create("dr.recreated", 1)
+        wait_for("the topic is created again", self.creates_again)
         source.send("dr.recreated", 150)
         source.send("dr.overtaken", 100)
         source.trim("dr.overtaken", 160)
@@ -186,11 +208,10 @@ class Secured(Mirroring):
         self.await_caught_up("dr")
         self.assertEqual(self.target.total("dr.recreated"), "100")
         self.ballast("topic", "delete", "dr.recreated", "--yes")
-        self.mirror("create", "dr", "--user", "mirror")
+        self.mirror("create", "dr")
         self.await_caught_up("dr")
         self.assertEqual(self.target.total("dr.recreated"), "150")
         self.mirror("cutover", "dr", *QUICK, code=4, says=["--accept-loss"])
-        self.mirror("cutover", "dr", *QUICK, "--accept-loss", "--dry-run", says=["possible now"])
 
     def check_failover(self):
         self.ballast("topic", "alter", "dr.large", "--config", "max.message.bytes=100000", "--yes")
@@ -214,11 +235,14 @@ class Secured(Mirroring):
         gets = set(self.target.unread("analytics", "dr.events").split())
         self.assertLessEqual(gets, unread)
         self.assertEqual(len(unread - gets), lost - 1)
+        late = json.loads(self.ballast("group", "describe", "late", "-o", "json"))
+        self.assertEqual([one["current_offset"] for one in late["partitions"]], [100])
 
     def test_both_mirrors(self):
         self.start_clusters()
         self.check_cutover()
         self.check_losses()
+        self.check_expired_copies()
         self.check_failover()
 
 

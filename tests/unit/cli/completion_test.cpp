@@ -78,16 +78,16 @@ TEST_F(BashCompletion, IsRegistered) {
 }
 
 TEST_F(BashCompletion, OffersEveryCommand) {
-    EXPECT_THAT(
-        offered({""}),
-        UnorderedElementsAre(
-            "up", "status", "logs", "events", "down", "support", "completion", "version", "kafka",
-            "help", "config", "topic", "group", "node", "agent", "health", "top", "may-stop",
-            "plan", "dashboard", "log-level", "roll", "operations", "canary", "jmx", "metrics",
-            "context", "nodes", "coordinator", "diff", "apply", "drift", "overrides", "upgrade",
-            "edit", "revisions", "quota", "export", "import", "user", "acl", "client-config",
-            "certificates", "scale", "rebalance", "migrate", "backup", "restore", "quorum", "token",
-            "secrets", "init", "join", "join-token", "hosts", "doctor", "attach", "detach"));
+    EXPECT_THAT(offered({""}),
+                UnorderedElementsAre(
+                    "up", "status", "logs", "events", "down", "support", "completion", "version",
+                    "kafka", "help", "config", "topic", "group", "node", "agent", "health", "top",
+                    "may-stop", "plan", "dashboard", "log-level", "roll", "operations", "canary",
+                    "jmx", "metrics", "context", "nodes", "coordinator", "diff", "apply", "drift",
+                    "overrides", "upgrade", "edit", "revisions", "quota", "export", "import",
+                    "user", "acl", "client-config", "certificates", "scale", "rebalance", "migrate",
+                    "backup", "restore", "quorum", "token", "secrets", "init", "join", "join-token",
+                    "hosts", "maintenance", "update", "mirror", "doctor", "attach", "detach"));
     EXPECT_THAT(offered({"agent", ""}), UnorderedElementsAre("upgrade"));
     EXPECT_THAT(offered({"st"}), UnorderedElementsAre("status"));
     EXPECT_THAT(offered({"topic", ""}),

@@ -22,7 +22,7 @@ const WrongLine kWrongLines[] = {
      "plan, roll, operations, scale, rebalance, diff, apply, overrides, edit, drift, revisions, "
      "upgrade, "
      "migrate, metrics, jmx, log-level, node, nodes, coordinator, init, join, join-token, hosts, "
-     "context, agent, backup, restore, quorum, "
+     "maintenance, update, mirror, context, agent, backup, restore, quorum, "
      "support, kafka, doctor, attach, detach, help, completion, version"},
     {{""}, "unknown command ''"},
     {{"stauts"}, "did you mean status?"},

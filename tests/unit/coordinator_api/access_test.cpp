@@ -59,7 +59,7 @@ TEST(AccessOf, EachRouteIsRefusedWithoutATokenACertificateOrALogin) {
         const bool for_hosts =
             route.pattern == "/v1/join" || route.pattern.starts_with("/v1/host/");
         const bool open = for_hosts || route.pattern == "/healthz";
-        const int served = for_hosts ? 502 : 200;
+        const int served = operation.id == "changeOwnMaintenance" ? 400 : for_hosts ? 502 : 200;
         const auto status = api.call(route.method, route.pattern, {}).status;
         EXPECT_EQ(status, open ? served : 401) << route.pattern;
         auto wrong = Ask::with_token("wrong-wrong-wrong-wrong-wrong");

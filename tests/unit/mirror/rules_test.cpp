@@ -54,7 +54,8 @@ TEST(MirrorProgress, DoubtsAShrunkLogAndExpiredTombstones) {
 
 // These are the values that 0.3.0 stores.
 const Records kStored{
-    {"mirror", R"({"bootstrap":"old:9093","cluster_id":"c","groups":".*","topics":"a.*"})"},
+    {"mirror",
+     R"({"bootstrap":"old:9093","cluster_id":"c","groups":".*","topics":"a.*","user":""})"},
     {"phase", R"({"phase":"copying"})"},
     {"reading", R"({"failure":"","measured":1800000000000,"reaches_source":true,"records":7,)"
                 R"("running":true,"seconds":3,"translated":0,"written":1800000000000})"},
