@@ -1,13 +1,18 @@
 // Audit rules for topics, partitions and consumer groups.
 #include <fmt/format.h>
 #include <algorithm>
+#include <bit>
 #include "common/base/text.hpp"
 #include "coordinator/doctor/audit.hpp"
 #include "coordinator/plan/min_isr.hpp"
-#include "coordinator/plan/partition_counts.hpp"
 
 namespace ballast::coordinator {
 namespace {
+
+// During a reassignment, Kafka lists the old and the new replicas together.
+int target_replicas(const PartitionView& partition) {
+    return static_cast<int>(partition.replicas.size()) - std::popcount(partition.removing);
+}
 
 Subjects topics_with_too_few_replicas(const AuditFacts& facts) {
     const auto& table = facts.view.kafka.partitions;
@@ -69,7 +74,7 @@ std::vector<AuditRule> topic_rules() {
          "Reassign the topic to 3 replicas. The broker setting applies only when the topic is "
          "created.",
          partitions_where([](auto& topic, auto& partition, auto) {
-             return topic.internal && factor_of(partition) == 1;
+             return topic.internal && target_replicas(partition) == 1;
          })},
         {"MIN_ISR_ABOVE_REPLICAS", critical,
          "min.insync.replicas exceeds the replication factor, so Kafka before 3.7 rejects every "
@@ -79,23 +84,25 @@ std::vector<AuditRule> topic_rules() {
          "With one replica, every restart is an outage and a lost disk loses the records.",
          "Reassign the topic to 3 replicas.",
          partitions_where([](auto& topic, auto& partition, auto) {
-             return !topic.internal && factor_of(partition) == 1;
+             return !topic.internal && target_replicas(partition) == 1;
          })},
         {"TWO_REPLICAS", info, "With two replicas, a restart leaves only one copy of new records.",
-         "Reassign the topic to 3 replicas.",
-         partitions_where([](auto&, auto& partition, auto) { return factor_of(partition) == 2; })},
+         "Reassign the topic to 3 replicas.", partitions_where([](auto&, auto& partition, auto) {
+             return target_replicas(partition) == 2;
+         })},
         {"MIN_ISR_TOO_HIGH", warning,
          "min.insync.replicas is not below the replication factor, so acks=all writes fail during "
          "every restart.",
          "Add a replica, or lower min.insync.replicas.",
          partitions_where([](auto&, auto& partition, auto min_isr) {
-             return factor_of(partition) > 1 && min_isr.value_or(0) >= factor_of(partition);
+             return target_replicas(partition) > 1 &&
+                    min_isr.value_or(0) >= target_replicas(partition);
          })},
         {"MIN_ISR_ONE", warning,
          "With min.insync.replicas=1, a write with acks=all can be acknowledged by one broker and "
          "then lost.",
          "Set min.insync.replicas=2.", partitions_where([](auto&, auto& partition, auto min_isr) {
-             return factor_of(partition) >= 3 && min_isr == 1;
+             return target_replicas(partition) >= 3 && min_isr == 1;
          })},
         {"LEADERS_NOT_PREFERRED", info,
          "The preferred leader is in sync but does not lead, which loads other brokers more.",

@@ -49,18 +49,16 @@ std::vector<BrokerCounts> count_by_broker(const ClusterView& view) {
     return counts;
 }
 
-int factor_of(const PartitionView& partition) {
-    return static_cast<int>(partition.replicas.size()) -
-           std::popcount(partition.removing != 0 ? partition.removing : partition.adding);
-}
-
 TopicCounts count_topic(const PartitionTable& table, const TopicEntry& topic, const MinIsr& min_isr,
                         const BrokerSet& registered) {
     TopicCounts counts{.partitions = {}, .min_isr = 0};
     for (std::size_t place = topic.first; place < std::size_t{topic.first} + topic.count; ++place) {
         const auto partition = table.at(place);
+        // A reassignment that only adds replicas may be the first half of a move.
+        const auto extra = partition.removing != 0 ? partition.removing : partition.adding;
         counts.replication_factor =
-            std::max(counts.replication_factor, static_cast<std::size_t>(factor_of(partition)));
+            std::max(counts.replication_factor,
+                     partition.replicas.size() - static_cast<std::size_t>(std::popcount(extra)));
         const auto most = min_isr.most(partition);
         counts.min_isr = most && counts.min_isr ? std::max(most, counts.min_isr) : std::nullopt;
         count(troubles_of(partition, min_isr, registered), counts.partitions);

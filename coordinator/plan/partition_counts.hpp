@@ -28,10 +28,6 @@ struct BrokerCounts {
 // By place in view.kafka.partitions.brokers().
 std::vector<BrokerCounts> count_by_broker(const ClusterView& view);
 
-// During a reassignment, Kafka lists the old and the new replicas together. One that only adds
-// replicas may be the first half of a move, so those do not count yet.
-int factor_of(const PartitionView& partition);
-
 struct TopicCounts {
     PartitionCounts partitions;
     // The largest min.insync.replicas that a leader of its partitions may apply; empty: not known.

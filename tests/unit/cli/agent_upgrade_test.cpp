@@ -18,7 +18,8 @@ using testing::HasSubstr;
 std::string with_agent(int id, int agent_pid, const std::string& version, int jvm = 50) {
     return report(id, "SERVING",
                   R"(,"agent_pid":)" + std::to_string(agent_pid) + R"(,"pid":)" +
-                      std::to_string(jvm) + R"(,"versions":{"agent":")" + version + "\"}");
+                      std::to_string(jvm) + R"(,"incarnation":")" + std::to_string(jvm) +
+                      R"(","versions":{"agent":")" + version + "\"}");
 }
 
 const std::string kDone = test::told("done");
@@ -94,7 +95,7 @@ TEST_F(AgentUpgrade, SaysThatAJvmIsAnotherOne) {
         .sends = {accepted()},
         .states = {kDone}};
     EXPECT_EQ(upgrade(), 1);
-    EXPECT_THAT(fake.err, HasSubstr("its JVM was process 50 before and is now 60"));
+    EXPECT_THAT(fake.err, HasSubstr("its JVM did not keep running: it was 50 and is now 60"));
 }
 
 TEST_F(AgentUpgrade, OfASilentAgentIsUnreachable) {

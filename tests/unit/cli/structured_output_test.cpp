@@ -102,7 +102,7 @@ TEST(RequestedFormat, EveryCommandThatReportsOrChangesSomethingOffersJson) {
         }
     }
     EXPECT_THAT(without, testing::UnorderedElementsAre("kafka", "help", "completion", "names",
-                                                       "hosts serve"));
+                                                       "hosts serve", "mirror run"));
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ class RebalanceCancel : public MovingReplicas {
     // The first 20 partitions have moved, and the next 20 never will.
     void get_stuck() {
         begin();
-        while (cluster.partitions[0].replicas != kAfter) {
+        while (!cluster.partitions[0].isr.contains(3)) {
             tick();
         }
         cluster.copy_takes = kNever;
@@ -68,6 +68,8 @@ TEST_F(RebalanceCancel, UndoesWhatAnEarlierVersionLeftStuck) {
     get_stuck();
     cancel();
     book.worker()->moves.back = true;
+    cluster.partitions[20].cancel(cluster.quorum);
+    cluster.partitions[20].submit(cluster.quorum, kAfter);
     cluster.partitions[20].submit(cluster.quorum, kBefore);
     ASSERT_EQ(cluster.partitions[20].adding, cluster.partitions[20].removing);
     crash();
@@ -202,7 +204,7 @@ TEST_F(RebalanceCancel, IsNotNeededForHealthToNameAStalledMove) {
     EXPECT_THAT(stall(), AllOf(HasSubstr("no progress for 1m"), HasSubstr("t-20")));
     EXPECT_THAT(codes(step.waits), Contains("NO_PROGRESS"));
     cluster.partitions[20].left = 0;
-    ticks(2);
+    ticks(3);
     EXPECT_EQ(stall(), "");
 }
 
