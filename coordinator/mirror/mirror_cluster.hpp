@@ -42,7 +42,7 @@ class MirrorCluster {
                                std::int32_t bytes,
                                const std::function<void(const kafka::FetchedRecord&)>& visit);
     // This object outlives the log.
-    PartitionLog log_of(PartitionName partition, std::int64_t start, std::int64_t end);
+    PartitionLog log_of(const PartitionName& partition, std::int64_t start, std::int64_t end);
     Result<void> produce(const PartitionName& partition, const Records& records);
 
     // It fails unless all groups can be read.

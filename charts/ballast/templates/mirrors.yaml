@@ -44,20 +44,20 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             {{- if .sourceSecret }}
-            - {name: source, mountPath: /source, readOnly: true}
+            - {name: secret-source, mountPath: /source, readOnly: true}
             {{- end }}
             {{- if .targetSecret }}
-            - {name: target, mountPath: /etc/kafka, readOnly: true}
+            - {name: secret-target, mountPath: /etc/kafka, readOnly: true}
             {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
         {{- with .sourceSecret }}
-        - name: source
+        - name: secret-source
           secret: {secretName: {{ quote . }}, defaultMode: 0440}
         {{- end }}
         {{- with .targetSecret }}
-        - name: target
+        - name: secret-target
           secret: {secretName: {{ quote . }}, defaultMode: 0440}
         {{- end }}
 {{- end }}

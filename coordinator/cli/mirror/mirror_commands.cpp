@@ -181,7 +181,7 @@ class MirrorCommand {
     }
 
     Result<guard::Consent> ask_consent(std::string_view effect, const char* flag) {
-        const guard::Consent consent{
+        guard::Consent consent{
             .loss = read_.flag(flag) ||
                     terminal_.confirm(fmt::format("{} Type its name to go on: ", effect), name_)};
         if (!guard::check_consent({{.kind = guard::EffectKind::loses_records}}, consent)) {

@@ -22,7 +22,9 @@ class Bench(Mirroring):
     def start(self):
         self.prepare("3.9.2", heap="512m")
         self.start_source({"listeners": "PLAINTEXT://localhost:19000"})
-        self.start_target("controllers: {replicas: 0}\nkafka: {version: 4.4.0, replicas: 1, jvm: {heap: 1Gi}}\n")
+        self.start_target(
+            "controllers: {replicas: 0}\nkafka: {version: 4.4.0, replicas: 1, jvm: {heap: 1Gi}}\n"
+        )
         self.bootstrap = json.loads(self.ballast("status", "-o", "json"))["bootstrap"]
         self.source = self.applications("source", {"bootstrap.servers": self.kafka.bootstrap})
         self.target = self.applications("target", {"bootstrap.servers": self.bootstrap})
@@ -47,8 +49,15 @@ class Bench(Mirroring):
         return seconds
 
     def copy_with_defaults(self, alias):
-        factors = ("", "checkpoints.topic.", "heartbeats.topic.", "offset-syncs.topic.", "offset.storage.",
-                   "status.storage.", "config.storage.")
+        factors = (
+            "",
+            "checkpoints.topic.",
+            "heartbeats.topic.",
+            "offset-syncs.topic.",
+            "offset.storage.",
+            "status.storage.",
+            "config.storage.",
+        )
         settings = {
             "clusters": f"{alias},target",
             f"{alias}.bootstrap.servers": self.kafka.bootstrap,
@@ -57,10 +66,20 @@ class Bench(Mirroring):
             "topics": "bulk",
         } | {prefix + "replication.factor": 1 for prefix in factors}
         self.target.create(f"{alias}.bulk", 12)
-        bare_kafka.start(self.folder, "mirror", [
-            "java", "-Xmx1g", "-cp", f"{bare_kafka.CACHE.parent}/mirror-maker/libs/*",
-            "org.apache.kafka.connect.mirror.MirrorMaker",
-            bare_kafka.write_properties(self.folder / "defaults", settings), "--clusters", "target"])
+        bare_kafka.start(
+            self.folder,
+            "mirror",
+            [
+                "java",
+                "-Xmx1g",
+                "-cp",
+                f"{bare_kafka.CACHE.parent}/mirror-maker/libs/*",
+                "org.apache.kafka.connect.mirror.MirrorMaker",
+                bare_kafka.write_properties(self.folder / "defaults", settings),
+                "--clusters",
+                "target",
+            ],
+        )
         return self.time_copy(f"{alias}.bulk")
 
     def cut_over(self):
@@ -74,7 +93,7 @@ class Bench(Mirroring):
         self.await_caught_up("wide")
         self.stop_mirror()
         for number in range(50):
-            self.source.position(f"group-{number}", 1 + 2 * number, *(topics * 2)[number:number + 10])
+            self.source.position(f"group-{number}", 1 + 2 * number, *(topics * 2)[number : number + 10])
         began = time.monotonic()
         self.mirror("cutover", "wide", "--quiet-period", f"{QUIET}s", says=["50 consumer groups"])
         return time.monotonic() - began - QUIET
@@ -96,7 +115,10 @@ def main():
     figures = report.figures(runs)
     report.print_table("3,000,000 records of 200 bytes, and a cutover", figures)
     goals = json.loads((pathlib.Path(__file__).parent / "goals.json").read_text())
-    values = {"copy": figures["mirror"]["median"] / figures["defaults"]["median"], "cutover": runs["cutover"][0]}
+    values = {
+        "copy": figures["mirror"]["median"] / figures["defaults"]["median"],
+        "cutover": runs["cutover"][0],
+    }
     report.write("mirror", figures, goals, values, report.judge(goals, values))
 
 

@@ -429,10 +429,10 @@ spec:
         - mountPath: /tmp
           name: tmp
         - mountPath: /source
-          name: source
+          name: secret-source
           readOnly: true
         - mountPath: /etc/kafka
-          name: target
+          name: secret-target
           readOnly: true
         workingDir: /source
       enableServiceLinks: false
@@ -464,11 +464,11 @@ spec:
       volumes:
       - emptyDir: {}
         name: tmp
-      - name: source
+      - name: secret-source
         secret:
           defaultMode: 288
           secretName: old-client
-      - name: target
+      - name: secret-target
         secret:
           defaultMode: 288
           secretName: mirror-client

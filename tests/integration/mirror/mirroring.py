@@ -54,9 +54,14 @@ class Mirroring(unittest.TestCase):
         self.addCleanup(self.print_mirror_log)
 
     def start_source(self, settings):
-        single = ("default.replication.factor", "min.insync.replicas", "offsets.topic.replication.factor",
-                  "transaction.state.log.replication.factor", "transaction.state.log.min.isr",
-                  "transaction.state.log.num.partitions")
+        single = (
+            "default.replication.factor",
+            "min.insync.replicas",
+            "offsets.topic.replication.factor",
+            "transaction.state.log.replication.factor",
+            "transaction.state.log.min.isr",
+            "transaction.state.log.num.partitions",
+        )
         self.kafka.start(dict.fromkeys(single, 1) | {"group.initial.rebalance.delay.ms": 0} | settings)
 
     def start_target(self, text):
@@ -77,8 +82,15 @@ class Mirroring(unittest.TestCase):
         return clients
 
     def ballast(self, *words, code=0, says=()):
-        done = subprocess.run([BALLAST, *map(str, words)], capture_output=True, text=True, timeout=400,
-                              check=False, cwd=self.folder, stdin=subprocess.DEVNULL)
+        done = subprocess.run(
+            [BALLAST, *map(str, words)],
+            capture_output=True,
+            text=True,
+            timeout=400,
+            check=False,
+            cwd=self.folder,
+            stdin=subprocess.DEVNULL,
+        )
         said = done.stdout + done.stderr
         if words[0] == "mirror" and code is not None:
             print("$ ballast", *words, "\n" + said, flush=True)
@@ -111,7 +123,9 @@ class Mirroring(unittest.TestCase):
 
     def await_problem(self, name, code, text=""):
         def is_reported():
-            return any(one["code"] == code and text in one["message"] for one in self.status(name)["problems"])
+            return any(
+                one["code"] == code and text in one["message"] for one in self.status(name)["problems"]
+            )
 
         wait_for(f"the mirror reports {code} {text}", is_reported, 150)
 

@@ -10,8 +10,12 @@ from mirroring import Mirroring
 class Oldest(Mirroring):
     def test_cutover(self):
         self.prepare("2.8.2")
-        self.start_source({"listeners": "PLAINTEXT://localhost:19000", "inter.broker.protocol.version": "2.7"})
-        self.start_target("zookeeper: {replicas: 1}\nkafka: {version: 3.9.2, replicas: 1, jvm: {heap: 256Mi}}\n")
+        self.start_source(
+            {"listeners": "PLAINTEXT://localhost:19000", "inter.broker.protocol.version": "2.7"}
+        )
+        self.start_target(
+            "zookeeper: {replicas: 1}\nkafka: {version: 3.9.2, replicas: 1, jvm: {heap: 256Mi}}\n"
+        )
         bootstrap = json.loads(self.ballast("status", "-o", "json"))["bootstrap"]
         source = self.applications("source", {"bootstrap.servers": self.kafka.bootstrap})
         target = self.applications("target", {"bootstrap.servers": bootstrap})

@@ -41,19 +41,21 @@ class Secured(Mirroring):
         self.prepare("3.9.2")
         folder = self.folder
         subprocess.run(["sh", "-ec", KEYS], cwd=folder, check=True, capture_output=True)
-        self.start_source({
-            "listeners": "APPS://localhost:19000,PEERS://localhost:19200",
-            "listener.security.protocol.map": "APPS:SASL_SSL,PEERS:PLAINTEXT",
-            "inter.broker.listener.name": "PEERS",
-            "sasl.enabled.mechanisms": "SCRAM-SHA-512",
-            "listener.name.apps.scram-sha-512.sasl.jaas.config": SCRAM + ";",
-            "ssl.keystore.location": folder / "own.jks",
-            "ssl.keystore.password": "s3cret",
-            "authorizer.class.name": "kafka.security.authorizer.AclAuthorizer",
-            "super.users": "User:ANONYMOUS",
-            "log.retention.hours": 500,
-            "log.cleaner.backoff.ms": 500,
-        })
+        self.start_source(
+            {
+                "listeners": "APPS://localhost:19000,PEERS://localhost:19200",
+                "listener.security.protocol.map": "APPS:SASL_SSL,PEERS:PLAINTEXT",
+                "inter.broker.listener.name": "PEERS",
+                "sasl.enabled.mechanisms": "SCRAM-SHA-512",
+                "listener.name.apps.scram-sha-512.sasl.jaas.config": SCRAM + ";",
+                "ssl.keystore.location": folder / "own.jks",
+                "ssl.keystore.password": "s3cret",
+                "authorizer.class.name": "kafka.security.authorizer.AclAuthorizer",
+                "super.users": "User:ANONYMOUS",
+                "log.retention.hours": 500,
+                "log.cleaner.backoff.ms": 500,
+            }
+        )
         for words in (
             "kafka.admin.ConfigCommand --alter --entity-type users --entity-name reader "
             "--add-config SCRAM-SHA-512=[password=s3cret]",
@@ -63,13 +65,19 @@ class Secured(Mirroring):
         ):
             command = self.kafka.java(*words.split(), "--bootstrap-server", "localhost:19200")
             subprocess.run(command, check=True, capture_output=True)
-        self.source_file = ("--command-config", bare_kafka.write_properties(folder / "reader", {
-            "security.protocol": "SASL_SSL",
-            "sasl.mechanism": "SCRAM-SHA-512",
-            "sasl.jaas.config": f'{SCRAM} username="reader" password="s3cret";',
-            "ssl.truststore.location": folder / "trust.jks",
-            "ssl.truststore.password": "s3cret",
-        }))
+        self.source_file = (
+            "--command-config",
+            bare_kafka.write_properties(
+                folder / "reader",
+                {
+                    "security.protocol": "SASL_SSL",
+                    "sasl.mechanism": "SCRAM-SHA-512",
+                    "sasl.jaas.config": f'{SCRAM} username="reader" password="s3cret";',
+                    "ssl.truststore.location": folder / "trust.jks",
+                    "ssl.truststore.password": "s3cret",
+                },
+            ),
+        )
         self.source = self.applications("source", {"bootstrap.servers": "localhost:19200"})
         self.start_target(TARGET)
         for user in ("admin", "mirror"):
@@ -83,8 +91,13 @@ class Secured(Mirroring):
         for topic in (*PLAIN_TOPICS, "app.transactions", "app.trimmed"):
             source.create(topic, 3)
         source.create("app.stamped", 2, "message.timestamp.type=LogAppendTime")
-        source.create("app.compacted", 1, "cleanup.policy=compact", "segment.bytes=4000",
-                      "min.cleanable.dirty.ratio=0.01")
+        source.create(
+            "app.compacted",
+            1,
+            "cleanup.policy=compact",
+            "segment.bytes=4000",
+            "min.cleanable.dirty.ratio=0.01",
+        )
         for _ in range(6):
             for topic in TOPICS:
                 source.send(topic, 150)
@@ -110,9 +123,19 @@ class Secured(Mirroring):
         try:
             os.kill(self.maker_pid(), signal.SIGKILL)
             self.ballast("mirror", "failover", "old", "--accept-loss", code=4, says=["still reached"])
-            self.mirror("cutover", "old", code=4, says=[
-                "SOURCE_STILL_WRITTEN", "GROUP_ACTIVE", "OPEN_TRANSACTION", "NOT_CAUGHT_UP",
-                "are new: app.later", "new partitions: " + TOPICS[1]])
+            self.mirror(
+                "cutover",
+                "old",
+                code=4,
+                says=[
+                    "SOURCE_STILL_WRITTEN",
+                    "GROUP_ACTIVE",
+                    "OPEN_TRANSACTION",
+                    "NOT_CAUGHT_UP",
+                    "are new: app.later",
+                    "new partitions: " + TOPICS[1],
+                ],
+            )
         finally:
             stops.set()
             producer.join()
@@ -129,7 +152,9 @@ class Secured(Mirroring):
 
     def check_secrets(self):
         password = (self.folder / "writer").read_text().split("password")[1].split('"')[1].rstrip("\\")
-        texts = [pathlib.Path(f"/proc/{self.maker_pid()}/{name}").read_bytes() for name in ("cmdline", "environ")]
+        texts = [
+            pathlib.Path(f"/proc/{self.maker_pid()}/{name}").read_bytes() for name in ("cmdline", "environ")
+        ]
         for topic in {one.name.rpartition("-")[0] for one in self.folder.glob("new/**/__ballast_mirror.*")}:
             texts.append(self.target.dump(topic).encode())
         self.assertTrue(any(b"${file:" in text for text in texts))
@@ -139,12 +164,16 @@ class Secured(Mirroring):
 
     def check_cutover(self):
         self.fill_source()
-        self.mirror("create", "old", "--from", self.kafka.bootstrap, "--topics", r"app\..*", "--user", "mirror")
+        self.mirror(
+            "create", "old", "--from", self.kafka.bootstrap, "--topics", r"app\..*", "--user", "mirror"
+        )
         self.assertIn("1800000000", self.ballast("topic", "describe", TOPICS[0], "-o", "json"))
         self.ballast("mirror", "status", "old", code=1, says=["never run"])
         self.run_mirror("old")
         self.await_caught_up("old")
-        wait_for("the lag is exported", lambda: 'ballast_mirror_lag_records{mirror="old"} 0' in self.metrics())
+        wait_for(
+            "the lag is exported", lambda: 'ballast_mirror_lag_records{mirror="old"} 0' in self.metrics()
+        )
         self.check_refusals()
         groups = {f"group-{percent}": percent for percent in (0, 3, 10, 25, 33, 50, 61, 75, 80, 90, 99, 100)}
         for group, percent in groups.items():
@@ -183,8 +212,14 @@ class Secured(Mirroring):
         self.source.position("late", 10, "dr.short")
         self.await_caught_up("dr")
         self.target.trim("dr.short", 100)
-        self.mirror("cutover", "dr", *QUICK, "--accept-loss", "--dry-run",
-                    says=["possible now", "source keeps in: dr.short-0"])
+        self.mirror(
+            "cutover",
+            "dr",
+            *QUICK,
+            "--accept-loss",
+            "--dry-run",
+            says=["possible now", "source keeps in: dr.short-0"],
+        )
 
     def check_losses(self):
         source = self.source
@@ -225,8 +260,10 @@ class Secured(Mirroring):
         measured = self.status("dr")["measured"]
         wait_for("the next reading", lambda: self.status("dr")["measured"] != measured)
         bare_kafka.stop(self.folder, 1, signal.SIGKILL)
-        wait_for("the source is known to be lost",
-                 lambda: "lost:" in self.ballast("mirror", "failover", "dr", "--dry-run", code=None))
+        wait_for(
+            "the source is known to be lost",
+            lambda: "lost:" in self.ballast("mirror", "failover", "dr", "--dry-run", code=None),
+        )
         self.ballast("mirror", "failover", "dr", code=4, says=["--accept-loss"])
         said = self.ballast("mirror", "failover", "dr", "--accept-loss", says=["up to 60 records"])
         lost = written - sum(int(self.target.total(topic)) for topic in topics)

@@ -45,6 +45,7 @@ const TITLES: Record<OperationKind, string> = {
   "replace-replica": "Replica replacement",
   "reset-dynamic": "Reset of dynamic settings",
   "empty-log-dir": "Log directory evacuation",
+  maintenance: "Host maintenance",
 };
 const TONES: Partial<Record<OperationState, Tone>> = {
   DONE: "good",
