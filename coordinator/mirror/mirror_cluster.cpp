@@ -232,7 +232,8 @@ Result<std::int64_t> MirrorCluster::fetch(
     return next;
 }
 
-PartitionLog MirrorCluster::log_of(const PartitionName& partition, std::int64_t start, std::int64_t end) {
+PartitionLog MirrorCluster::log_of(const PartitionName& partition, std::int64_t start,
+                                   std::int64_t end) {
     return {.start = start,
             .end = end,
             .scan = LogScanner{this, partition, end},

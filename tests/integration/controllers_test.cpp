@@ -111,11 +111,11 @@ TEST_F(Controllers, OneWithAnEmptyDiskGetsItsVoteBackByAReplacement) {
                           Seconds{60})
                   .exit_code,
               0);
-    run("rebalance", {"--topic", "slow", "--replicas", "2", "--throttle", "50KB/s"});
+    run("rebalance", {"--topic", "slow", "--replication-factor", "2", "--throttle", "50KB/s"});
     run("node", {"replace", node});
     EXPECT_THAT(health(), ::testing::AllOf(HasSubstr("REASSIGNING"),
                                            ::testing::Not(HasSubstr("CONTROLLER_WITHOUT_VOTE"))));
-    run("operations", {"cancel", "--wait"});
+    run("operations", {"cancel", "rebalance-1", "--wait"});
     run("topic", {"delete", "slow", "--yes"});
     expect_well();
 }
