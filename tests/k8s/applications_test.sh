@@ -144,7 +144,7 @@ mirror() {
   check "the values have a mirror that does not exist yet" helm_waits upgrade "${mirrored[@]}"
   check "it is created" ballast mirror create old --from old:9092 --user mirror
   check "its pod catches up" says 'at most 0 records' ballast mirror status old
-  check "the records have arrived" prints '"end_offset" *: *100' ballast topic describe moved -o json
+  check "the records have arrived" prints '"log_end_offset" *: *100' ballast topic describe moved -o json
   check "the cluster is healthy" settled
   check "the mirror leaves the values" helm_waits upgrade
   check "and is deleted" says 'deleted the mirror' ballast mirror delete old --yes

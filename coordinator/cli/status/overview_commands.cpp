@@ -216,6 +216,7 @@ CommandSpec may_stop_spec() {
                 "together. A voter whose rack is not known makes the answer unknown.",
             .arguments = {{.value = value(ValueKind::maybe_node, "NODE"),
                            .help = "A node name, such as kafka-0 or zookeeper-1, or a broker ID",
+                           .required = false,
                            .many = true}},
             .options = {{.name = "rack",
                          .value = value(ValueKind::text, "NAME"),

@@ -63,6 +63,16 @@ TEST_P(CommandHelp, SaysAll) {
     }
 }
 
+TEST_P(CommandHelp, HasExamplesThatParse) {
+    for (const auto& example : GetParam().examples) {
+        if (example.command.starts_with("ballast ") &&
+            example.command.find_first_of("|&<>'\"$") == std::string_view::npos) {
+            const auto parsed = parse_args(path_words(example.command.substr(8)));
+            EXPECT_FALSE(std::holds_alternative<UsageError>(parsed)) << example.command;
+        }
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(Table, CommandHelp,
                          testing::ValuesIn(command_table().begin(), command_table().end()),
                          [](const auto& info) {
