@@ -12,9 +12,16 @@
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/move_checks.hpp"
 #include "coordinator/plan/stray_rules.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 
 namespace ballast::coordinator {
 namespace {
+
+// The agents give the canary a replica on up to three brokers, so it may have more than remain. A
+// scale-in then deletes it, and they create it again.
+bool is_canary_partition(const std::string& name) {
+    return name.substr(0, name.rfind('-')) == kafka::kCanaryTopic;
+}
 
 Blocker blocker(const char* code, std::string message, std::string node = {}) {
     return {.code = code, .message = std::move(message), .node = std::move(node)};
@@ -280,11 +287,13 @@ class Maker {
         plan_.bound = result.bound;
         plan_.before = result.before;
         plan_.after = result.after;
-        if (!result.stuck.empty()) {
-            NamedPartitions stuck;
-            for (const auto place : result.stuck) {
+        NamedPartitions stuck;
+        for (const auto place : result.stuck) {
+            if (!is_canary_partition(table_.name(place))) {
                 stuck.add(table_.name(place));
             }
+        }
+        if (stuck.count > 0) {
             auto why = blocker(
                 "NO_PLACE",
                 fmt::format("no remaining broker can take a replica of {}: each one "
@@ -364,6 +373,7 @@ class Maker {
                 }
             }
         }
+        std::erase_if(held, is_canary_partition);
         for (const auto& name : held) {
             plan_.held.add(name);
         }
