@@ -7,12 +7,12 @@
 #include <set>
 #include <utility>
 
+#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/plan/broker_loads.hpp"
 #include "coordinator/plan/disk_plan.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/move_checks.hpp"
 #include "coordinator/plan/stray_rules.hpp"
-#include "common/kafka/canary_topic_name.hpp"
 
 namespace ballast::coordinator {
 namespace {

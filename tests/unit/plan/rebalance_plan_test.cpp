@@ -146,7 +146,8 @@ TEST(RebalancePlan, TellsWhatBrokersThatLeaveStillHave) {
 TEST(RebalancePlan, LetsABrokerLeaveAlthoughTheCanaryHasGrownOntoIt) {
     const TopicOf canary{"__ballast_canary", 1, {{{0, 1}, {0, 1}}}};
     const RebalanceOptions leave{.leave = {"kafka-1"}};
-    const auto plan = plan_rebalance(cluster_of(2, 1, {canary, kTopics[1]}), {{0, {}}, {1, {}}}, leave);
+    const auto plan =
+        plan_rebalance(cluster_of(2, 1, {canary, kTopics[1]}), {{0, {}}, {1, {}}}, leave);
     EXPECT_THAT(plan.refused, IsEmpty());
     EXPECT_THAT(plan.moves, ElementsAre(Field(&PartitionMove::topic, "other")));
     EXPECT_THAT(plan.held.names, ElementsAre("other-1"));
