@@ -63,7 +63,7 @@ def imports_without_harm(cluster):
     fewer = cluster.file("fewer.json", exported | {"acls": before, "brokers": {}})
     cluster.ballast("import", fewer, "--yes")
     assert len(cluster.json("acl", "list")["acls"]) == len(exported["acls"])
-    cluster.ballast("import", fewer, "--prune", "--yes")
+    cluster.ballast("import", fewer, "--prune", "--yes", "--allow-less-security")  # They are deny ACLs.
     eventually(lambda: len(cluster.json("acl", "list")["acls"]) == len(before), "the ACLs are pruned")
     assert "leader.replication.throttled.replicas" in cluster.json("topic", "describe", "moving")["config"]
 
