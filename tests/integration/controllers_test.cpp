@@ -115,7 +115,7 @@ TEST_F(Controllers, OneWithAnEmptyDiskGetsItsVoteBackByAReplacement) {
     run("node", {"replace", node});
     EXPECT_THAT(health(), ::testing::AllOf(HasSubstr("REASSIGNING"),
                                            ::testing::Not(HasSubstr("CONTROLLER_WITHOUT_VOTE"))));
-    run("operations", {"cancel", "rebalance-1", "--wait"});
+    run("operations", {"cancel", "--wait"});
     run("topic", {"delete", "slow", "--yes"});
     expect_well();
 }
