@@ -74,6 +74,8 @@ void note_move_answer(MoveAttention& moving, const Order& order, const Result<Or
         moving.problem = refused ? problem : std::string();
         moving.is_list_invalid = !answer && answer.error().code == "INVALID_REPLICA_ASSIGNMENT";
     } else if (order.kind == OrderKind::limit || order.kind == OrderKind::limit_topics) {
+        const bool sets = order.limit > 0 || !order.throttled.empty();
+        moving.unanswered -= sets && (answer || refused) && moving.unanswered > 0 ? 1U : 0U;
         if (!answer) {
             moving.throttle_problem = problem;
         } else if (order.kind == OrderKind::limit) {

@@ -93,6 +93,8 @@ struct MoveAttention {
     Topics topics = Topics::not_known;
     std::int64_t rate = 0;  // that they shall have
     SteadyTime adjusted{};
+    std::size_t unanswered = 0;  // These requests set a throttle, and may arrive until then:
+    SteadyTime may_arrive_until{};
     SteadyTime ordered{};
     std::map<std::int32_t, std::int64_t> copied;  // bytes of what is under way, by who takes it
     std::int64_t inbound = 0;  // bytes a second of a broker's limit that clients' records take

@@ -119,6 +119,10 @@ void adjust(const Operation& operation, MoveAttention& moving, const MoveProgres
     moving.rate = std::min(std::max({rate, kLeast, 2 * moving.inbound}), kMost);
 }
 
+std::size_t throttles_under_way(const MoveAttention& moving, const Situation& now) {
+    return now.now < moving.may_arrive_until ? moving.unanswered : 0;
+}
+
 bool may_order(MoveAttention& moving, const Situation& now) {
     if (now.now - moving.ordered < kOrderedAgain) {
         return false;
@@ -224,12 +228,15 @@ bool keep_limits(Operation& operation, Attention& attention, const Situation& no
     }
     tell_throttle_problem(moving, step);
     if ((!without.empty() || !topics_stand) && may_order(moving, now)) {
+        const auto earlier = step.orders.size();
         if (!topics_stand) {
             order_topics(operation.moves, now.view, moving.to_throttle, step);
         }
         for (const auto* const node : without) {
             step.orders.push_back(limit_of(operation.moves, *node, moving.rate));
         }
+        moving.unanswered = throttles_under_way(moving, now) + step.orders.size() - earlier;
+        moving.may_arrive_until = now.now + kOrderObeyed;
     }
     // A new rate need not have reached all.
     return topics_stand && std::ranges::all_of(without, [&](const NodeView* node) {
@@ -258,7 +265,8 @@ bool lift_limits(Operation& operation, Attention& attention, const Situation& no
     }
     step.waits.push_back({.code = "LIMITS_GO", .message = "removing the replication throttles"});
     tell_throttle_problem(moving, step);
-    if (may_order(moving, now)) {
+    // A delayed request would set its throttle again after the ledger has forgotten it.
+    if (throttles_under_way(moving, now) == 0 && may_order(moving, now)) {
         if (moves.limited_topics) {
             order_topics(moves, now.view, {}, step);
         }
