@@ -73,9 +73,10 @@ awaitable<Result<kafka::ApiVersions>> DirectCluster::bootstrap(milliseconds limi
         if (connection) {
             co_return connection->api_versions();
         }
-        // A server that refuses TLS or the login says more than one that is down.
-        if (const auto& error = connection.error();
-            !failure || error.code == "TLS_FAILED" || error.code == "LOGIN_FAILED") {
+        // A server that answers wrongly says more than one that is down.
+        if (const auto& error = connection.error(); !failure || error.code == "TLS_FAILED" ||
+                                                    error.code == "LOGIN_FAILED" ||
+                                                    error.code == "WRONG_CLUSTER") {
             failure = error;
         }
     }

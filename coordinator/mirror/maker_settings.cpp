@@ -99,6 +99,18 @@ std::string position_key(const std::string& topic, std::int32_t partition) {
         partition, topic);
 }
 
+Records position_tombstones(const Records& offsets, const std::set<std::string>& topics) {
+    Records tombstones;
+    for (const auto& [key, value] : offsets) {
+        // The topic is the last string in the key.
+        const auto head = key.substr(0, key.rfind('"'));
+        if (topics.contains(head.substr(head.rfind('"') + 1))) {
+            tombstones[key] = "";
+        }
+    }
+    return tombstones;
+}
+
 std::optional<std::int64_t> last_copied(const Records& offsets, const std::string& key) {
     const auto found = offsets.find(key);
     const auto value = parse_json(found == offsets.end() ? "" : found->second);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <set>
 
 #include "coordinator/mirror/mirror_state.hpp"
 
@@ -25,6 +26,8 @@ bool can_be_mirrored(std::string_view topic);
 
 // The key of a partition's position in the offsets topic.
 std::string position_key(const std::string& topic, std::int32_t partition);
+// Returns the tombstones for these topics' positions, however many partitions they once had.
+Records position_tombstones(const Records& offsets, const std::set<std::string>& topics);
 // Returns the source offset of the last record that is copied.
 std::optional<std::int64_t> last_copied(const Records& offsets, const std::string& key);
 // Returns the error of a failed task from the status topic, or an empty string.

@@ -71,7 +71,11 @@ Result<std::unique_ptr<MirrorCluster>> MirrorCluster::connect(
     const auto greeted = run_here(cluster->bootstrap(kRequestLimit));
     auto opened = std::make_unique<MirrorCluster>(direct_agents(cluster), side);
     if (!greeted) {
-        return opened->failure("reach a broker", greeted.error().message);
+        auto failed = opened->failure("reach a broker", greeted.error().message);
+        if (greeted.error().code == "WRONG_CLUSTER") {
+            failed.error().code = greeted.error().code;
+        }
+        return failed;
     }
     return opened;
 }

@@ -19,7 +19,7 @@ struct ProblemKind {
     std::string_view next_step;  // NAME stands for the mirror.
 };
 
-constexpr std::array<ProblemKind, 8> kProblemKinds{{
+constexpr std::array<ProblemKind, 10> kProblemKinds{{
     {kMirrorStopped, "start `ballast mirror run NAME`, or repeat a switch that was interrupted"},
     {kMirrorStalled, "remove the cause, and restart `ballast mirror run NAME`"},
     {kLagUnknown, "check both clusters, and the log of `ballast mirror run NAME`"},
@@ -27,6 +27,11 @@ constexpr std::array<ProblemKind, 8> kProblemKinds{{
      "the copy may have the only remaining records. To keep it, repeat `ballast mirror create "
      "NAME` without it in --topics; to copy the new topic instead, delete the copy first"},
     {kRecordsLost, "`ballast mirror cutover NAME` now needs --accept-loss"},
+    {kCopyIncomplete,
+     "the source may still have the missing records. To copy them, delete the topic on this "
+     "cluster, which also deletes what only the copy has, and repeat `ballast mirror create NAME`. "
+     "To give them up, cut over with --accept-loss"},
+    {kRetentionShorter, "raise the retention on this cluster with `ballast topic alter`"},
     {kNotCopied, "repeat `ballast mirror create NAME`, with the source's --command-config"},
     {kPositionsOld, "check that the source's login may describe the groups"},
     {kLateWrites, "move the remaining producers to this cluster, and recover those records"},
@@ -107,6 +112,42 @@ std::string next_step_for(const Problem& problem, const std::string& name) {
     std::string step(kind == kProblemKinds.end() ? "" : kind->next_step);
     const auto at = step.find("NAME");
     return at == std::string::npos ? step : step.replace(at, 4, name);
+}
+
+Result<std::vector<std::string>> failover_consequences(const MirrorState& state, Millis now) {
+    const auto& reading = state.reading;
+    if (state.phase == Phase::cut_over) {
+        return fail(ErrorKind::refused, "this mirror has already been cut over");
+    }
+    // A source that answers, but cannot be measured, cannot be cut over either.
+    if (state.phase == Phase::copying && reading.is_running && reading.reaches_source &&
+        is_recent(reading.measured, now)) {
+        return fail(
+            ErrorKind::refused,
+            fmt::format("the mirror still reached the source at {}; `ballast mirror cutover "
+                        "{}` loses nothing. If the source has just failed, try again in "
+                        "a minute",
+                        time_text(reading.measured), state.name),
+            "SOURCE_REACHABLE");
+    }
+    std::vector<std::string> lines{
+        reading.measured == 0
+            ? "lost: possibly everything, because the lag was never measured"
+            : fmt::format("lost: at most {}, and everything that was written after {}",
+                          counted(reading.records, "record"), time_text(reading.measured)),
+        reading.translated == 0
+            ? "no group has a position, so each starts as its auto.offset.reset says"
+            : fmt::format(
+                  "repeated: at least what {} read after {}; a newer group gets no position",
+                  counted(state.groups.size(), "group"), time_text(reading.translated))};
+    for (const auto& problem : report_on(state, now).problems) {
+        if (problem.code == kRecordsLost || problem.code == kNotCopied ||
+            problem.code == kTopicRecreated || problem.code == kCopyIncomplete ||
+            problem.code == kRetentionShorter) {
+            lines.push_back("also lost: " + problem.message);
+        }
+    }
+    return lines;
 }
 
 std::string mirror_metrics(const std::vector<MirrorReport>& reports) {

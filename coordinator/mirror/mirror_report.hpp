@@ -10,6 +10,8 @@ inline constexpr const char* kMirrorStalled = "MIRROR_STALLED";
 inline constexpr const char* kLagUnknown = "MIRROR_LAG_UNKNOWN";
 inline constexpr const char* kTopicRecreated = "MIRROR_TOPIC_RECREATED";
 inline constexpr const char* kRecordsLost = "MIRROR_RECORDS_LOST";
+inline constexpr const char* kCopyIncomplete = "MIRROR_COPY_INCOMPLETE";
+inline constexpr const char* kRetentionShorter = "MIRROR_RETENTION_SHORTER";
 inline constexpr const char* kNotCopied = "MIRROR_NOT_COPIED";
 inline constexpr const char* kPositionsOld = "MIRROR_POSITIONS_OLD";
 inline constexpr const char* kLateWrites = "MIRROR_LATE_WRITES";
@@ -34,6 +36,9 @@ MirrorReport report_on(const MirrorState& state, Millis now);
 MirrorReport unreadable_report(const std::string& name, const Error& error);
 // It is empty if the problem's message says what to do.
 std::string next_step_for(const Problem& problem, const std::string& name);
+
+// The lines that say what a failover may lose and repeat. Errors: refused.
+Result<std::vector<std::string>> failover_consequences(const MirrorState& state, Millis now);
 
 std::string mirror_metrics(const std::vector<MirrorReport>& reports);
 

@@ -78,6 +78,7 @@ Result<void> read_progress(const JsonView& view, TopicProgress& progress) {
         auto& partition = progress.partitions.emplace_back();
         TRY(partition.done, entry.integer("done"));
         TRY(partition.waits_since, read_time(entry, "waits"));
+        TRY(partition.target_end, entry.integer("target_end"));
     }
     return {};
 }
@@ -217,8 +218,9 @@ void put(Records& records, const std::string& id, const MirroredTopic& topic) {
 
 void put(Records& records, const std::string& id, const TopicProgress& progress) {
     auto out = object_of({{"deleted", progress.deleted}, {"doubt", progress.doubt}});
-    for (const auto& [done, waits_since] : progress.partitions) {
-        out["partitions"].append(object_of({{"done", done}, {"waits", waits_since}}));
+    for (const auto& [done, waits_since, target_end] : progress.partitions) {
+        out["partitions"].append(
+            object_of({{"done", done}, {"waits", waits_since}, {"target_end", target_end}}));
     }
     records["progress:" + id] = to_json(out);
 }

@@ -68,10 +68,11 @@ struct TopicProgress {
     struct Partition {
         std::int64_t done = 0;  // No committed record below this offset remains to be copied.
         Millis waits_since = 0;
+        std::int64_t target_end = 0;
     };
     std::vector<Partition> partitions = {};
     std::int64_t deleted = 0;  // The source has deleted so many offsets before they were done.
-    std::string doubt = {};    // This is another reason why the copy may be incomplete.
+    std::string doubt = {};    // This is why the copy may lack records that the source has.
 };
 
 using Positions = std::map<std::int32_t, Position>;

@@ -12,6 +12,18 @@
 #include "coordinator/mirror/mirror_report.hpp"
 
 namespace ballast::mirror {
+namespace {
+
+void forget_partition(GroupPositions& groups, const std::string& id, std::int32_t number) {
+    for (auto& [group, topics] : groups) {
+        const auto topic = topics.find(id);
+        if (topic != topics.end() && topic->second.erase(number) > 0 && topic->second.empty()) {
+            topics.erase(topic);
+        }
+    }
+}
+
+}  // namespace
 
 Result<NamePattern> NamePattern::parse(const std::string& text, const char* option) {
     static const boost::regex kComma(R"(\s*,\s*(?![^{]*\}))");
@@ -57,7 +69,9 @@ Result<void> MirrorSurvey::compare_topics() {
             if (std::ssize(original->partitions) > topic.partitions) {
                 grown.push_back(topic.name);
             }
+            continue;
         }
+        dropped.insert(id);
     }
     std::vector<std::string> added;
     for (const auto& [name, topic] : source_.topics()) {
@@ -125,7 +139,7 @@ Result<void> MirrorSurvey::find_oldest_records(Millis now, bool is_thorough) {
     std::vector<std::tuple<bool, std::int64_t, std::string, std::int32_t>> waiting;
     for (const auto& [id, partitions] : samples) {
         for (std::size_t i = 0; i < partitions.size(); ++i) {
-            const auto& [done, waits_since] = state_.progress[id].partitions[i];
+            const auto& [done, waits_since, target_end] = state_.progress[id].partitions[i];
             if (done < partitions[i].stable) {
                 waiting.emplace_back(waits_since == now, done - partitions[i].stable, id, i);
             }
@@ -135,7 +149,7 @@ Result<void> MirrorSurvey::find_oldest_records(Millis now, bool is_thorough) {
     waiting.resize(is_thorough ? waiting.size() : std::min(waiting.size(), kMostFetches));
     for (const auto& [has_moved, lead, id, number] : waiting) {
         const auto at = static_cast<std::size_t>(number);
-        auto& [done, waits_since] = state_.progress[id].partitions[at];
+        auto& [done, waits_since, target_end] = state_.progress[id].partitions[at];
         const auto found = first_record(partition_of(id, number).source, done);
         if (!found && !is_thorough) {
             continue;  // A quota may throttle it, and the lag remains an upper bound.
@@ -154,7 +168,7 @@ void MirrorSurvey::sum_up(Millis now) {
     std::multimap<Millis, std::string> waiting;
     for (const auto& [id, partitions] : samples) {
         for (std::size_t i = 0; i < partitions.size(); ++i) {
-            const auto& [done, waits_since] = state_.progress[id].partitions[i];
+            const auto& [done, waits_since, target_end] = state_.progress[id].partitions[i];
             const auto name = fmt::format("{}-{}", topics[id].name, i);
             if (done < partitions[i].end) {
                 records += partitions[i].end - done;
@@ -171,6 +185,7 @@ void MirrorSurvey::sum_up(Millis now) {
     }
     seconds = std::max(seconds, stalled_seconds);
     std::vector<std::string> lost;
+    std::vector<std::string> doubted;
     for (const auto& [id, topic] : state_.topics) {
         const auto progress = state_.progress.find(id);
         if (progress != state_.progress.end() && progress->second.deleted > 0) {
@@ -179,10 +194,11 @@ void MirrorSurvey::sum_up(Millis now) {
                             topic.name, counted(progress->second.deleted, "record")));
         }
         if (progress != state_.progress.end() && !progress->second.doubt.empty()) {
-            lost.push_back(fmt::format("{} ({})", topic.name, progress->second.doubt));
+            doubted.push_back(fmt::format("{} ({})", topic.name, progress->second.doubt));
         }
     }
     add_problem(problems, kRecordsLost, "these copies may be incomplete", lost);
+    add_problem(problems, kCopyIncomplete, "these copies may differ from the source", doubted);
 }
 
 Result<void> MirrorSurvey::measure(CompactedTopic& offsets, Millis now, bool is_thorough) {
@@ -219,7 +235,18 @@ Result<std::vector<Group>> MirrorSurvey::read_groups() {
     for (const auto& [id, topic] : state_.topics) {
         names.insert(topic.name);
     }
-    return read_mirrored_groups(source_, state_.definition.groups, names);
+    TRY(auto groups, read_mirrored_groups(source_, state_.definition.groups, names));
+    TRY(const auto wanted, NamePattern::parse(state_.definition.groups, "--groups"));
+    // Kafka deletes the offsets with their topic, but the groups can still read its copy.
+    for (const auto& [name, positions] : state_.groups) {
+        const bool reads_dropped = std::ranges::any_of(
+            positions, [&](const auto& entry) { return dropped.contains(entry.first); });
+        if (reads_dropped && wanted.matches(name) &&
+            std::ranges::count(groups, name, &Group::name) == 0) {
+            groups.emplace_back().name = name;
+        }
+    }
+    return groups;
 }
 
 std::vector<std::string> MirrorSurvey::topic_names() const {
@@ -247,22 +274,28 @@ Result<GroupPositions> MirrorSurvey::translate_groups(const std::vector<Group>& 
         }
     }
     TRY(auto settings, target_.settings(topic_names(), {"cleanup.policy"}));
-    const auto first = topics.lower_bound(std::exchange(pass.next_topic, ""));
-    for (const auto& [id, topic] : std::ranges::subrange(first, topics.end())) {
-        if (id != first->first && SystemClock().steady() > pass.until) {
-            pass.next_topic = id;
-            break;
-        }
-        for (auto& [group, positions] : translated) {
-            positions.erase(id);
-        }
+    const auto first = std::pair(std::exchange(pass.next_topic, ""), pass.next_partition);
+    bool has_begun = false;
+    for (const auto& [id, topic] : topics) {
+        // Once a log has shrunk, its offsets can stand for other records than before.
+        const bool trusts_earlier = state_.progress[id].doubt.empty();
         for (const auto& name : partitions_of(topic.name, topic.partitions)) {
+            if (std::pair(id, name.second) < first) {
+                continue;
+            }
+            if (std::exchange(has_begun, true) && SystemClock().steady() > pass.until) {
+                pass.next_topic = id;
+                pass.next_partition = name.second;
+                return translated;
+            }
+            forget_partition(translated, id, name.second);
             auto partition = partition_of(id, name.second);
             partition.is_compacted = settings[topic.name]["cleanup.policy"] != "delete";
             partition.most_records = pass.most_records;
             for (const auto& [committed, group] : readers[name]) {
                 TRY(translated[group][id][name.second],
-                    translate(partition, committed, state_.groups[group][id][name.second]));
+                    translate(partition, committed,
+                              trusts_earlier ? state_.groups[group][id][name.second] : Position{}));
             }
         }
     }
@@ -310,6 +343,26 @@ Result<std::vector<std::string>> MirrorSurvey::find_expired_copies(Millis now) {
         }
     }
     return expired;
+}
+
+Result<std::vector<std::string>> MirrorSurvey::find_shorter_retention() {
+    const std::vector<std::string> keys{"cleanup.policy", "retention.ms", "retention.bytes"};
+    TRY(auto originals, source_.settings(topic_names(), keys));
+    TRY(auto copies, target_.settings(topic_names(), keys));
+    const auto limit = [](Settings& settings, const std::string& key) {
+        const auto value = parse_integer(settings[key]).value_or(-1);
+        return value >= 0 && settings["cleanup.policy"].contains("delete") ? value : INT64_MAX;
+    };
+    std::vector<std::string> shorter;
+    for (auto& [name, original] : originals) {
+        for (const auto& key : keys | std::views::drop(1)) {
+            if (const auto kept = limit(original, key); limit(copies[name], key) < kept) {
+                shorter.push_back(
+                    fmt::format("{} (it needs {}={})", name, key, kept == INT64_MAX ? -1 : kept));
+            }
+        }
+    }
+    return shorter;
 }
 
 }  // namespace ballast::mirror

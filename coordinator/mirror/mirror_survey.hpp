@@ -21,9 +21,10 @@ class NamePattern {
 
 struct TranslationPass {
     std::int64_t most_records = 0;
-    // Topics that are not reached by then keep their positions, and the next call begins with them.
+    // Partitions that are not reached by then keep their positions, and the next call begins there.
     SteadyTime until = SteadyTime::max();
     std::string next_topic = {};  // It is empty once the pass is complete.
+    std::int32_t next_partition = 0;
 };
 
 // Returns the source's groups that match the pattern and read one of the topics.
@@ -42,6 +43,7 @@ class MirrorSurvey {
 
     // These are the topics that both clusters still have as they were, by their target IDs.
     std::map<std::string, MirroredTopic> topics;
+    std::set<std::string> dropped;  // These are the other IDs, also if the measurement then fails.
     std::map<std::string, std::vector<PartitionSample>> samples;
     std::int64_t records = 0;
     std::int64_t seconds = 0;
@@ -58,6 +60,8 @@ class MirrorSurvey {
     Result<std::vector<std::string>> find_other_ends();
     // Returns the partitions in which the target has deleted what the source's retention keeps.
     Result<std::vector<std::string>> find_expired_copies(Millis now);
+    // Returns the topics whose retention is shorter on the target, with the source's value.
+    Result<std::vector<std::string>> find_shorter_retention();
 
   private:
     MirrorCluster& source_;

@@ -14,7 +14,11 @@ void advance_progress(TopicProgress& progress, const MirroredTopic& topic,
         if (is_new) {
             progress.partitions.push_back({.done = sample.start});
         }
-        auto& [done, waits_since] = progress.partitions[i];
+        auto& [done, waits_since, target_end] = progress.partitions[i];
+        if (sample.target_end < target_end) {
+            progress.doubt = fmt::format("partition {} has lost records on the target", i);
+        }
+        target_end = sample.target_end;
         if (sample.end < done) {
             progress.doubt = fmt::format("partition {} has shrunk on the source", i);
             done = sample.stable;

@@ -1,4 +1,4 @@
-// Follows how far each partition is copied, and notices what the source has lost meanwhile. Pure.
+// Follows how far each partition is copied, and notices what a cluster has lost meanwhile. Pure.
 #pragma once
 
 #include <span>

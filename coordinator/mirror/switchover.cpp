@@ -110,21 +110,22 @@ Result<void> Switchover::check_records(MirrorSurvey& survey) {
                 survey.in_transaction);
     if (survey.behind.empty()) {
         TRY(const auto differing, survey.find_other_ends());
-        add_problem(problems, kRecordsLost,
+        add_problem(problems, kCopyIncomplete,
                     "the target has lost records or has another writer, because its last record "
                     "is not the source's in",
                     differing);
     }
     TRY(const auto expired, survey.find_expired_copies(millis_now()));
-    add_problem(problems, kRecordsLost,
+    add_problem(problems, kCopyIncomplete,
                 "the target's retention has deleted records that the source keeps in", expired);
     add_problem(outcome_.warnings, "NAME_RESERVED",
                 "these topics stay behind, because MirrorMaker reserves their names",
                 survey.reserved);
     for (auto& problem : problems) {
         const guard::Effect loss{.kind = guard::EffectKind::loses_records};
-        const bool is_accepted = problem.code == kRecordsLost &&
-                                 guard::check_consent({loss}, {.loss = options_.accepts_loss});
+        const bool is_accepted =
+            (problem.code == kRecordsLost || problem.code == kCopyIncomplete) &&
+            guard::check_consent({loss}, {.loss = options_.accepts_loss});
         (is_accepted ? outcome_.warnings : outcome_.refusals).push_back(std::move(problem));
     }
     return {};
@@ -162,6 +163,7 @@ Result<std::vector<std::string>> Switchover::watch_source(MirrorCluster& source,
 // The positions are stored first, so that a repeated command recognizes them.
 Result<void> Switchover::commit(GroupPositions positions) {
     std::vector<std::string> uncertain;
+    std::vector<std::string> expired;
     for (auto& [name, topics] : positions) {
         const bool has_own = has_own_offsets(name);
         TRY(const auto group, target_.reader().locate_for_commit(name));
@@ -183,7 +185,10 @@ Result<void> Switchover::commit(GroupPositions positions) {
                                              kafka::kEarliestOffset));
             for (auto& [number, position] : partitions) {
                 // Below the log start, auto.offset.reset would decide, and by default skip all.
-                position.target = std::max(position.target, starts[{copy->name, number}]);
+                if (const auto start = starts[{copy->name, number}]; position.target < start) {
+                    position.target = start;
+                    expired.push_back(fmt::format("{} in {}-{}", name, copy->name, number));
+                }
                 change.offsets.push_back({copy->name, number, position.target});
                 if (const auto known = own.find({copy->name, number}); known != own.end()) {
                     change.skipped_records +=
@@ -207,6 +212,10 @@ Result<void> Switchover::commit(GroupPositions positions) {
     }
     add_problem(outcome_.warnings, "POSITION_UNCERTAIN",
                 "these groups get an earlier position, so they may repeat records", uncertain);
+    add_problem(outcome_.warnings, "POSITION_EXPIRED",
+                "the target has deleted records that these groups may not have read, so they "
+                "start at its oldest record",
+                expired);
     return {};
 }
 
@@ -305,40 +314,6 @@ Result<SwitchOutcome> Switchover::fail_over() {
     TRY_VOID(enter(Phase::failed_over));
     TRY_VOID(restore_timestamp_settings(state_, target_, client_));
     return outcome_;
-}
-
-Result<std::vector<std::string>> failover_consequences(const MirrorState& state, Millis now) {
-    const auto& reading = state.reading;
-    if (state.phase == Phase::cut_over) {
-        return fail(ErrorKind::refused, "this mirror has already been cut over");
-    }
-    if (state.phase == Phase::copying && reading.is_running && reading.reaches_source &&
-        is_recent(reading.written, now)) {
-        return fail(
-            ErrorKind::refused,
-            fmt::format("the mirror still reached the source at {}; `ballast mirror cutover "
-                        "{}` loses nothing. If the source has just failed, try again in "
-                        "half a minute",
-                        time_text(reading.written), state.name),
-            "SOURCE_REACHABLE");
-    }
-    std::vector<std::string> lines{
-        reading.measured == 0
-            ? "lost: possibly everything, because the lag was never measured"
-            : fmt::format("lost: at most {}, and everything that was written after {}",
-                          counted(reading.records, "record"), time_text(reading.measured)),
-        reading.translated == 0
-            ? "no group has a position, so each starts as its auto.offset.reset says"
-            : fmt::format(
-                  "repeated: at least what {} read after {}; a newer group gets no position",
-                  counted(state.groups.size(), "group"), time_text(reading.translated))};
-    for (const auto& problem : report_on(state, now).problems) {
-        if (problem.code == kRecordsLost || problem.code == kNotCopied ||
-            problem.code == kTopicRecreated) {
-            lines.push_back("also lost: " + problem.message);
-        }
-    }
-    return lines;
 }
 
 }  // namespace ballast::mirror

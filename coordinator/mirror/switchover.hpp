@@ -52,7 +52,4 @@ class Switchover {
     Result<void> commit(GroupPositions positions);
 };
 
-// The lines that say what a failover may lose and repeat. Errors: refused.
-Result<std::vector<std::string>> failover_consequences(const MirrorState& state, Millis now);
-
 }  // namespace ballast::mirror

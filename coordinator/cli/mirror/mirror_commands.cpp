@@ -370,7 +370,7 @@ std::vector<CommandSpec> mirror_rows() {
          .options = {source,
                      {.name = "accept-loss",
                       .value = flag(),
-                      .help = "Accept the records that are already lost"},
+                      .help = "Accept that either cluster has lost or deleted records"},
                      overwrite,
                      {.name = "quiet-period",
                       .value = duration("DURATION", 5, 3600),

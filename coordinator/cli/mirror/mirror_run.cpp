@@ -153,6 +153,9 @@ class MirrorRunner {
         }
         auto& reading = state_.reading;
         const auto measured = measure();
+        if (!measured && measured.error().code == "WRONG_CLUSTER") {
+            stop_maker("another cluster answers at the source's address");
+        }
         reading.written = to_millis(clock_.wall());
         reading.is_running = true;
         reading.failure = measured ? "" : measured.error().message;
@@ -180,7 +183,12 @@ class MirrorRunner {
         }
         const auto now = to_millis(clock_.wall());
         MirrorSurvey survey(*source, *target_, state_);
-        TRY_VOID(survey.measure(offsets_, now, false));
+        const auto surveyed = survey.measure(offsets_, now, false);
+        if (std::ranges::any_of(survey.dropped,
+                                [&](const auto& id) { return copied_.contains(id); })) {
+            stop_maker("the topics have changed");
+        }
+        TRY_VOID(surveyed);
         auto& reading = state_.reading;
         if (state_.phase != Phase::copying) {
             if (has_switched(state_.phase) && !survey.behind.empty()) {
@@ -203,26 +211,27 @@ class MirrorRunner {
         reading.problems = survey.problems;
         TRY_VOID(supervise(*source, survey));
         translate_if_due(survey, now);
+        TRY(const auto shorter, survey.find_shorter_retention());
+        add_problem(reading.problems, kRetentionShorter,
+                    "the target deletes records earlier than the source in", shorter);
         return {};
     }
 
     // A topic without progress is new to the mirror, but an earlier one may have had its name.
     Result<void> forget_earlier_positions() {
         TRY_VOID(offsets_.refresh(*target_));
-        Records tombstones;
+        std::set<std::string> names;
         for (const auto& [id, topic] : state_.topics) {
             if (state_.progress.contains(id)) {
                 continue;
             }
-            for (const auto& [name, number] : partitions_of(topic.name, topic.partitions)) {
-                tombstones[position_key(name, number)] = "";
-            }
+            names.insert(topic.name);
             if (started_names_.contains(topic.name)) {
                 stop_maker("the topics have changed");
                 TRY_VOID(offsets_.refresh(*target_));
             }
         }
-        return offsets_.write(*target_, tombstones);
+        return offsets_.write(*target_, position_tombstones(offsets_.values(), names));
     }
 
     Result<void> supervise(const MirrorCluster& source, const MirrorSurvey& survey) {

@@ -2,17 +2,20 @@
 """A mirror from a plaintext Kafka 2.8 without topic IDs into Kafka 3.9 with ZooKeeper."""
 
 import json
+import shutil
+import signal
 import unittest
 
+import bare_kafka
 from mirroring import Mirroring
+
+SOURCE = {"listeners": "PLAINTEXT://localhost:19000", "inter.broker.protocol.version": "2.7"}
 
 
 class Oldest(Mirroring):
     def test_cutover(self):
         self.prepare("2.8.2")
-        self.start_source(
-            {"listeners": "PLAINTEXT://localhost:19000", "inter.broker.protocol.version": "2.7"}
-        )
+        self.start_source(SOURCE)
         self.start_target(
             "zookeeper: {replicas: 1}\nkafka: {version: 3.9.2, replicas: 1, jvm: {heap: 256Mi}}\n"
         )
@@ -25,6 +28,8 @@ class Oldest(Mirroring):
         self.mirror("create", "old", "--from", bootstrap, code=4, says=["this cluster itself"])
         self.mirror("create", "old", "--from", self.kafka.bootstrap, "--topics", "*", code=2, says=["'.*'"])
         self.mirror("create", "old", "--from", self.kafka.bootstrap, says=["no topic IDs"])
+        other = bare_kafka.write_properties(self.folder / "kcat", {"metadata.broker.list": "localhost:19000"})
+        self.mirror("create", "old", "--command-config", other, code=2, says=["keys of librdkafka"])
         before = source.snapshot()
         self.run_mirror("old")
         self.await_caught_up("old")
@@ -32,6 +37,35 @@ class Oldest(Mirroring):
         self.assertEqual(before, source.snapshot())
         self.assertEqual(target.exists("heartbeats"), "false")
         self.assertEqual(*(sorted(one.unread("billing", "orders").split()) for one in (source, target)))
+        self.stop_mirror()
+        source.create("events", 1)
+        source.send("events", 100)
+        self.mirror("create", "dr", "--from", self.kafka.bootstrap, "--topics", "events")
+        self.run_mirror("dr")
+        self.await_caught_up("dr")
+        self.check_lost_copy(target)
+        self.check_rebuilt_source()
+
+    def check_lost_copy(self, target):
+        self.ballast("node", "stop", "kafka-0")
+        for segment in self.folder.glob("new/**/events-0/*"):
+            if segment.stem.isdigit():
+                segment.unlink()
+        self.ballast("node", "start", "kafka-0")
+        self.await_problem("dr", "MIRROR_COPY_INCOMPLETE", "lost records on the target")
+        self.mirror("cutover", "dr", "--quiet-period", "5s", code=4, says=["last record", "delete the topic"])
+        self.ballast("topic", "delete", "events", "--yes")
+        self.mirror("create", "dr")
+        self.await_caught_up("dr")
+        self.assertEqual((target.total("events"), self.status("dr")["problems"]), ("100", []))
+
+    def check_rebuilt_source(self):
+        for process, data in ((1, "data-1"), ("zookeeper", "zookeeper")):
+            bare_kafka.stop(self.folder, process, signal.SIGKILL)
+            shutil.rmtree(self.folder / data)
+        self.start_source(SOURCE)
+        bare_kafka.wait_for("MirrorMaker is stopped", lambda: self.maker_pid() is None, 120)
+        self.assertIn("another cluster answers", (self.folder / "mirror.log").read_text())
 
 
 if __name__ == "__main__":

@@ -223,10 +223,11 @@ class Secured(Mirroring):
 
     def check_losses(self):
         source = self.source
-        for topic in ("dr.recreated", "dr.overtaken", "dr.large", "dr.events", "dr.short"):
+        for topic in ("dr.recreated", "dr.overtaken", "dr.large", "dr.events", "dr.short", "dr.deleted"):
             source.create(topic, 1, "max.message.bytes=3000000")
             source.send(topic, 100)
         source.position("analytics", 50, "dr.events")
+        source.position("orphan", 30, "dr.deleted")
         self.mirror("create", "dr", "--from", self.kafka.bootstrap, "--topics", r"dr\..*", "--user", "mirror")
         self.run_mirror("dr")
         self.await_caught_up("dr")
@@ -249,9 +250,14 @@ class Secured(Mirroring):
         self.mirror("cutover", "dr", *QUICK, code=4, says=["--accept-loss"])
 
     def check_failover(self):
+        self.source.delete("dr.deleted")
+        self.ballast("topic", "alter", "dr.short", "--config", "retention.ms=86400000", "--yes")
+        self.await_problem("dr", "MIRROR_RETENTION_SHORTER", "dr.short (it needs retention.ms=1800000000)")
+        self.await_problem("dr", "MIRROR_RECORDS_LOST", "dr.deleted")
         self.ballast("topic", "alter", "dr.large", "--config", "max.message.bytes=100000", "--yes")
         self.source.send("dr.large", 1, 2000000)
         self.await_problem("dr", "MIRROR_STALLED", "RecordTooLarge")
+        self.assertGreaterEqual(self.status("dr")["lag_seconds"], 60)
         self.source.send("dr.events", 25)
         wait_for("the lag is measured", lambda: self.status("dr")["lag_records"] in (1, 26))
         topics = ("dr.events", "dr.large")
@@ -265,7 +271,9 @@ class Secured(Mirroring):
             lambda: "lost:" in self.ballast("mirror", "failover", "dr", "--dry-run", code=None),
         )
         self.ballast("mirror", "failover", "dr", code=4, says=["--accept-loss"])
-        said = self.ballast("mirror", "failover", "dr", "--accept-loss", says=["up to 60 records"])
+        expected = ["up to 60 records", "repeated: ", "in: dr.short", "oldest record: late in dr.short-0"]
+        said = self.ballast("mirror", "failover", "dr", "--accept-loss", says=expected)
+        self.assertEqual(len(self.target.unread("orphan", "dr.deleted").split()), 70)
         lost = written - sum(int(self.target.total(topic)) for topic in topics)
         print("really lost:", lost)
         self.assertTrue(0 < lost <= int(said.split("at most ")[1].split()[0]))

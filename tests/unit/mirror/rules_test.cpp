@@ -52,6 +52,19 @@ TEST(MirrorProgress, DoubtsAShrunkLogAndExpiredTombstones) {
     EXPECT_EQ(after(waiting, 50'000).doubt, "");
 }
 
+TEST(MirrorProgress, RemembersThatTheTargetHasShrunk) {
+    TopicProgress progress;
+    const auto doubt_at = [&](std::int64_t end) {
+        const PartitionSample sample{
+            .last_copied = 99, .target_end = end, .stable = 100, .end = 100};
+        advance_progress(progress, {}, {&sample, 1}, 0, kNow);
+        return progress.doubt;
+    };
+    EXPECT_EQ(doubt_at(100), "");
+    EXPECT_THAT(doubt_at(5), HasSubstr("lost records on the target"));
+    EXPECT_THAT(doubt_at(200), HasSubstr("lost records on the target"));
+}
+
 // These are the values that 0.3.0 stores.
 const Records kStored{
     {"mirror",
@@ -61,7 +74,8 @@ const Records kStored{
                 R"("running":true,"seconds":3,"translated":0,"written":1800000000000})"},
     {"topic:ID", R"({"append_time":false,"created":true,"name":"a","partitions":1,)"
                  R"("source_id":"S","tombstone_ms":0})"},
-    {"progress:ID", R"({"deleted":2,"doubt":"","partitions":[{"done":5,"waits":0}]})"},
+    {"progress:ID",
+     R"({"deleted":2,"doubt":"","partitions":[{"done":5,"target_end":3,"waits":0}]})"},
     {"group:ID:a:b", R"({"partitions":[{"exact":true,"partition":0,"source":4,"target":2}]})"}};
 
 TEST(MirrorState, IsWrittenAsItIsRead) {
@@ -91,6 +105,20 @@ TEST(MirrorReport, KnowsTheLagOnlyFromARecentReading) {
     EXPECT_EQ(report_on(state, kNow + 61'000).problems.at(0).code, kLagUnknown);
     state.phase = Phase::cut_over;
     EXPECT_TRUE(report_on(state, kNow + 999'000).problems.empty());
+}
+
+TEST(MirrorFailover, IsAllowedOnceASourceThatAnswersCannotBeMeasured) {
+    auto state = parse_state("old", kStored).value();
+    EXPECT_EQ(failover_consequences(state, kNow).error().code, "SOURCE_REACHABLE");
+    state.reading.written += 61'000;
+    EXPECT_THAT(failover_consequences(state, kNow + 61'000).value().at(0), HasSubstr("7 records"));
+}
+
+TEST(MakerPositions, AreForgottenInEveryPartitionThatATopicOnceHad) {
+    const Records offsets{
+        {position_key("a", 0), "1"}, {position_key("a", 5), "1"}, {position_key("b.a", 0), "1"}};
+    EXPECT_EQ(position_tombstones(offsets, {"a"}),
+              (Records{{position_key("a", 0), ""}, {position_key("a", 5), ""}}));
 }
 
 TEST(MakerSettings, ReferToSecretsAndGetAFreshTopicForEachChange) {
