@@ -8,8 +8,10 @@
 #include <set>
 
 #include "common/base/display_width.hpp"
+#include "common/base/plural.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/partition_counts.hpp"
 
 namespace ballast::coordinator {
 namespace {
@@ -107,7 +109,14 @@ MayStop may_lose_rack(const ClusterView& view, const std::string& rack,
     if (result.nodes.empty()) {
         result.blockers = {no_such_rack(rack, racks)};
     } else if (missing_facts(view).empty()) {
-        judge_partitions(view, brokers, weigh(view), policy, result);
+        const bool harms_none = judge_partitions(view, brokers, weigh(view), policy, result);
+        if (const auto below = count_partitions(view).under_min_isr; harms_none && below > 0) {
+            result.blockers.push_back(
+                {.code = "UNDER_MIN_ISR",
+                 .message = fmt::format(
+                     "{} would stay below min.insync.replicas; `ballast health` has the cause",
+                     counted(below, "partition"))});
+        }
         for (const auto& ensemble : ensembles_of(view)) {
             check_quorum(ensemble, racks, rack, result.blockers);
         }

@@ -10,6 +10,7 @@
 #include "common/document/migration.hpp"
 #include "common/document/pools.hpp"
 #include "coordinator/operations/pool_change.hpp"
+#include "coordinator/operations/replica_orders.hpp"
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/lost_majority.hpp"
@@ -185,7 +186,8 @@ Result<void> check_replicas_fit(const ClusterView& view, int brokers) {
     }
     const auto& table = view.kafka.partitions;
     for (std::size_t place = 0; place < table.partitions(); ++place) {
-        if (const auto replicas = std::ssize(table.replicas(place)); replicas > brokers) {
+        if (const auto replicas = std::ssize(table.replicas(place));
+            replicas > brokers && !is_canary(table, place)) {
             return fail(ErrorKind::refused,
                         fmt::format("{} has {} replicas, but only {} would remain",
                                     table.name(place), replicas, counted(brokers, "broker")),
@@ -227,7 +229,7 @@ Result<Goal> pools_goal(Goal goal, const document::Document& present, const Clus
     goal.joining = nodes_only_in(wanted, present, Role::kafka);
     goal.leaving = nodes_only_in(present, wanted, Role::kafka);
     if (goal.joining.empty() && goal.leaving.empty()) {
-        return fail(ErrorKind::refused, "the pools already have these brokers", "NOTHING_TO_DO");
+        return fail(ErrorKind::refused, why_nothing_to_scale(view, goal.replicas), "NOTHING_TO_DO");
     }
     TRY_VOID(check_voters_stay(goal, present, view));
     TRY_VOID(plan_split(goal, present, view, instances));

@@ -336,8 +336,9 @@ Decision cancel_member_change(const StageInput& input) {
             return started;
         }
     }
-    return Decision::done(fmt::format("the new nodes remain in the cluster ({}); {}",
-                                      join(goal.joining, ", "), again));
+    return Decision::done(
+        fmt::format("the new nodes remain in the cluster ({}); {}", join(goal.joining, ", "),
+                    goal.pools ? "`ballast rebalance` moves replicas to them" : again));
 }
 
 Decision change_votes(const StageInput& input, OperationKind kind, std::vector<std::string> nodes) {

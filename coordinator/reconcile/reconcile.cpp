@@ -104,12 +104,16 @@ std::optional<Action> wind_up(Operation& operation, StageRecord& stage, Decision
     return std::nullopt;
 }
 
-void repeat_from(Operation& operation, const Decision& decision, WallTime at) {
+void repeat_from(Operation& operation, const Decision& decision, const Observed& seen) {
+    const auto at = seen.wall;
+    // One reassignment moves a limited number of partitions, so a large cluster needs more rounds.
+    const auto most =
+        kMostAttempts + static_cast<int>(2 * seen.view.kafka.partitions.partitions() / kMostMoves);
     auto& stages = operation.staged->stages;
     const auto first = std::ranges::find(stages, decision.stage, &StageRecord::name);
-    if (first->attempts >= kMostAttempts) {
+    if (first->attempts >= most) {
         stop_with(operation, OperationEvent::cancel, "TOO_MANY_ATTEMPTS",
-                  fmt::format("{}, even after {} attempts", decision.message, kMostAttempts), at);
+                  fmt::format("{}, even after {} attempts", decision.message, most), at);
         return;
     }
     operation.tell(at, decision.message);
@@ -157,7 +161,7 @@ std::optional<Action> carry_on(Operation& operation, StageRecord& stage, Decisio
             finish_stage(operation, stage, std::move(decision), seen.wall);
             break;
         case Verb::repeat:
-            repeat_from(operation, decision, seen.wall);
+            repeat_from(operation, decision, seen);
             break;
         case Verb::halt:
         case Verb::fail:

@@ -64,12 +64,13 @@ Decision add_brokers(const StageInput& input) {
     return run_child(input, std::move(update));
 }
 
-// Nobody watches a scale-out that the chart started, so it outlasts a refusal that passes by
+// Nobody watches a scaling of the chart or of its pools, so it outlasts a refusal that passes by
 // itself, such as that for a broker that is restarting.
 Decision fill_new_brokers(const StageInput& input) {
     constexpr std::chrono::minutes kUnattended{10};
-    return input.operation.by == kByChart ? run_child(input, reassignment(input.goal), kUnattended)
-                                          : run_child(input, reassignment(input.goal));
+    return input.operation.by == kByChart || input.goal.pools
+               ? run_child(input, reassignment(input.goal), kUnattended)
+               : run_child(input, reassignment(input.goal));
 }
 
 // Brokers that this operation has stopped may have the only replica of a new topic. One that does
@@ -110,8 +111,8 @@ Decision drain_brokers(const StageInput& input) {
             return lifted;
         }
     }
-    if (auto moved = moves_between_pools(input.goal) ? fill_new_brokers(input)
-                                                     : run_child(input, reassignment(input.goal));
+    if (auto moved =
+            input.goal.pools ? fill_new_brokers(input) : run_child(input, reassignment(input.goal));
         !moved.is_done()) {
         return moved;
     }

@@ -110,6 +110,7 @@ move() {
   check "the cluster is healthy" settled
   touch "$work/moved"
   wait "$watcher"
+  check "health has answered during the move" grep -q REASSIGNING "$work/verdicts"
   check "it never was UNSAFE" lacks UNSAFE cat "$work/verdicts"
   say "        in $(grep -c REASSIGNING "$work/verdicts") readings during the move"
   check "no record was refused, lost or duplicated" clients_noticed_nothing

@@ -68,6 +68,9 @@ class NewObjects {
         if (!changes_.isNull()) {
             note(co_await store_changes(name, store.isNull()));
         }
+        if (!store.isNull()) {
+            note(co_await remove_abandoned_pods());
+        }
         CO_TRY_VOID(outcome_);
         co_return restored_;
     }
@@ -76,6 +79,8 @@ class NewObjects {
     KubernetesApi api_;
     const NewObjectFacts& facts_;
     std::string cluster_;
+    std::set<std::string> needed_ =
+        objects_needed_by(facts_.present, facts_.present.document.controllers.migration);
     Json::Value anchor_;   // the coordinator's Service
     Json::Value copies_;   // by "RESOURCE.NAME"
     Json::Value changes_;  // of the copies
@@ -130,15 +135,31 @@ class NewObjects {
                 changes_[key] = Json::Value();
             }
         }
-        const auto& present = facts_.present;
-        const auto needed = objects_needed_by(present, present.document.controllers.migration);
+        // A broker of the values may still join, and gets its Services back then.
+        const auto awaited =
+            objects_needed_by(facts_.chart == nullptr ? facts_.present : *facts_.chart, "");
         for (const auto& key : missing) {
-            if (needed.contains(key.substr(prefix.size()))) {
+            if (const auto name = key.substr(prefix.size()); needed_.contains(name)) {
                 note(co_await restore(resource, stored_copy(key)));
-            } else {
+            } else if (facts_.chart != nullptr && !awaited.contains(name)) {
                 changes_[key] = Json::Value();
             }
         }
+    }
+
+    // A reverted migration leaves such pods when its controllers are taken out of the values.
+    net::awaitable<Result<void>> remove_abandoned_pods() {
+        CO_TRY(const auto pods, co_await api_.list_of(kPods, cluster_));
+        for (const auto& pod : pods) {
+            const auto& owners = pod["metadata"]["ownerReferences"];
+            const auto name = name_of(pod);
+            if (owners.size() == 1 && owners[0]["uid"] == anchor_["metadata"]["uid"] &&
+                !pod["metadata"].isMember("deletionTimestamp") &&
+                !needed_.contains(name.substr(0, name.rfind('-')))) {
+                CO_TRY_VOID(co_await api_.remove(kPods, pod));
+            }
+        }
+        co_return Result<void>{};
     }
 
     net::awaitable<Result<void>> protect(std::string key, const Json::Value& object) {

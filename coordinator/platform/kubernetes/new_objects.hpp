@@ -4,6 +4,7 @@
 //
 // The pods of such a StatefulSet get the coordinator's Service as their second owner. They then
 // outlive the StatefulSet and are adopted by the restored one, but still end with `helm uninstall`.
+// If the cluster does not need a deleted StatefulSet, the coordinator deletes its pods.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
@@ -26,7 +27,8 @@ struct NewObjectFacts {
     const ClusterFiles& present;
     const std::map<std::string, Json::Value>& pods;  // by node
     WallTime now;
-    bool is_settled = false;  // The values have been applied for kNewObjectTime.
+    bool is_settled = false;              // The values have been applied for kNewObjectTime.
+    const ClusterFiles* chart = nullptr;  // It is null while the values cannot be read.
 };
 
 // Returns what was restored, such as "services/demo-kafka-out-3". Errors: as KubernetesApi::ask().

@@ -46,7 +46,8 @@ net::awaitable<Result<void>> ReleaseKeeper::keep_objects(
         co_await guard_new_objects(api_, {.present = present,
                                           .pods = pods,
                                           .now = SystemClock().wall(),
-                                          .is_settled = now - last_unready_ >= kNewObjectTime});
+                                          .is_settled = now - last_unready_ >= kNewObjectTime,
+                                          .chart = wanted ? &*wanted : nullptr});
     for (const auto& object : restored.value_or(std::vector<std::string>{})) {
         coordinator.tell("restored " + object +
                          ", which was deleted although the cluster needs it");

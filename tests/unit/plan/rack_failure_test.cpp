@@ -71,6 +71,12 @@ TEST(RackFailure, IsUnknownForAVoterBesideBrokersOfSeveralRacks) {
     EXPECT_EQ(to_string(may_lose_rack(view, "1", {}, {}).answer), "unknown");
 }
 
+TEST(RackFailure, IsNotToleratedWhileAPartitionElsewhereIsBelowItsMinimum) {
+    const auto view = test::cluster_of(3, 3, {{"orders", 2, {{{1, 2}, {1}}}}}, {"a", "b", "c"});
+    EXPECT_THAT(may_lose_rack(view, "a", {}, {}).blockers,
+                testing::Contains(testing::Field(&Blocker::code, "UNDER_MIN_ISR")));
+}
+
 TEST(RackFailure, IsUnknownWithoutFreshMetadata) {
     auto view = test::cluster_of(3, 3, {}, {"a", "b", "c"});
     view.kafka.taken.reset();

@@ -21,6 +21,7 @@ class PoolObjects : public ::testing::Test {
     ballast::test::FakeKubernetes server_;
     ClusterFiles present_{.document = {},
                           .nodes = {.cluster = "demo", .coordinator = {}, .nodes = {}}};
+    ClusterFiles chart_;
     std::map<std::string, Json::Value> pods_;
     WallTime now_{std::chrono::hours{500'000}};
 
@@ -45,7 +46,8 @@ class PoolObjects : public ::testing::Test {
         server_.put(id, object);
     }
     std::vector<std::string> guard(bool is_settled = false) {
-        return run_here(guard_new_objects(server_.api(), {present_, pods_, now_, is_settled}))
+        return run_here(
+                   guard_new_objects(server_.api(), {present_, pods_, now_, is_settled, &chart_}))
             .value();
     }
     void clean_up() {
@@ -90,6 +92,26 @@ TEST_F(PoolObjects, StayDeletedIfNoBrokerNeedsThem) {
     present_.nodes.nodes.clear();
     clean_up();
     EXPECT_THAT(guard(), IsEmpty());
+}
+
+TEST_F(PoolObjects, AreRestoredForABrokerThatJoinsAfterTheCleanup) {
+    chart_ = present_;
+    present_.nodes.nodes.clear();
+    guard();
+    server_.remove("services/demo-kafka-out-20");
+    EXPECT_THAT(guard(), IsEmpty());
+    present_ = chart_;
+    EXPECT_THAT(guard(), ElementsAre("services/demo-kafka-out-20"));
+}
+
+TEST_F(PoolObjects, APodOutlivesOnlyAStatefulSetThatTheClusterNeeds) {
+    guard();
+    auto pod = ballast::test::chart_object("kafka");
+    pod["metadata"]["ownerReferences"][0]["uid"] = "services/demo-coordinator";
+    server_.put("pods/demo-kafka-large-20", pod);
+    server_.put("pods/demo-controller-100", pod);
+    guard();
+    EXPECT_THAT(server_.ids("pods"), ElementsAre("pods/demo-kafka-large-20"));
 }
 
 TEST_F(PoolObjects, StayDeletedWhileHelmUninstallsTheRelease) {

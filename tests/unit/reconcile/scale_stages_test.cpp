@@ -3,6 +3,7 @@
 
 #include "common/base/json.hpp"
 #include "common/document/members.hpp"
+#include "common/kafka/canary_topic_name.hpp"
 #include "coordinator/operations/operation_json.hpp"
 #include "coordinator/plan/migration.hpp"
 #include "coordinator/reconcile/member_goals.hpp"
@@ -381,6 +382,36 @@ TEST_F(PoolMove, ACancelKeepsBothPoolsRunningAndTheRequestCanBeRepeated) {
     EXPECT_THAT(instances.running, ::testing::IsSupersetOf({"kafka-0", "kafka-3", "kafka-5"}));
     EXPECT_THAT(move_to(2).value().joining, ElementsAre());
     EXPECT_EQ(move_to(2).value().leaving.size(), 4);
+}
+
+TEST_F(PoolMove, OutlastsAnEvictionAlsoIfAPersonHasContinuedIt) {
+    ASSERT_NO_FATAL_FAILURE(move_until("drain"));
+    for (int second = 0; second < 300; ++second) {
+        if (const auto action = step()) {
+            note_outcome(memory, *action, fail(ErrorKind::refused, "kafka-4 is down"), view.now);
+        }
+    }
+    EXPECT_EQ(operation().state, OperationState::running);
+}
+
+TEST_F(PoolMove, GetsMoreRoundsInALargeCluster) {
+    ASSERT_NO_FATAL_FAILURE(move_until("drain"));
+    TopicOf large{"large", 1, {}};
+    large.partitions.resize(kMostMoves, {{0}, {0}});
+    view = cluster_of(6, 1, {large});
+    for (int second = 0; second < 300 && operation().state == OperationState::running; ++second) {
+        if (const auto action = step()) {
+            note_outcome(memory, *action,
+                         action->child ? carry_out(*action) : ActionReport{.pending = "held"},
+                         view.now);
+        }
+    }
+    EXPECT_THAT(operation().message, HasSubstr("even after 8 attempts"));
+}
+
+TEST_F(PoolMove, IgnoresTheReplicasOfTheCanary) {
+    view.kafka = cluster_of(4, 1, {{kafka::kCanaryTopic, 1, {{{0, 1, 2}, {0, 1, 2}}}}}).kafka;
+    EXPECT_TRUE(move_to(2));
 }
 
 TEST_F(PoolMove, IsRefusedWithTooFewBrokersAnOldAgentOrOutsideKubernetes) {
