@@ -24,6 +24,7 @@ namespace net = boost::asio;
 struct MaintenanceCall {
     std::string host;
     bool ends = false;
+    bool allow_unavailable = false;
     std::string operation;  // The caller only asks how this one is doing.
     OperationRequest request;
     Json::Value body;
@@ -39,7 +40,7 @@ Result<MaintenanceCall> read_maintenance_call(const http::Request& request) {
     TRY(const auto action, view.string("action"));
     TRY(call.operation, view.string_or("operation", ""));
     TRY(call.request.reason, read_reason(view));
-    TRY_VOID(view.boolean_or("allow_unavailable", false));
+    TRY(call.allow_unavailable, view.boolean_or("allow_unavailable", false));
     if (action != "start" && action != "end") {
         return fail(ErrorKind::invalid, "/action: must be start or end");
     }
@@ -101,13 +102,10 @@ Result<Json::Value> wait_or_refuse(const Refusal& refusal) {
 net::awaitable<Result<Json::Value>> continue_maintenance(ApiParts& parts, std::string id,
                                                          const MaintenanceCall& call) {
     const auto& book = std::as_const(parts.operations).book();
-    if (call.ends) {
-        CO_TRY_VOID(co_await parts.operations.change(id, [&](Operation& operation) {
-            if (std::exchange(operation.staged->goal.step, kMaintenanceEnds) != kMaintenanceEnds) {
-                operation.tell(parts.clock.wall(), "the end was requested by " + call.request.by);
-            }
-        }));
-    }
+    const MaintenanceRepeat repeat{call.request.by, call.ends, call.allow_unavailable};
+    CO_TRY_VOID(co_await parts.operations.change(id, [&](Operation& operation) {
+        repeat_maintenance(operation, repeat, parts.clock.wall());
+    }));
     if (const auto state = book.find(id)->state;
         state == OperationState::halted || state == OperationState::paused) {
         CO_TRY_VOID(co_await parts.operations.steer(id, OperationEvent::resume, call.request.by));

@@ -126,18 +126,21 @@ Result<std::vector<std::string>> DrainCopies::merge(std::string_view record, Ope
         TRY(auto copy, read_operation(to_json(value)));
         // Only these members are taken, so a node cannot start anything else.
         const auto key = key_of_drain(copy);
-        copies[key] = {.number = copy.number,
-                       .id = fmt::format("drain-{}", copy.number),
-                       .reason = copy.reason,
-                       .by = copy.by,
-                       .work = {.kind = OperationKind::drain, .options = copy.work.options},
-                       .state = copy.state,
-                       .message = copy.message,
-                       .code = copy.code,
-                       .created = copy.created,
-                       .ended = copy.ended,
-                       .nodes = copy.nodes,
-                       .handover = std::move(copy.handover)};
+        copies[key] = {
+            .number = copy.number,
+            .id = fmt::format("drain-{}", copy.number),
+            .reason = copy.reason,
+            .by = copy.by,
+            // A new maintenance can get the ID that is in the original key.
+            .request_key = is_maintenance_drain(copy) ? "maintenance-adopted:" + key : "",
+            .work = {.kind = OperationKind::drain, .options = copy.work.options},
+            .state = copy.state,
+            .message = copy.message,
+            .code = copy.code,
+            .created = copy.created,
+            .ended = copy.ended,
+            .nodes = copy.nodes,
+            .handover = std::move(copy.handover)};
     }
     refresh(book);
     ended_.insert(ended.begin(), ended.end());

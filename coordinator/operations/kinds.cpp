@@ -1,4 +1,5 @@
 #include "coordinator/operations/kinds.hpp"
+#include "coordinator/operations/maintenance_marks.hpp"
 #include "coordinator/plan/failing_nodes.hpp"
 
 #include <fmt/format.h>
@@ -62,6 +63,13 @@ bool adds_brokers_to_rebalance(const Goal& goal, const Operation& other) {
 
 bool replaces_another_node(const Goal& goal, const Operation& other) {
     return other.work.kind != OperationKind::replace_node || other.staged->goal.nodes != goal.nodes;
+}
+
+// This only starts the nodes that a cancelled maintenance has left stopped.
+bool only_ends_maintenance(const Goal& goal, const Operation& other) {
+    using enum OperationKind;
+    constexpr std::array kKeepMembers{roll, apply, rebalance, disks, maintenance};
+    return goal.step == kMaintenanceEnds && std::ranges::count(kKeepMembers, other.work.kind) > 0;
 }
 
 bool is_only_rotation(const Goal& /*goal*/, const Operation& other) {

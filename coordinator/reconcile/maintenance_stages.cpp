@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "common/base/plural.hpp"
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "coordinator/operations/drained_brokers.hpp"
@@ -19,6 +20,7 @@ namespace {
 constexpr std::string_view kDrainLeadersStage = "drain-leaders";
 constexpr std::string_view kAwaitEndStage = "await-end";
 constexpr const char* kMaySwitchOff = "MAY_SWITCH_OFF";
+constexpr const char* kNeverSpared = "NOT_SAFE";
 constexpr const char* kNodeStarted = "NODE_STARTED";
 
 bool is_ending(const Goal& goal) {
@@ -60,9 +62,21 @@ Decision wait_patiently(std::string code, std::string message) {
 }
 
 // As for an eviction, each role is judged by itself.
-MayStop may_stop_for_maintenance(const ClusterView& view, const std::string& node,
-                                 bool allow_unavailable) {
-    return may_stop(view, {&node, 1}, {.allow_unavailable = allow_unavailable, .by_role = true});
+std::optional<Blocker> blocker_of_stop(const ClusterView& view, const std::string& node,
+                                       bool allow_unavailable) {
+    const auto ask = [&](bool allows) {
+        return may_stop(view, {&node, 1}, {.allow_unavailable = allows, .by_role = true});
+    };
+    const auto may = ask(allow_unavailable);
+    if (may.answer == Answer::yes) {
+        return std::nullopt;
+    }
+    auto blocker = may.blockers.front();
+    if (ask(true).answer == Answer::yes) {
+        blocker.code = kNeverSpared;
+        blocker.message += "; waiting does not change that, and --allow-unavailable accepts it";
+    }
+    return blocker;
 }
 
 // Without a drain, the broker's controlled shutdown still moves its leaders.
@@ -103,12 +117,12 @@ Decision stop_own_nodes(const StageInput& input) {
             return wait_patiently("NODE_SILENT", describe_silence(view, *node));
         }
         if (node->intent != "stopped") {
-            const auto may =
-                may_stop_for_maintenance(view, node->name, input.goal.allow_unavailable);
-            return may.answer == Answer::yes
-                       ? perform(input, {.name = kStopForMaintenance, .nodes = {node->name}},
-                                 "stopping " + node->name)
-                       : wait_patiently(may.blockers.front().code, may.blockers.front().message);
+            if (const auto why = blocker_of_stop(view, node->name, input.goal.allow_unavailable)) {
+                return why->code == kNeverSpared ? Decision::halt(why->code, why->message)
+                                                 : wait_patiently(why->code, why->message);
+            }
+            return perform(input, {.name = kStopForMaintenance, .nodes = {node->name}},
+                           "stopping " + node->name);
         }
         if (!node->incarnation.empty()) {
             return wait_patiently("STAGE_RUNS", node->name + " is shutting down");
@@ -123,6 +137,11 @@ Decision await_end(const StageInput& input) {
         return Decision::done();
     }
     const auto nodes = own_nodes(input);
+    for (const auto* const node : nodes) {
+        if (node->intent == "stopped" && !node->incarnation.empty()) {
+            return wait_patiently("STAGE_RUNS", node->name + " is shutting down");
+        }
+    }
     const auto started = std::ranges::find(nodes, "running", &NodeView::intent);
     return started == nodes.end()
                ? wait_patiently(kMaySwitchOff,
@@ -178,21 +197,52 @@ Decision request_drain_end(const StageInput& input) {
                : Decision::done();
 }
 
+// The journal keeps a stage's items, but not its message.
+Decision done_with_warning(const std::string& warning) {
+    return {.message = "warning: " + warning, .items = {warning}};
+}
+
+// This is needed if there was no drain, or if it ended while the broker was down.
+Decision elect_own_leaders(const StageInput& input) {
+    constexpr std::chrono::minutes kElections{2};
+    const auto& view = input.seen.view;
+    for (const auto* const node : own_nodes(input)) {
+        const bool should_lead = node->role == Role::kafka && !view.own.drained.contains(node->id);
+        const auto away = should_lead ? led_by_others(view.kafka, node->id).size() : 0;
+        if (away == 0) {
+            continue;
+        }
+        if (const auto* const tried = input.memory.outcome_of(kElectOwnLeaders);
+            tried != nullptr && tried->last - tried->first >= kElections) {
+            return done_with_warning(fmt::format("other brokers still lead {} of {}",
+                                                 counted(away, "partition"), node->name));
+        }
+        return perform(input, {.name = kElectOwnLeaders, .nodes = {node->name}},
+                       "returning the leadership");
+    }
+    return Decision::done();
+}
+
 Decision return_leadership(const StageInput& input) {
     const auto* const drain = maintenance_drain(input.seen.book, input.goal.nodes);
-    if (auto requested = request_drain_end(input); drain == nullptr || !requested.is_done()) {
+    if (auto requested = request_drain_end(input); !requested.is_done()) {
         return requested;
     }
+    if (drain == nullptr) {
+        return elect_own_leaders(input);
+    }
     const auto state = drain_state_of(*drain);
-    return state.phase != DrainPhase::ended
-               ? Decision::wait("STAGE_RUNS", "returning the leadership")
-               : Decision::done(state.has_problem ? "warning: " + state.message : "");
+    if (state.phase != DrainPhase::ended) {
+        return Decision::wait("STAGE_RUNS", "returning the leadership");
+    }
+    auto elected = elect_own_leaders(input);
+    return elected.is_done() && state.has_problem ? done_with_warning(state.message) : elected;
 }
 
 }  // namespace
 
 std::string maintenance_reason(const std::string& host) {
-    return "maintenance of host " + host;
+    return kMaintenanceReason + host;
 }
 
 Result<Goal> maintenance_goal(const ClusterView& view, const std::string& host,
@@ -203,17 +253,10 @@ Result<Goal> maintenance_goal(const ClusterView& view, const std::string& host,
             node->incarnation.empty()) {
             continue;
         }
-        const auto may = may_stop_for_maintenance(view, name, allow_unavailable);
-        if (may.answer == Answer::yes) {
-            continue;
+        if (const auto why = blocker_of_stop(view, name, allow_unavailable)) {
+            return fail(ErrorKind::refused, why->message,
+                        why->code == kNeverSpared ? kNeverSpared : kCannotSpareYet);
         }
-        if (may_stop_for_maintenance(view, name, true).answer == Answer::yes) {
-            return fail(ErrorKind::refused,
-                        may.blockers.front().message +
-                            "; waiting does not change that, and --allow-unavailable accepts it",
-                        "NOT_SAFE");
-        }
-        return fail(ErrorKind::refused, may.blockers.front().message, kCannotSpareYet);
     }
     return Goal{.allow_unavailable = allow_unavailable, .nodes = nodes, .host = host};
 }
@@ -261,6 +304,27 @@ Decision cancel_maintenance(const StageInput& input) {
                     input.goal.host));
 }
 
+void repeat_maintenance(Operation& operation, const MaintenanceRepeat& repeat, WallTime now) {
+    auto& goal = operation.staged->goal;
+    if (repeat.ends) {
+        if (std::exchange(goal.step, kMaintenanceEnds) != kMaintenanceEnds) {
+            operation.tell(now, "the end was requested by " + repeat.by);
+        }
+        return;
+    }
+    // The new caller may switch the host off too, so the host itself can no longer end this.
+    if (const auto earlier = std::exchange(operation.by, repeat.by); earlier != repeat.by) {
+        operation.tell(now, fmt::format("{} has taken it over from {}", repeat.by, earlier));
+    }
+    goal.allow_unavailable = goal.allow_unavailable || repeat.allow_unavailable;
+    // Nothing has watched the nodes during a pause.
+    if (auto* const stage = operation.staged->current();
+        stage != nullptr && !acts(operation.state)) {
+        stage->code.clear();
+        stage->message.clear();
+    }
+}
+
 const Operation* last_maintenance(const OperationBook& book, const std::string& host) {
     for (const auto& operation : std::views::reverse(book.all())) {
         if (operation.work.kind == OperationKind::maintenance &&
@@ -275,9 +339,9 @@ MaintenanceStatus maintenance_status(const Operation& operation) {
     const auto& goal = operation.staged->goal;
     const auto* const stage = operation.staged->current();
     if (stage == nullptr) {
-        const auto& note = operation.staged->stages.back().message;
+        const auto& warnings = operation.staged->stages.back().items;
         return {"ended", fmt::format("the maintenance of host {} has ended{}", goal.host,
-                                     note.starts_with("warning") ? "; " + note : "")};
+                                     warnings.empty() ? "" : "; warning: " + warnings.front())};
     }
     if (operation.state != OperationState::running) {
         return {

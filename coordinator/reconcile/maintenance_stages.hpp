@@ -5,16 +5,16 @@
 #include <string_view>
 #include <vector>
 
+#include "coordinator/operations/maintenance_marks.hpp"
 #include "coordinator/reconcile/stage.hpp"
 
 namespace ballast::coordinator {
 
 inline constexpr std::string_view kStopForMaintenance = "stop-for-maintenance";
 inline constexpr std::string_view kStartAfterMaintenance = "start-after-maintenance";
+inline constexpr std::string_view kElectOwnLeaders = "elect-own-leaders";
 inline constexpr std::string_view kEndDrain = "end-drain";  // It names the drain, not a node.
 
-// Goal::step has this value once the end is requested.
-inline constexpr const char* kMaintenanceEnds = "end";
 // The code of a refusal that passes by itself, unlike NOT_SAFE.
 inline constexpr const char* kCannotSpareYet = "CANNOT_SPARE_YET";
 
@@ -29,6 +29,14 @@ Result<Goal> maintenance_goal(const ClusterView& view, const std::string& host,
 // (NOTHING_TO_DO, kCannotSpareYet).
 Result<Goal> leftover_goal(const ClusterView& view, const OperationBook& book,
                            const std::string& host, const std::vector<std::string>& nodes);
+
+struct MaintenanceRepeat {
+    std::string by;
+    bool ends = false;
+    bool allow_unavailable = false;
+};
+// Applies a later command to an unfinished maintenance, before that is resumed.
+void repeat_maintenance(Operation& operation, const MaintenanceRepeat& repeat, WallTime now);
 
 // The newest maintenance of the host, or null.
 const Operation* last_maintenance(const OperationBook& book, const std::string& host);

@@ -300,7 +300,7 @@ function fillCard(card, node) {
   if (node.kafka && node.kafka.controller) tags.push("controller");
   if (node.zookeeper && node.zookeeper.mode) tags.push(node.zookeeper.mode);
   if (node.drained) tags.push("drained");
-  if (node.on_hold) tags.push("maintenance hold");
+  if (node.on_hold) tags.push("on hold");
   summary.replaceChildren(shape(drawn),
     element("span", { class: "head" }, element("span", { class: "name" }, node.name), " ",
       ...tags.map((tag) => element("span", { class: "tag" }, tag))),

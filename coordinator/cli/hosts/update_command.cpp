@@ -377,10 +377,11 @@ Result<int> update_from_here(const ClusterChoice& choice, Terminal& terminal) {
     if (read_machine_record(*home).value_or(MachineRecord{}).coordinator) {
         return update_cluster({*home}, terminal);
     }
-    terminal.write(fmt::format(
-        "the services of host {} are current\nnext: to upgrade its agents, run `ballast update` on "
-        "the coordinator's host or on a workstation\n",
-        site.host));
+    const std::string step =
+        "to upgrade its agents, run `ballast update` on the coordinator's host or on a workstation";
+    terminal.result()["complete"] = false;
+    terminal.result()["steps"].append(step);
+    terminal.write(fmt::format("the services of host {} are current\nnext: {}\n", site.host, step));
     return kExitDone;
 }
 
@@ -405,7 +406,7 @@ std::vector<CommandSpec> update_rows() {
                  "restarts the host service.",
              .options = {result_output()},
              .examples = {{"ballast update", "Finish an upgrade of Ballast"}},
-             .exit_codes = {{0, "everything runs this version"},
+             .exit_codes = {{0, "everything that this host can update runs this version"},
                             {1, "a new agent failed, and its node went back to the previous one"},
                             {3, kNoCoordinator},
                             {4, "some programs are still old; the steps are printed"},

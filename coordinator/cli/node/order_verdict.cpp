@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "coordinator/operations/maintenance_marks.hpp"
+
 namespace ballast::cli {
 namespace {
 
@@ -32,7 +34,9 @@ OrderVerdict judge_start(const NodeReport& report, bool other_jvm, std::string d
 std::optional<std::string> already_there(Verb verb, const NodeReport& report) {
     switch (verb) {
         case stop:
-            if (report.state == "STOPPED" && !report.run_wanted()) {
+            // The end of a maintenance would start the node, unless it gets another reason.
+            if (report.state == "STOPPED" && !report.run_wanted() &&
+                !report.reason.contains(coordinator::kMaintenanceReason)) {
                 return "already stopped";
             }
             return std::nullopt;

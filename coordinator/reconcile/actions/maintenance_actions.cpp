@@ -7,8 +7,10 @@
 #include "common/base/json.hpp"
 #include "coordinator/admin/agents.hpp"
 #include "coordinator/admin/node_choice.hpp"
+#include "coordinator/operations/leaders_return.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/may_stop.hpp"
+#include "coordinator/plan/settled.hpp"
 #include "coordinator/platform/hosts/joined_hosts.hpp"
 #include "coordinator/reconcile/actions/action.hpp"
 #include "coordinator/reconcile/maintenance_stages.hpp"
@@ -70,11 +72,26 @@ Result<ActionReport> start_after_maintenance(const ActionContext& context,
     return report;
 }
 
+// Many elections at once would stall the clients of the new leader.
+Result<ActionReport> elect_after_maintenance(const ActionContext& context,
+                                             const Operation& /*operation*/, const Action& action) {
+    constexpr std::size_t kAtOnce = 100;
+    TRY(const auto nodes, choose_nodes(context.cluster.nodes, action.nodes));
+    auto away = led_by_others(context.view.kafka, nodes.front().id);
+    if (away.empty()) {
+        return ActionReport{};
+    }
+    away.resize(std::min(away.size(), kAtOnce));
+    return request_leaders(context, {.kind = OrderKind::elect,
+                                     .partitions = by_topic(context.view.kafka.partitions, away)});
+}
+
 }  // namespace
 
 std::vector<ActionRow> maintenance_actions() {
     return {{kStopForMaintenance, stop_for_maintenance},
-            {kStartAfterMaintenance, start_after_maintenance}};
+            {kStartAfterMaintenance, start_after_maintenance},
+            {kElectOwnLeaders, elect_after_maintenance}};
 }
 
 Result<PreparedGoal> prepare_maintenance(const ActionContext& context, const Json::Value& request) {

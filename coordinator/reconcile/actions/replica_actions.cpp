@@ -123,22 +123,12 @@ Result<ActionReport> read_replicas(const ActionContext& context, const Operation
 Result<ActionReport> elect_sound_replica(const ActionContext& context, const Operation& operation,
                                          const Action& /*action*/) {
     TRY(const auto replica, find_replaced_replica(operation.staged->goal, context.view));
-    const auto* const controller = way_to_controller(context.view);
-    if (controller == nullptr) {
-        return fail(ErrorKind::unreachable, "no active controller is known");
-    }
-    TRY(const auto nodes, choose_nodes(context.cluster.nodes, {controller->name}));
     const auto& reordered = operation.handover.reordered;
     const auto order =
         !reordered.empty() && reordered.back().from == replica.ids
             ? Order{.kind = OrderKind::reorder, .moves = {reordered.back()}}
             : Order{.kind = OrderKind::elect, .partitions = {{replica.topic, {replica.partition}}}};
-    const auto answers = agent_api::ask_each<OrderState>(
-        context.cluster.agents, nodes, [&](agent_api::Agent& agent, std::size_t /*i*/) {
-            return send_order(agent, order, 0, {}, kReplicaAnswer);
-        });
-    TRY_VOID(answers.front());
-    return ActionReport{.pending = "Kafka's metadata does not show the new leader yet"};
+    return request_leaders(context, order);
 }
 
 Result<ActionReport> ask_to_set_aside(const ActionContext& context, const Operation& operation,
@@ -190,6 +180,20 @@ Result<void> check_replica_may_stop(const ClusterView& view, const Goal& goal,
 }
 
 }  // namespace
+
+Result<ActionReport> request_leaders(const ActionContext& context, const Order& order) {
+    const auto* const controller = way_to_controller(context.view);
+    if (controller == nullptr) {
+        return fail(ErrorKind::unreachable, "no active controller is known");
+    }
+    TRY(const auto nodes, choose_nodes(context.cluster.nodes, {controller->name}));
+    const auto answers = agent_api::ask_each<OrderState>(
+        context.cluster.agents, nodes, [&](agent_api::Agent& agent, std::size_t /*i*/) {
+            return send_order(agent, order, 0, {}, kReplicaAnswer);
+        });
+    TRY_VOID(answers.front());
+    return ActionReport{.pending = "Kafka's metadata does not show the new leader yet"};
+}
 
 std::vector<ActionRow> replica_actions() {
     return {{kReadReplicas, read_replicas},

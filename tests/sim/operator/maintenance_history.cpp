@@ -141,7 +141,8 @@ class MaintenanceHistory {
         auto& host = hosts_[static_cast<std::size_t>(number)];
         const auto* const own = last_maintenance(coordinator_.book(), std::to_string(number));
         const bool is_open = own != nullptr && !is_over(own->state);
-        cluster_.require(!is_open || coordinator_.book().active() == own, "one_reservation",
+        const bool may_stop_nodes = is_open && own->staged->goal.step != kMaintenanceEnds;
+        cluster_.require(!may_stop_nodes || coordinator_.book().active() == own, "one_reservation",
                          "another operation runs beside a maintenance");
         if (host.phase == Phase::starts) {
             const auto state = coordinator_.start_maintenance(number);

@@ -67,6 +67,10 @@ Result<ActionReport> CoordinatorModel::act_on_maintenance(const Action& action) 
         }
         return ActionReport{};
     }
+    if (action.name == kElectOwnLeaders) {
+        cluster_.elect_preferred();
+        return ActionReport{.pending = "the election was requested"};
+    }
     if (action.name == kStopForMaintenance) {
         if (may_stop(current_view(), action.nodes, {.by_role = true}).answer == Answer::yes) {
             cluster_.stop_for_maintenance(action.nodes.front());
@@ -104,7 +108,7 @@ std::string CoordinatorModel::end_maintenance(int host) {
     if (last != nullptr && !is_over(last->state)) {
         auto& operation = *process_.book.find_to_change(last->id);
         const auto before = operation;
-        operation.staged->goal.step = kMaintenanceEnds;
+        repeat_maintenance(operation, {.by = operation.by, .ends = true}, cluster_.wall());
         keep_if_changed(before);
         (void)steer(last->id, OperationEvent::resume);
         return "starting";

@@ -195,6 +195,15 @@ TEST(DrainRecord, RestoresALostDrainButNoneThatHasEnded) {
     }
 }
 
+TEST(DrainRecord, TellsThatALostDrainBelongsToAMaintenance) {
+    HandoverCluster cluster(OperationKind::drain);
+    cluster.book.find_to_change("drain-1")->request_key = "maintenance-1:drain-leaders:1";
+    OperationBook restored;
+    ASSERT_TRUE(DrainCopies().merge(record_of(cluster.book), restored, {}));
+    EXPECT_TRUE(is_maintenance_drain(restored.all().back()));
+    EXPECT_EQ(restored.find_key("maintenance-1:drain-leaders:1"), nullptr);
+}
+
 TEST(DrainRecord, IsNeverReplacedUnreadAndNoNodeHoldsItUp) {
     const HandoverCluster cluster(OperationKind::drain);
     auto view = cluster.view();  // The agent of kafka-2 is too old to store a record.

@@ -1,1 +1,2 @@
-ballast_test(reconcile_test SOURCES scale_stages_test.cpp split_test.cpp DEPS ballast_coordinator_reconcile)
+ballast_test(reconcile_test SOURCES maintenance_test.cpp scale_stages_test.cpp split_test.cpp
+  DEPS ballast_coordinator_reconcile)

@@ -18,7 +18,7 @@ function stateOf({ state, ready, silence, heard_seconds_ago }: Node): Content {
 }
 
 const conditionOf = (node: Node): string =>
-  [node.drained && "Drained", node.on_hold && "Maintenance hold", node.code].filter(Boolean).join(", ");
+  [node.drained && "Drained", node.on_hold && "On hold", node.code].filter(Boolean).join(", ");
 
 const diskOf = ({ disk }: Node): string => percent(disk && 100 * (1 - disk.free_bytes / disk.total_bytes));
 

@@ -42,7 +42,7 @@ export const startNode = (node: string, isOnHold: boolean): Change => ({
   label: "Start",
   preview: () => ({
     summary: `This starts ${node} with the data on its disks, if its pre-start checks pass.`,
-    refusals: isOnHold ? [`it is under a maintenance hold; run \`ballast node release ${node}\``] : [],
+    refusals: isOnHold ? [`it is on hold; run \`ballast node release ${node}\``] : [],
     run: () => command(node, "start"),
   }),
 });
