@@ -125,7 +125,7 @@ endforeach()
 ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice*)
 ballast_integration_run(migration_test.back migration_test TIMEOUT 1800
-  ENVIRONMENT GTEST_FILTER=*GoesBack* BALLAST_SMALL=1)
+  ENVIRONMENT GTEST_FILTER=*GoesBackWithWhatChanged* BALLAST_SMALL=1)
 ballast_integration_run(migration_test.kills migration_test TIMEOUT 2400
   ENVIRONMENT GTEST_FILTER=*OutlivesKills* BALLAST_SMALL=1)
 ballast_integration_run(migration_test.back.large migration_test TIMEOUT 1800
@@ -136,6 +136,8 @@ ballast_integration_run(migration_test.tls migration_test TIMEOUT 1200
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice* BALLAST_TLS=1)
 ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900)
 ballast_integration_test(tls_move_test SOURCES tls_move_test.cpp TIMEOUT 3600
+  ENVIRONMENT GTEST_FILTER=TlsMove.ToTls*)
+ballast_integration_run(tls_move_test.all tls_move_test TIMEOUT 3600
   ENVIRONMENT GTEST_FILTER=TlsMove.*)
 ballast_integration_run(tls_move_test.kraft tls_move_test TIMEOUT 1800
   ENVIRONMENT GTEST_FILTER=KraftTlsMove.*)
@@ -147,7 +149,9 @@ ballast_integration_test(security_test TIMEOUT 900
   SOURCES security_test.cpp support/kdc.cpp support/token_issuer.cpp)
 target_link_libraries(security_test PRIVATE ballast_tls)
 ballast_integration_test(security_matrix_test TIMEOUT 1500
-  SOURCES security_matrix_test.cpp support/kdc.cpp)
+  SOURCES security_matrix_test.cpp support/kdc.cpp
+  ENVIRONMENT GTEST_FILTER=*/Mtls:*/Scram:*/KerberosOverTls)
+ballast_integration_run(security_matrix_test.all security_matrix_test TIMEOUT 1500)
 ballast_integration_run(security_matrix_test.3.8.1 security_matrix_test TIMEOUT 1500
   ENVIRONMENT BALLAST_KAFKA=3.8.1)
 ballast_integration_test(zookeeper_tls_test SOURCES zookeeper_tls_test.cpp TIMEOUT 900)

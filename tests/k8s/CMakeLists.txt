@@ -4,6 +4,11 @@ foreach(name images cluster changes security controllers quorum api applications
   set_tests_properties(kubernetes.${name} PROPERTIES LABELS "kubernetes;slow" RUN_SERIAL TRUE
     TIMEOUT 2700 SKIP_RETURN_CODE 77)
 endforeach()
+foreach(name cluster changes controllers)
+  add_test(NAME kubernetes.${name}.all COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.sh)
+  set_tests_properties(kubernetes.${name}.all PROPERTIES LABELS "kubernetes;slow" RUN_SERIAL TRUE
+    TIMEOUT 2700 SKIP_RETURN_CODE 77 ENVIRONMENT BALLAST_REPEATS=1)
+endforeach()
 foreach(name platform upgrade)
   foreach(quorum kraft zookeeper)
     add_test(NAME kubernetes.${name}.${quorum} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.sh)

@@ -13,6 +13,7 @@ source "$here/release.sh"
 older_kafka=3.8.1
 older=(--set "kafka.version=$older_kafka")
 steps=(install_older new_document resized another_kafka)
+repeats=(another_kafka)
 
 install_older() {
   install "${older[@]}"

@@ -12,6 +12,7 @@ source "$here/rig.sh"
 source "$here/release.sh"
 steps=(install upgrade broker_pods zookeeper_pods roll drain missing_image
   node_gone full_volume reinstall wiped_volume wiped_majority refused_option)
+repeats=(drain reinstall)
 
 upgrade() {
   local before

@@ -13,6 +13,7 @@ source "$here/release.sh"
 newest=4.4.0
 steps=(born_without installed_again without_quorum forget with_zookeeper reverted migrated attached newer
   fewer_and_more forget)
+repeats=(installed_again newer fewer_and_more)
 logins=(--set-json 'kafka.listeners=[{"name":"login","port":9095,"type":"internal","tls":true,"authentication":"scram-sha-512"}]'
   --set authorization.allowEveryoneIfNoAclFound=true)
 
@@ -122,6 +123,7 @@ reverted() {
   check "brokers come back to it" ballast migrate revert
   helm_demo upgrade "${logins[@]}"
   check "the controllers' pods go" well_with 6
+  check "although they had a second owner" kube wait pod demo-controller-10{0,1,2} --for=delete --timeout=120s
   kube delete pvc data-demo-controller-10{0,1,2} >/dev/null
   check "the topics are there" has_topic many
   check "and the ACLs" says billing ballast acl list

@@ -7,6 +7,7 @@ kafka=${XDG_CACHE_HOME:-$HOME/.cache}/ballast/kafka/3.9.2
 cluster='app.kubernetes.io/instance=demo,app.kubernetes.io/component notin (test,hook)'
 nodes=$cluster',app.kubernetes.io/component!=coordinator'
 failed=0
+repeats=() # Another scenario covers these steps, so they run only by name or with BALLAST_REPEATS.
 pods=7 # with the coordinator
 
 kube() {
@@ -319,6 +320,7 @@ run_steps() {
   [ "${imports_images:-yes}" = no ] || "$here/load" ${1:+"$1"}
   [ "${steps[0]}" = "$first" ] || { coordinator_answers && says '^yes|no node' ballast may-stop kafka-0; }
   for step in "${steps[@]}"; do
+    [[ $# -gt 1 || -n ${BALLAST_REPEATS:-} || " ${repeats[*]} " != *" $step "* ]] || continue
     say "== $step"
     "$step"
   done
