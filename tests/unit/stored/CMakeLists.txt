@@ -1,7 +1,8 @@
 ballast_test(stored_test SOURCES drained_test.cpp healing_test.cpp migrating_test.cpp owned_test.cpp
-    records_test.cpp repairing_test.cpp splitting_test.cpp stored_test.cpp
+    pooled_test.cpp records_test.cpp repairing_test.cpp splitting_test.cpp stored_test.cpp
   DEPS ballast_agent_preparation ballast_cli ballast_coordinator_identity
-    ballast_coordinator_reconcile ballast_coordinator_store ballast_coordinator_upkeep_rules)
+    ballast_coordinator_reconcile ballast_coordinator_store ballast_coordinator_upkeep_rules
+    ballast_platform_kubernetes)
 target_compile_definitions(stored_test
   PRIVATE BALLAST_RELEASED="${CMAKE_CURRENT_SOURCE_DIR}/released"
     BALLAST_MIGRATING="${CMAKE_CURRENT_SOURCE_DIR}/migrating"
@@ -10,4 +11,5 @@ target_compile_definitions(stored_test
     BALLAST_OWNED="${CMAKE_CURRENT_SOURCE_DIR}/owned"
     BALLAST_REPAIRING="${CMAKE_CURRENT_SOURCE_DIR}/repairing"
     BALLAST_SPLITTING="${CMAKE_CURRENT_SOURCE_DIR}/splitting"
+    BALLAST_POOLED="${CMAKE_CURRENT_SOURCE_DIR}/pooled"
     BALLAST_RECORDS="${CMAKE_CURRENT_SOURCE_DIR}/records")
