@@ -117,6 +117,8 @@ ballast_integration_test(controllers_test SOURCES controllers_test.cpp TIMEOUT 9
 target_compile_definitions(controllers_test PRIVATE BALLAST_SOURCES="${PROJECT_SOURCE_DIR}")
 ballast_smoke_test(controllers_test *.ARollOfAllNodesLosesNoRecord:*.OneThatIsKilled*)
 ballast_integration_run(controllers_test.own_nodes controllers_test TIMEOUT 1200
+  ENVIRONMENT BALLAST_CONTROLLERS=3 GTEST_FILTER=*OwnNodes*)
+ballast_integration_run(controllers_test.own_nodes.all controllers_test TIMEOUT 1200
   ENVIRONMENT BALLAST_CONTROLLERS=3 GTEST_FILTER=-*LosesNoRecord)
 foreach(kafka 4.0.2 4.2.2)
   ballast_integration_run(controllers_test.${kafka} controllers_test TIMEOUT 900

@@ -10,8 +10,10 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/rig.sh"
 # shellcheck source=tests/k8s/release.sh
 source "$here/release.sh"
+# shellcheck source=tests/k8s/security.sh
+source "$here/security.sh"
 steps=(install upgrade broker_pods zookeeper_pods roll drain missing_image
-  node_gone full_volume reinstall wiped_volume wiped_majority refused_option)
+  node_gone full_volume reinstall wiped_volume wiped_majority secured secured_by_others refused_option)
 repeats=(drain reinstall)
 
 upgrade() {
@@ -228,7 +230,7 @@ wiped_majority() {
   kube delete pvc --selector "$cluster" >/dev/null
   empty_released_volumes
   helm_demo install
-  check "once all volumes are gone a new cluster may begin" ready
+  check "once all volumes are gone a new cluster may begin" ready_and_settled
 }
 
 held() {

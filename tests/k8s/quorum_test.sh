@@ -16,6 +16,7 @@ source "$here/quorum_recovery.sh"
 newest=4.4.0
 values=(--values "$here/cluster_test.yaml" --set kafka.version="$newest" --set authorization.allowEveryoneIfNoAclFound=true)
 steps=(combined repair recover_quorum dedicated no_way_back encrypted plaintext)
+repeats=(plaintext)
 pods=4
 
 combined() {

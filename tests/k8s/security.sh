@@ -1,16 +1,5 @@
-#!/usr/bin/env bash
-# Adds TLS, SCRAM and certificates from a Secret to a cluster that runs on a real Kubernetes.
-# The exit code is 77, "skipped", if tests/k8s/build was not run.
-#
-# security_test.sh [STEP...] runs only these steps, on the existing node and images.
-# shellcheck disable=SC2317  # functions that are called by their names
-set -euo pipefail
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-# shellcheck source=tests/k8s/rig.sh
-source "$here/rig.sh"
-# shellcheck source=tests/k8s/release.sh
-source "$here/release.sh"
-steps=(install secured secured_by_others)
+# Steps of cluster_test.sh that add TLS, SCRAM and certificates from a Secret to a running cluster.
+# shellcheck shell=bash disable=SC2154,SC2317  # release.sh sets $work, and calls the steps by name.
 
 # A listener with TLS and passwords comes to a cluster that runs.
 secured() {
@@ -90,5 +79,3 @@ shows_its_name() {
 ballast_says() {
   ballast "${@:2}" | grep "$1"
 }
-
-run_steps "" "$@"
