@@ -44,6 +44,9 @@ def has_null(value):
 
 @schemathesis.hook
 def filter_case(_context, case):
+    query = case.query or {}
+    if case.path == "/v1/may-stop" and query.keys() & {"node", "rack"}:
+        return bool(query.get("node")) != bool(query.get("rack"))  # OpenAPI cannot say "either".
     return not (case.path.endswith(TOLERATES_NULL) and has_null(case.body))
 
 
@@ -54,6 +57,8 @@ def before_call(_context, case, _kwargs):
         case.query["follow"] = "false"  # The response would take 15 minutes.
     if case.path.endswith("/start") and (case.path_parameters or {}).get("name") == "kafka-1":
         case.path_parameters["name"] = "kafka-0"  # The other requests need a stopped broker.
+    if case.path == "/v1/may-stop" and not (case.query or {}).keys() & {"node", "rack"}:
+        case.query = {**(case.query or {}), "node": ["kafka-0"]}
     body = case.body if isinstance(case.body, dict) else {}
     if case.path == "/v1/operations" and body.get("replicas") in range(4, 1001):
         body["replicas"] = 3
