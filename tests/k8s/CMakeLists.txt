@@ -4,7 +4,7 @@ foreach(name images cluster changes controllers quorum api applications zones po
   set_tests_properties(kubernetes.${name} PROPERTIES LABELS "kubernetes;slow" RUN_SERIAL TRUE
     TIMEOUT 2700 SKIP_RETURN_CODE 77)
 endforeach()
-foreach(name cluster changes controllers quorum)
+foreach(name cluster controllers quorum)
   add_test(NAME kubernetes.${name}.all COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.sh)
   set_tests_properties(kubernetes.${name}.all PROPERTIES LABELS "kubernetes;slow" RUN_SERIAL TRUE
     TIMEOUT 2700 SKIP_RETURN_CODE 77 ENVIRONMENT BALLAST_REPEATS=1)

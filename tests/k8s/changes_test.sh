@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The chart's values change on a real Kubernetes while clients write and read: settings,
+# The chart's values change on a real Kubernetes while clients write and read: the
 # replicas and the Kafka version. The exit code is 77, "skipped", if tests/k8s/build was not run.
 #
 # changes_test.sh [STEP...] runs only these steps, on the existing node and images.
@@ -12,39 +12,10 @@ source "$here/rig.sh"
 source "$here/release.sh"
 older_kafka=3.8.1
 older=(--set "kafka.version=$older_kafka")
-steps=(install_older new_document resized another_kafka)
-repeats=(another_kafka)
+steps=(install_older resized another_kafka)
 
 install_older() {
   install "${older[@]}"
-}
-
-# The chart's document is applied by itself, with no more restarts than Kafka needs, and no other pods.
-new_document() {
-  local before
-  start_clients
-  before=$(node_uids)
-  helm_demo upgrade "${older[@]}" --set 'kafka.config.num\.io\.threads=9' \
-    --set "operations.window=$(LC_ALL=C date -u -d '2 days' +%a) 00:00-01:00"
-  check "a change waits for its window" health_tells "until the maintenance window"
-  helm_demo upgrade "${older[@]}" --set 'kafka.config.num\.io\.threads=9'
-  check "brokers take a setting while they run" broker_has num.io.threads 9
-  check "a person takes it back" ballast operations rollback
-  check "which is told" health_tells "was rolled back"
-  helm_demo upgrade "${older[@]}" --set 'kafka.config.num\.io\.threads=9,kafka.config.queued\.max\.requests=600'
-  check "and another one by restarts" broker_has queued.max.requests 600
-  helm_demo upgrade "${older[@]}" --set 'kafka.config.client\.quota\.callback\.class=no.such.Class'
-  check "what Kafka refuses is told" health_tells "no.such.Class"
-  helm_demo upgrade "${older[@]}"
-  check "and all is well when it is taken back" broker_has queued.max.requests 500
-  check "in sync" settled
-  check "what was before it is kept" topic_was_kept judged
-  check "the nodes' pods are the same" test "$before" = "$(node_uids)"
-  check "clients notice nothing" clients_noticed_nothing
-}
-
-topic_was_kept() {
-  ballast export --before "$(ballast operations list -o json | grep -o '"[a-z]*-[0-9]*"' | head -n 1 | tr -d '"')" | grep -w "$1"
 }
 
 # The chart's number of brokers. Who is sent away by hand comes back: there is data on that volume.

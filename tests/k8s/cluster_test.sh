@@ -12,7 +12,7 @@ source "$here/rig.sh"
 source "$here/release.sh"
 # shellcheck source=tests/k8s/security.sh
 source "$here/security.sh"
-steps=(install upgrade broker_pods zookeeper_pods roll drain missing_image
+steps=(install upgrade new_document broker_pods zookeeper_pods roll drain missing_image
   node_gone full_volume reinstall wiped_volume wiped_majority secured secured_by_others refused_option)
 repeats=(drain reinstall)
 
@@ -21,6 +21,34 @@ upgrade() {
   before=$(uids)
   helm_demo upgrade
   check "an upgrade without a change restarts nothing" test "$before" = "$(uids)"
+}
+
+# The chart's document is applied by itself, with no more restarts than Kafka needs, and no other pods.
+new_document() {
+  local before
+  start_clients
+  before=$(node_uids)
+  helm_demo upgrade --set 'kafka.config.num\.io\.threads=9' \
+    --set "operations.window=$(LC_ALL=C date -u -d '2 days' +%a) 00:00-01:00"
+  check "a change waits for its window" health_tells "until the maintenance window"
+  helm_demo upgrade --set 'kafka.config.num\.io\.threads=9'
+  check "brokers take a setting while they run" broker_has num.io.threads 9
+  check "a person takes it back" ballast operations rollback
+  check "which is told" health_tells "was rolled back"
+  helm_demo upgrade --set 'kafka.config.num\.io\.threads=9,kafka.config.queued\.max\.requests=600'
+  check "and another one by restarts" broker_has queued.max.requests 600
+  helm_demo upgrade --set 'kafka.config.client\.quota\.callback\.class=no.such.Class'
+  check "what Kafka refuses is told" health_tells "no.such.Class"
+  helm_demo upgrade
+  check "and all is well when it is taken back" broker_has queued.max.requests 500
+  check "in sync" settled
+  check "what was before it is kept" topic_was_kept judged
+  check "the nodes' pods are the same" test "$before" = "$(node_uids)"
+  check "clients notice nothing" clients_noticed_nothing
+}
+
+topic_was_kept() {
+  ballast export --before "$(ballast operations list -o json | grep -o '"[a-z]*-[0-9]*"' | head -n 1 | tr -d '"')" | grep -w "$1"
 }
 
 broker_pods() {

@@ -43,7 +43,10 @@ rollback_of_image() {
   check "and the coordinator restores the image" says "kafka-$other_kafka\$" \
     kube get statefulset demo-kafka -o 'jsonpath={.spec.template.spec.containers[0].image}'
   recreated_pod_serves
-  check "an upgrade repairs the release" helm_waits upgrade
+  check "an upgrade repairs the release" helm_waits upgrade --set admissionPolicy.enabled=true
+  check "its admission policy refuses the older image" says 'needs Kafka 4.4 or later' \
+    kube set image statefulset/demo-kafka "*=$(node_image | sed "s/$other_kafka\$/3.9.2/")" --dry-run=server
+  check "the policy is turned off" helm_waits upgrade
   check "clients notice nothing" clients_noticed_nothing
 }
 
@@ -161,11 +164,17 @@ scale_in() {
   empty_released_volumes
   check "a fourth broker is added" helm_waits upgrade --set kafka.replicas=4
   ballast topic create outside --partitions 8 >/dev/null
+  kube scale statefulset demo-kafka --replicas=3 >/dev/null
+  check "it returns after kubectl scale" says '^4$' kube get statefulset demo-kafka -o 'jsonpath={.spec.replicas}'
+  check "with a Ready pod" says '^True$' kube get pod demo-kafka-3 \
+    -o 'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}'
+  check "and is in sync" settled
   check "its removal waits for the window" prints '^scheduled: ' helm_waits upgrade "${closed_window[@]}"
   check "Argo CD would prune nothing" test "" = "$(prunable "${closed_window[@]}")"
   check "a new external client reaches all four" prints '"acked":200' produce_from_outside
   check "without the window, the broker is removed" helm_waits upgrade
   check "and then its Service" says NotFound kube get service demo-kafka-external-3
+  check "but not its volume" kube get pvc data-demo-kafka-3
   check "clients notice nothing" clients_noticed_nothing
 }
 

@@ -1,3 +1,5 @@
 ballast_integration_test(client_access_jvm_test SOURCES client_access_jvm_test.cpp every_tool_test.cpp
-  top_clients_step.cpp TIMEOUT 1200)
+  top_clients_step.cpp TIMEOUT 1200 ENVIRONMENT GTEST_FILTER=-OtherVersions/*:Quorums/*/1)
+ballast_integration_run(client_access_jvm_test.versions client_access_jvm_test TIMEOUT 1200
+  ENVIRONMENT GTEST_FILTER=OtherVersions/*:Quorums/*/1)
 target_link_libraries(client_access_jvm_test PUBLIC ballast_cli)

@@ -69,9 +69,9 @@ TEST_P(EveryKafkaTool, StartsAndKnowsTheOptionsThatItIsGiven) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Versions, EveryKafkaTool,
-                         testing::Values("3.7.2", "3.8.1", "3.9.2", "4.0.2", "4.1.2", "4.2.2",
-                                         "4.3.2", "4.4.0"));
+INSTANTIATE_TEST_SUITE_P(DefaultVersions, EveryKafkaTool, testing::Values("3.9.2", "4.4.0"));
+INSTANTIATE_TEST_SUITE_P(OtherVersions, EveryKafkaTool,
+                         testing::Values("3.7.2", "3.8.1", "4.0.2", "4.1.2", "4.2.2", "4.3.2"));
 
 }  // namespace
 }  // namespace ballast::test
