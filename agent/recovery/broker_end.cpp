@@ -24,10 +24,16 @@ const LogEntry* reason_of_end(const ExitFacts& facts, std::string_view text) {
     if (const auto* entry = startup_failure_saying(facts, text)) {
         return entry;
     }
+    const bool exited = runs_kafka(facts.role) && facts.signal == 0 && facts.exit_code == 1;
+    const auto fatal = std::ranges::find_if(facts.recent, [&](const LogEntry& each) {
+        return each.logger.ends_with("ProcessTerminatingFaultHandler") && says(each, text);
+    });
+    if (exited && fatal != facts.recent.end()) {
+        return &*fatal;
+    }
     // A start that failed for something else may have failed for what a log dir said before.
     const bool gave_up = startup_failure(facts) != nullptr ||
-                         (runs_kafka(facts.role) && facts.signal == 0 && facts.exit_code == 1 &&
-                          find_entry(facts, "Shutdown broker because ") != nullptr);
+                         (exited && find_entry(facts, "Shutdown broker because ") != nullptr);
     const auto entry = std::ranges::find_if(facts.recent, [&](const LogEntry& each) {
         return each.logger.ends_with("LogDirFailureChannel") && says(each, text);
     });

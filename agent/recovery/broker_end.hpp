@@ -14,9 +14,9 @@ const LogEntry* startup_failure(const ExitFacts& facts);
 // The same, where the exception says `text`.
 const LogEntry* startup_failure_saying(const ExitFacts& facts, std::string_view text);
 
-// The entry that says `text` of what ended a broker: its exception at the start, or the failure of
-// a log dir after which none was left. Words of anything else in its log, a plug-in's, are no
-// reason.
+// The entry that says `text` of what ended a broker: its exception at the start, a fatal fault of
+// KRaft, or the failure of a log dir after which none was left. Words of anything else in its log,
+// a plug-in's, are no reason.
 const LogEntry* reason_of_end(const ExitFacts& facts, std::string_view text);
 
 }  // namespace ballast::agent

@@ -167,7 +167,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
 }
 
 const LogEntry* no_space(const ExitFacts& facts) {
-    if (facts.role == Role::kafka) {
+    if (runs_kafka(facts.role)) {
         return reason_of_end(facts, kNoSpace);
     }
     return facts.signal == 0 && facts.exit_code == kSnapshotFailed ? find_entry(facts, kNoSpace)

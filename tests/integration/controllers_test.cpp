@@ -196,14 +196,22 @@ TEST_F(Controllers, OnOwnNodesOutliveAFullDisk) {
     ASSERT_TRUE(faults().stop(node));
     const auto disk = Mounted::memory(faults().data(node), 2048);
     ASSERT_TRUE(disk && faults().start(node) && faults().ready(node));
-    const auto before = faults().jvm(node);
+    ASSERT_TRUE(eventually(
+        [&] { return std::filesystem::exists(faults().data(node) / ".ballast-reserve"); }));
+    const auto fill_until_exit = [&](const std::string& topic) {
+        const auto before = faults().jvm(node);
+        return disk->leave_free(0) && cluster().create_topic(topic, {"--partitions", "60"}) &&
+               eventually([&] { return faults().jvm(node) != before; }, Seconds{90});
+    };
     const auto clients = start_judge(60);
     ASSERT_TRUE(clients);
     clients->disturb();
-    ASSERT_TRUE(disk->leave_free(0));
-    EXPECT_TRUE(cluster().create_topic("more-metadata", {"--partitions", "60"}));
-    EXPECT_TRUE(eventually([&] { return faults().jvm(node) != before; }, Seconds{90}));
-    EXPECT_NE(faults().see(node, "DISK_FULL"), "") << cluster().node(node);
+    ASSERT_TRUE(fill_until_exit("more-metadata"));
+    ASSERT_TRUE(faults().ready(node)) << "the reserve file makes room for one start";
+    ASSERT_TRUE(fill_until_exit("even-more-metadata"));
+    EXPECT_TRUE(eventually([&] { return cluster().node(node)["state"] == "HELD"; }));
+    EXPECT_THAT(faults().see(node, "DISK_FULL"), HasSubstr("start with less ran out of space"))
+        << cluster().node(node);
     EXPECT_NE(cluster().ballast("may-stop", {"kafka-0"}).exit_code, 0);
     disk->make_room();
     EXPECT_TRUE(faults().ready(node));

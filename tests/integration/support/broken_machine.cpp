@@ -84,11 +84,13 @@ Mounted::~Mounted() {
 }
 
 bool Mounted::leave_free(std::int64_t mebibytes) const {
-    make_room();
+    if (mebibytes > 0) {  // An agent that saw a moment of room would forget that the disk was full.
+        make_room();
+    }
     const int fd = open(filler().c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     // A running node may write meanwhile, so the free space is measured before each step.
     constexpr std::int64_t kStep = 16 * kMebi;
-    std::int64_t size = 0;
+    std::int64_t size = lseek(fd, 0, SEEK_END);
     bool filled = false;
     struct statvfs space{};
     for (int failures = 0; !filled && failures < 10 && fstatvfs(fd, &space) == 0;) {

@@ -168,6 +168,15 @@ TEST(DiskNearlyFull, IsTheReasonOfRealBrokersEnds) {
     }
 }
 
+TEST(DiskNearlyFull, ExplainsAFailedWriteToTheMetadataLog) {
+    for (const auto role : {Role::controller, Role::kafka}) {
+        EXPECT_EQ(explain_exit(test::ended(role, 1, "controller_disk_full.log")).finding.code,
+                  "DISK_FULL");
+        EXPECT_FALSE(
+            kDiskNearlyFull.after_exit(test::ended(role, 1, "broker_outdated_voters.log")));
+    }
+}
+
 TEST(DiskNearlyFull, IsNotTheReasonOfAnEndThatOnlyFollowedIt) {
     auto facts = test::ended(Role::kafka, 1, "broker_one_dir_full.log");
     EXPECT_FALSE(kDiskNearlyFull.after_exit(facts));
