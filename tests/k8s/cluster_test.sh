@@ -255,6 +255,8 @@ wiped_majority() {
   wipe --force --grace-period=0 -- demo-zookeeper-{2,3} >/dev/null 2>&1
   check "servers that lost their data never make a new ensemble" held zookeeper-2 zookeeper-3
   in_node helm uninstall demo --wait >/dev/null
+  # Without ZooKeeper, the brokers would take minutes to stop.
+  kube delete pod --selector "$nodes" --grace-period 1 --ignore-not-found >/dev/null
   kube delete pvc --selector "$cluster" >/dev/null
   empty_released_volumes
   helm_demo install
