@@ -255,12 +255,21 @@ wiped_majority() {
   wipe --force --grace-period=0 -- demo-zookeeper-{2,3} >/dev/null 2>&1
   check "servers that lost their data never make a new ensemble" held zookeeper-2 zookeeper-3
   in_node helm uninstall demo --wait >/dev/null
-  # Without ZooKeeper, the brokers would take minutes to stop.
-  kube delete pod --selector "$nodes" --grace-period 1 --ignore-not-found >/dev/null
+  check "the brokers are killed" says '^No resources' kill_brokers
   kube delete pvc --selector "$cluster" >/dev/null
   empty_released_volumes
   helm_demo install
   check "once all volumes are gone a new cluster may begin" ready_and_settled
+}
+
+# Without ZooKeeper, a broker can take five minutes to stop. This prints the pods that are left.
+kill_brokers() {
+  local pod
+  for pod in demo-kafka-{0,1,2}; do
+    # shellcheck disable=SC2016  # for the shell in the pod
+    kube exec "$pod" -- sh -c 'kill -KILL $(pidof java)' || true
+  done
+  kube get pods --selector "$cluster,app.kubernetes.io/component=kafka"
 }
 
 held() {
