@@ -1,6 +1,5 @@
 // Faults of disks, clocks and certificates below a real cluster. What they do to the machine needs
 // root; without it the tests skip.
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -104,26 +103,12 @@ class MachineFaults : public FaultFixture<MachineFaults> {
     }
 
     static fs::path reserve() { return volume("kafka-1") / "state" / "reserve"; }
-    // Takes all that is left, whoever else writes meanwhile.
-    static bool fill_up() {
-        const auto file = volume("kafka-1") / "rest";
-        const int fd = open(file.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-        off_t size = lseek(fd, 0, SEEK_END);
-        const bool filled = fd >= 0 && eventually([&] {
-                                const auto free = free_bytes();
-                                size += free > 0 && fallocate(fd, 0, size, free) == 0 ? free : 0;
-                                return free == 0;
-                            });
-        close(fd);
-        return filled;
-    }
     static off_t free_bytes() {
         struct statvfs space{};
         return statvfs(volume("kafka-1").c_str(), &space) == 0
                    ? static_cast<off_t>(space.f_bavail * space.f_frsize)
                    : -1;
     }
-    static void make_room() { fs::remove(volume("kafka-1") / "rest"); }
 
     static std::string no_mounts_;
     static std::optional<Mounted> volume_;
@@ -202,7 +187,7 @@ TEST_F(MachineFaults, AFullDiskHasOneStartThenHoldsTheNode) {
     ASSERT_TRUE(on_small_disk());
     ASSERT_TRUE(eventually([] { return fs::exists(reserve()); }));
     const auto pid = faults().jvm("kafka-1");
-    ASSERT_TRUE(fill_up());
+    ASSERT_TRUE(volume_->leave_free(0));
     // Nothing that Kafka may delete: it lives on what the reserve was.
     EXPECT_TRUE(eventually([&] {
         const auto now = faults().jvm("kafka-1");
@@ -212,7 +197,7 @@ TEST_F(MachineFaults, AFullDiskHasOneStartThenHoldsTheNode) {
     EXPECT_TRUE(faults().ready("kafka-1"));
     faults().produce_some();
 
-    ASSERT_TRUE(fill_up());
+    ASSERT_TRUE(volume_->leave_free(0));
     EXPECT_TRUE(eventually([] { return node("kafka-1")["state"] == "HELD"; }));
     EXPECT_THAT(faults().see("kafka-1", "DISK_FULL"),
                 HasSubstr("an attempt to start with less ran out of space"));
@@ -227,7 +212,7 @@ TEST_F(MachineFaults, AFullDiskHasOneStartThenHoldsTheNode) {
                 HasSubstr("an attempt to start with less ran out of space"));
     EXPECT_EQ(faults().jvm("kafka-1"), 0);
 
-    make_room();
+    volume_->make_room();
     EXPECT_TRUE(faults().ready("kafka-1")) << "its full need is free";
 }
 
@@ -244,13 +229,13 @@ TEST_F(MachineFaults, ABrokerThatFilledItsDiskDeletesWhatIsBeyondItsRetention) {
         "old", {"--partitions", "1", "--config", "retention.bytes=1000000", "--config",
                 "segment.bytes=1048576", "--config", "file.delete.delay.ms=1000"}));
     ASSERT_FALSE(produce(cluster().bootstrap(), "old", std::string(100'000, 'x'), 1500).empty());
-    ASSERT_TRUE(fill_up());
+    ASSERT_TRUE(volume_->leave_free(0));
     faults().produce_some();
     constexpr off_t kNeeded = off_t{103} << 20U;
     EXPECT_TRUE(eventually([&] { return faults().jvm("kafka-1") != pid && free_bytes() > kNeeded; },
                            Seconds{180}));
     EXPECT_TRUE(faults().ready("kafka-1"));
-    make_room();
+    volume_->make_room();
 }
 
 TEST_F(MachineFaults, DirsThatCannotBeWrittenHoldTheNode) {
