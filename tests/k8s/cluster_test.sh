@@ -52,7 +52,7 @@ topic_was_kept() {
 }
 
 broker_pods() {
-  start_clients
+  start_clients --rate 200
   check "each broker's pod is deleted" delete_each demo-kafka-{0,1,2}
   check "all brokers' pods are deleted at once, and go one by one" delete_at_once demo-kafka-{0,1,2}
   check "clients notice nothing" clients_noticed_nothing

@@ -185,6 +185,8 @@ install() { # [OPTION...] of Helm
 # The judge runs beside the pods, as a client that knows their names and the operator's certificate.
 # shellcheck disable=SC2120  # most callers pass no options
 start_clients() { # [OPTION...] of `ballast canary run`
+  # The canary's own rate takes so much of two cores that brokers start slowly.
+  [ $# -gt 0 ] || set -- --rate 80
   rm -rf "$work/cluster" "$work/clients.log"
   kube exec deploy/demo-coordinator -c coordinator -- tar -C /data/ballast -cf - demo | tar -C "$work" -xf -
   ballast topic create judged --partitions 12 --replication-factor 3 --config min.insync.replicas=2 >/dev/null 2>&1 || true
