@@ -13,6 +13,7 @@
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/log_text.hpp"
+#include "common/cluster/role_keys.hpp"
 #include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
@@ -68,9 +69,9 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
             .code = std::string(kCode),
             .reason = fmt::format("{} rejected its configuration: {}", role, *sentence),
             .next_step = fmt::format(
-                "correct {}.config in the cluster configuration (`ballast config render` shows the "
+                "correct {} in the cluster configuration (`ballast config render` shows the "
                 "resulting files), then {}",
-                role, remedy(facts.deployment, Remedy::apply_correction))}};
+                kRoleConfigKeys[facts.role], remedy(facts.deployment, Remedy::apply_correction))}};
 }
 
 }  // namespace

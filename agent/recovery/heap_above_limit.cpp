@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "agent/recovery/all_conditions.hpp"
+#include "common/cluster/role_keys.hpp"
 
 namespace ballast::agent {
 namespace heap_above_limit {
@@ -37,7 +38,7 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                     .next_step = fmt::format(
                         "set {}.jvm.heap to at most {}Mi, remove the setting (Ballast then uses "
                         "about half of the limit), or raise the limit to {}Mi or more",
-                        to_string(facts.identity.role), mebi(limit / 100 * kMostPercent),
+                        kRoleSections[facts.identity.role], mebi(limit / 100 * kMostPercent),
                         mebi(heap) * 100 / kMostPercent + 1)},
         .look_again = kLookAgain};
 }

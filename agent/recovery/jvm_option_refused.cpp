@@ -8,6 +8,7 @@
 
 #include "agent/recovery/all_conditions.hpp"
 #include "agent/recovery/jvm_refusal.hpp"
+#include "common/cluster/role_keys.hpp"
 #include "common/cluster/roles.hpp"
 
 namespace ballast::agent {
@@ -39,7 +40,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
                     .next_step = fmt::format(
                         "correct {}.jvm in the cluster configuration, or {} in the environment, "
                         "then {}",
-                        to_string(facts.role), kVariables[facts.role],
+                        kRoleSections[facts.role], kVariables[facts.role],
                         remedy(facts.deployment, Remedy::apply_correction))}};
 }
 

@@ -15,6 +15,7 @@
 #include "agent/recovery/broker_end.hpp"
 #include "agent/recovery/jvm_refusal.hpp"
 #include "agent/recovery/log_text.hpp"
+#include "common/cluster/role_keys.hpp"
 
 namespace ballast::agent {
 namespace out_of_memory {
@@ -52,7 +53,7 @@ std::string remedy(const ExitFacts& facts, std::string_view what) {
     return fmt::format(
         "if this happens again, raise {}.jvm.heap in the cluster configuration together with the "
         "memory limit, then {}",
-        to_string(facts.role),
+        kRoleSections[facts.role],
         ballast::remedy(facts.deployment, ballast::Remedy::apply_correction));
 }
 
@@ -71,7 +72,7 @@ std::optional<std::string> shortage(const ExitFacts& facts) {
         if (const auto* entry = find_entry(facts, kFarewell)) {
             return sentence_with(*entry, kFarewell).substr(kFarewell.size());
         }
-        return facts.role == Role::kafka ? std::optional<std::string>("unknown") : std::nullopt;
+        return runs_kafka(facts.role) ? std::optional<std::string>("unknown") : std::nullopt;
     }
     // The log's reader takes such a line for the JVM's own: it is an entry by itself.
     const bool failed = startup_failure(facts) != nullptr || !jvm_refusal(facts).empty();
@@ -89,7 +90,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
                                        .next_step = fmt::format(
                                            "raise the memory limit, or lower {}.jvm.heap; threads, "
                                            "buffers and mapped files need memory outside the heap",
-                                           to_string(facts.role))}};
+                                           kRoleSections[facts.role])}};
     }
     const auto what = shortage(facts);
     if (!what) {

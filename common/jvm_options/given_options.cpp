@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/cluster/role_keys.hpp"
 #include "common/jvm_options/shell_words.hpp"
 
 namespace ballast {
@@ -32,7 +33,7 @@ Result<std::vector<GivenOption>> given_options(Role role, const Variables& varia
             options.push_back({at->first, word});
         }
     }
-    const auto key = fmt::format("{}.jvm.options", to_string(role));
+    const auto key = fmt::format("{}.jvm.options", kRoleSections[role]);
     for (const auto& word : of_document) {
         options.push_back({key, word});
     }

@@ -24,6 +24,8 @@ TEST(GivenOptions, StandInTheOrderOfTheCommandLine) {
                 ElementsAre(GivenOption{"JAVA_TOOL_OPTIONS", "-Xint"},
                             GivenOption{"SERVER_JVMFLAGS", "-Dzookeeper"},
                             GivenOption{"zookeeper.jvm.options", "-Dlast"}));
+    EXPECT_THAT(given_options(Role::controller, {}, {"-Dlast"}).value(),
+                ElementsAre(GivenOption{"controllers.jvm.options", "-Dlast"}));
 }
 
 TEST(GivenOptions, AnOpenQuoteNamesItsVariable) {

@@ -57,5 +57,10 @@ TEST(ConfigRefused, IsNotEveryFailedStart) {
     }
 }
 
+TEST(ConfigRefused, NamesKafkaConfigForADedicatedController) {
+    const auto verdict = explain_exit(test::ended(Role::controller, 1, "broker_config_value.log"));
+    EXPECT_THAT(verdict.finding.next_step, StartsWith("correct kafka.config "));
+}
+
 }  // namespace
 }  // namespace ballast::agent

@@ -43,5 +43,13 @@ TEST(HeapAboveLimit, HoldsForHugeNumbers) {
     EXPECT_TRUE(kHeapAboveLimit.before_start(with(kMost, 1)));
 }
 
+TEST(HeapAboveLimit, NamesTheHeapKeyOfADedicatedController) {
+    auto facts = with(900 * kMebi, 1000 * kMebi);
+    facts.identity.role = Role::controller;
+    const auto verdict = kHeapAboveLimit.before_start(facts);
+    ASSERT_TRUE(verdict);
+    EXPECT_THAT(verdict->finding.next_step, HasSubstr("set controllers.jvm.heap"));
+}
+
 }  // namespace
 }  // namespace ballast::agent

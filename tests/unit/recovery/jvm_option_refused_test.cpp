@@ -91,5 +91,12 @@ TEST(JvmOptionRefusedAgain, TellsEachLineOnceAndNothingOfTheLifeBefore) {
     EXPECT_THAT(verdict->finding.next_step, HasSubstr("zookeeper.jvm"));
 }
 
+TEST_P(JvmOptionRefused, NamesTheKeyOfADedicatedController) {
+    const auto verdict =
+        kJvmOptionRefused.after_exit(test::ended(Role::controller, 1, GetParam().file));
+    ASSERT_TRUE(verdict);
+    EXPECT_THAT(verdict->finding.next_step, HasSubstr("correct controllers.jvm "));
+}
+
 }  // namespace
 }  // namespace ballast::agent

@@ -64,5 +64,13 @@ TEST(OutOfMemory, OfTheMachineIsTheKernelsKill) {
     }
 }
 
+TEST(OutOfMemory, NamesTheHeapKeyOfADedicatedController) {
+    for (auto facts : {test::ended(Role::controller, 3, "broker_heap.log"),
+                       ExitFacts{.exit_code = 3}, ExitFacts{.signal = 9, .oom_killed = true}}) {
+        facts.role = Role::controller;
+        EXPECT_THAT(explain_exit(facts).finding.next_step, HasSubstr(" controllers.jvm.heap"));
+    }
+}
+
 }  // namespace
 }  // namespace ballast::agent
