@@ -127,7 +127,7 @@ endforeach()
 ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice*)
 ballast_integration_run(migration_test.back migration_test TIMEOUT 1800
-  ENVIRONMENT GTEST_FILTER=*GoesBackWithWhatChanged* BALLAST_SMALL=1)
+  ENVIRONMENT GTEST_FILTER=*GoesBack*-*BeforeTheCopy BALLAST_SMALL=1)
 ballast_integration_run(migration_test.kills migration_test TIMEOUT 2400
   ENVIRONMENT GTEST_FILTER=*OutlivesKills* BALLAST_SMALL=1)
 ballast_integration_run(migration_test.back.large migration_test TIMEOUT 1800
@@ -138,7 +138,7 @@ ballast_integration_run(migration_test.tls migration_test TIMEOUT 1200
   ENVIRONMENT GTEST_FILTER=*ClientsDoNotNotice* BALLAST_TLS=1)
 ballast_integration_test(scale_test SOURCES scale_test.cpp TIMEOUT 900)
 ballast_integration_test(tls_move_test SOURCES tls_move_test.cpp TIMEOUT 3600
-  ENVIRONMENT GTEST_FILTER=TlsMove.ToTls*)
+  ENVIRONMENT GTEST_FILTER=TlsMove.To*)
 ballast_integration_run(tls_move_test.all tls_move_test TIMEOUT 3600
   ENVIRONMENT GTEST_FILTER=TlsMove.*)
 ballast_integration_run(tls_move_test.kraft tls_move_test TIMEOUT 1800

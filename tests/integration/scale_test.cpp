@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 #include <signal.h>
 
+#include <future>
 #include <set>
 
 #include "common/base/json.hpp"
@@ -108,6 +109,10 @@ TEST_F(Scale, ZooKeeperServersComeAndGoBesideClients) {
     const auto clients = start_judge(60);
     ASSERT_TRUE(clients);
     clients->disturb();
+    auto killed = std::async(std::launch::async, [] {
+        return eventually([] { return jvms()["zookeeper-2"] > 0; }, Seconds{120}) &&
+               state() == "RUNNING" && send_signal(coordinator(), SIGKILL);
+    });
     for (const auto* const count : {"3", "5", "3"}) {
         // The number in the document is the same wish.
         const auto scaled = count == std::string_view("5")
@@ -116,6 +121,7 @@ TEST_F(Scale, ZooKeeperServersComeAndGoBesideClients) {
         ASSERT_EQ(scaled.exit_code, 0) << count << scaled.out << scaled.err;
         EXPECT_THAT(scaled.out, HasSubstr(std::string(count) + " ZooKeeper servers form"));
     }
+    EXPECT_TRUE(killed.get()) << "the coordinator is killed while the ensemble grows";
     EXPECT_EQ(assignment(), before);
     // The first one, which was alone, is needed no more than the others.
     const auto stopped = run("node", {"stop", "zookeeper-1"});

@@ -91,7 +91,7 @@ TEST_F(TlsMove, ToTlsIsNotNoticedByClients) {
     expect_unnoticed(clients->finish());
 }
 
-TEST_F(TlsMove, AndBackAlsoFromHalfWay) {
+TEST_F(TlsMove, RollsBackACancelledMoveToPlaintext) {
     ASSERT_EQ(run("down", {}).exit_code, 0);
     ASSERT_EQ(cluster().up().exit_code, 0) << "as it was";
     EXPECT_THAT(meetings(), Each("REPLICATION2 of REPLICATION2:SASL_SSL"));
@@ -113,8 +113,15 @@ TEST_F(TlsMove, AndBackAlsoFromHalfWay) {
     EXPECT_EQ(on.exit_code, 0) << on.out << on.err;
     EXPECT_THAT(on.out, HasSubstr("roll back the unfinished earlier change"));
     EXPECT_THAT(meetings(), Each("REPLICATION2 of REPLICATION2:SASL_SSL"));
-    back.emplace_back("--wait");
-    const auto off = run("apply", back);
+    expect_unnoticed(clients->finish());
+}
+
+TEST_F(TlsMove, ToPlaintextIsNotNoticedByClients) {
+    const auto clients = start_judge(100);
+    ASSERT_TRUE(clients);
+    clients->disturb();
+    const auto off = run("apply", {"--set", "tls.replication=false", "--set", "tls.zookeeper=false",
+                                   "--allow-less-security", "--wait"});
     EXPECT_EQ(off.exit_code, 0) << off.out << off.err;
     EXPECT_THAT(meetings(), Each("REPLICATION of REPLICATION:SASL_PLAINTEXT"));
     EXPECT_THAT(ensemble(), Each("in clear"));

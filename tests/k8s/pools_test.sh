@@ -13,21 +13,32 @@ steps=(released move renamed removal heap fresh old_agents)
 pods=5
 base=(--values "$here/cluster_test.yaml" --set 'kafka.version=4.4.0,controllers.replicas=1')
 values=("${base[@]}" --set kafka.replicas=2
+  --set-json 'kafka.listeners[1]={"name": "login", "port": 9095, "type": "internal", "tls": true, "authentication": "scram-sha-512"}'
   --set-json 'kafka.pools=[{"name": "old", "firstId": 10, "replicas": 1, "storage": {"size": "2Gi"}}]')
 large='{"name": "large", "firstId": 20, "replicas": 3, "jvm": {"heap": "400Mi"},
   "storage": {"size": "2Gi", "volumes": [{"name": "disk-2", "size": "2Gi"}]}}'
 pool=(--set 'kafka.replicas=0,operations.throttle=400KB/s'
   --set-json "kafka.pools=[$large, {\"name\": \"old\", \"firstId\": 10, \"replicas\": 0, \"storage\": {\"size\": \"2Gi\"}}]")
 
+password_of() { # USER
+  ballast client-config "$1" --with-password | grep -o 'password="[^"]*"'
+}
+
 released() {
-  local processes
+  local processes password
   install_release_of d967b7d8 4.4.0
   check "the released cluster is ready" ready
   # shellcheck disable=SC2016  # for the shell in the pod
   check "it has two dozen topics" kube exec deploy/demo-coordinator -- \
     sh -ec 'for i in $(seq 24); do ballast topic create "topic-$i" --partitions 1; done'
+  check "and a user" ballast user create billing
+  password=$(password_of billing)
   processes=$(jvms)
   check "the chart is upgraded" helm_waits upgrade
+  check "a rollback to the released chart succeeds" in_node helm rollback demo 1 --wait
+  check "and its coordinator finds the cluster healthy" settled
+  check "the chart is upgraded again" helm_waits upgrade
+  check "the user has the same password" test "$password" = "$(password_of billing)"
   check "no JVM has restarted" test "$(wc -l <<<"$processes") $processes" = "4 $(jvms)"
 }
 
@@ -160,7 +171,7 @@ removal() {
   before=$(node_uids)
   check "Helm refuses another firstId" fails_with 'must remain 20' helm_waits upgrade "${pool[@]}" --set 'kafka.pools[0].firstId=30'
   check "the CLI leaves the number of brokers to the chart" fails_with 'has broker pools' ballast scale kafka 4
-  check "Helm rolls back to the values without the pool" in_node helm rollback demo 2 --no-hooks
+  check "Helm rolls back to the values without the pool" in_node helm rollback demo 4 --no-hooks
   coordinator_answers
   check "the coordinator refuses them" health_tells 'the pool large still has brokers'
   check "an upgrade repairs the release" helm_waits upgrade "${pool[@]}"
