@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/cluster/role_keys.hpp"
 #include "common/document/members.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/pools.hpp"
@@ -16,8 +17,7 @@ namespace net = boost::asio;
 namespace {
 
 std::string replicas_value(Role role) {
-    return role == Role::controller ? "controllers.replicas"
-                                    : fmt::format("{}.replicas", to_string(role));
+    return fmt::format("{}.replicas", kRoleSections[role]);
 }
 
 Notice overridden_notice(Role role, int present, int chart) {
