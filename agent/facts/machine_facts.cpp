@@ -22,6 +22,7 @@
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/controller_listeners.hpp"
 #include "common/document/listeners.hpp"
+#include "common/document/pools.hpp"
 #include "common/document/role_settings.hpp"
 
 namespace ballast::agent {
@@ -139,6 +140,7 @@ StartFacts gather_machine(const MachineInputs& inputs) {
     facts.java_major = java.major;
     facts.memory_limit = memory_limit(inputs.root);
     facts.heap_bytes = heap_of(inputs, facts.memory_limit);
+    facts.heap_pool = heap_pool_of(inputs.document.kafka, identity.id);
     facts.needed_free_bytes = needed_free_bytes(inputs.document, identity.role, facts.dirs);
     facts.floor_bytes = floor_bytes(facts.needed_free_bytes, facts.zookeeper);
     look_at_reserve(inputs.paths.volume, facts);

@@ -39,6 +39,7 @@ struct ExitFacts {
     std::deque<LogEntry> recent;         // the last entries of its log, oldest first
     Deployment deployment = Deployment::local;
     std::filesystem::path damaged_metadata{};  // This is looked for only after a failed start.
+    std::string heap_pool{};                   // The broker's pool, if that sets the heap.
 };
 
 enum class AfterExit : std::uint8_t {

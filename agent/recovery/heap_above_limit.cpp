@@ -36,10 +36,11 @@ std::optional<StartVerdict> before_start(const StartFacts& facts) {
                                     "which leaves too little for threads, buffers and code",
                                     mebi(heap), percent, mebi(limit)),
                     .next_step = fmt::format(
-                        "set {}.jvm.heap to at most {}Mi, remove the setting (Ballast then uses "
+                        "set {} to at most {}Mi, remove the setting (without any heap setting, "
+                        "Ballast uses "
                         "about half of the limit), or raise the limit to {}Mi or more",
-                        kRoleSections[facts.identity.role], mebi(limit / 100 * kMostPercent),
-                        mebi(heap) * 100 / kMostPercent + 1)},
+                        heap_key(facts.identity.role, facts.heap_pool),
+                        mebi(limit / 100 * kMostPercent), mebi(heap) * 100 / kMostPercent + 1)},
         .look_again = kLookAgain};
 }
 

@@ -51,9 +51,9 @@ std::string remedy(const ExitFacts& facts, std::string_view what) {
         }
     }
     return fmt::format(
-        "if this happens again, raise {}.jvm.heap in the cluster configuration together with the "
+        "if this happens again, raise {} in the cluster configuration together with the "
         "memory limit, then {}",
-        kRoleSections[facts.role],
+        heap_key(facts.role, facts.heap_pool),
         ballast::remedy(facts.deployment, ballast::Remedy::apply_correction));
 }
 
@@ -88,9 +88,9 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
                                        .reason = "the kernel's OOM killer killed the JVM because "
                                                  "its cgroup reached the memory limit",
                                        .next_step = fmt::format(
-                                           "raise the memory limit, or lower {}.jvm.heap; threads, "
+                                           "raise the memory limit, or lower {}; threads, "
                                            "buffers and mapped files need memory outside the heap",
-                                           kRoleSections[facts.role])}};
+                                           heap_key(facts.role, facts.heap_pool))}};
     }
     const auto what = shortage(facts);
     if (!what) {

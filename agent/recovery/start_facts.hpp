@@ -154,6 +154,7 @@ struct StartFacts {
     std::string last_end_code;  // of the condition that explained the JVM's last end; may be empty
     bool is_requested = false;  // An operator asked for this start.
     bool is_forecast = false;  // The JVM still runs, and a planned restart must not need a reserve.
+    std::string heap_pool{};   // The broker's pool, if that sets the heap.
 };
 
 }  // namespace ballast::agent

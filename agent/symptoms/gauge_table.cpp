@@ -303,8 +303,9 @@ constexpr std::array kGaugeRows{
              .code = "GC_PAUSES_LONG",
              .severity = kWarning,
              .finding = "garbage collection pauses the broker {measured}",
-             .advice = "check that the host does not swap, and give the brokers more heap with "
-                       "`ballast apply --set kafka.jvm.heap=SIZE`"},
+             .advice =
+                 "check that the host does not swap, and give the brokers more heap with "
+                 "`ballast apply --set kafka.jvm.heap=SIZE`, or with the jvm.heap of their pool"},
     GaugeRow{.gauge = {"java.lang:type=OperatingSystem", "OpenFileDescriptorCount"},
              .detail = {"java.lang:type=OperatingSystem", "MaxFileDescriptorCount"},
              .rule = near_its_maximum,

@@ -19,6 +19,7 @@
 #include "agent/node/next_document.hpp"
 #include "agent/recovery/checkpoint_damaged.hpp"
 #include "agent/recovery/conditions.hpp"
+#include "common/document/pools.hpp"
 
 namespace ballast::agent {
 namespace {
@@ -27,8 +28,8 @@ constexpr int kExitOfTerm = 143;
 constexpr std::size_t kMostDamaged = 10;
 constexpr std::chrono::seconds kLongestSearch{5};
 
-std::vector<std::filesystem::path> log_dirs_of(const PreparationInputs& inputs) {
-    const auto document = load_accepted(inputs.folders);
+std::vector<std::filesystem::path> log_dirs_of(const PreparationInputs& inputs,
+                                               const Result<document::Document>& document) {
     return document && inputs.identity.role == Role::kafka
                ? log_dirs(*document, paths_of(inputs.folders, inputs.identity))
                : std::vector<std::filesystem::path>{};
@@ -68,7 +69,8 @@ bool OomBaseline::rose() const {
 
 ExitAccount account_for_exit(const PreparationInputs& inputs, const JvmExit& exit,
                              const JvmLife& life, std::deque<LogEntry> log) {
-    const auto dirs = log_dirs_of(inputs);
+    const auto document = load_accepted(inputs.folders);
+    const auto dirs = log_dirs_of(inputs, document);
     ExitFacts facts{.node = inputs.identity.name,
                     .role = inputs.identity.role,
                     .exit_code = exit.exit_code,
@@ -83,6 +85,7 @@ ExitAccount account_for_exit(const PreparationInputs& inputs, const JvmExit& exi
                     .largest_data_file = largest_data_file(inputs),
                     .recent = std::move(log)};
     facts.deployment = inputs.identity.deployment;
+    facts.heap_pool = document ? heap_pool_of(document->kafka, inputs.identity.id) : "";
     if (!life.served && exit.signal == 0 && exit.exit_code == 1) {
         if (const auto volume = MetadataVolume::of(inputs.folders, inputs.identity)) {
             facts.damaged_metadata = volume->damaged_file();

@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/role_keys.hpp"
 
 namespace ballast::document {
 namespace {
@@ -23,7 +24,7 @@ std::string pool_layout(const BrokerPools& pools) {
 }
 
 std::string pool_heap_key(const BrokerPool& pool) {
-    return fmt::format("{}.{}.jvm.heap", kPoolsKey, pool.name);
+    return heap_key(Role::kafka, pool.name);
 }
 
 std::string pool_heap_text(const BrokerPool& pool) {
@@ -67,6 +68,11 @@ Kafka with_pool_heap(Kafka kafka, int broker) {
         kafka.jvm.heap = pool->heap;
     }
     return kafka;
+}
+
+std::string heap_pool_of(const Kafka& kafka, int broker) {
+    const auto* const pool = pool_of(kafka, broker);
+    return pool != nullptr && pool->heap ? pool->name : std::string();
 }
 
 std::string broker_pod(const std::string& cluster, const Kafka& kafka, int broker) {

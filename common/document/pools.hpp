@@ -21,6 +21,8 @@ const BrokerPool* find_pool(const BrokerPools& pools, std::string_view name);
 const std::vector<std::string>& storage_dirs_of(const Kafka& kafka, int broker);
 // Returns the settings with the heap of the broker's pool.
 Kafka with_pool_heap(Kafka kafka, int broker);
+// The name of the broker's pool if that sets its own heap, and otherwise empty.
+std::string heap_pool_of(const Kafka& kafka, int broker);
 // The name of the broker's pod.
 std::string broker_pod(const std::string& cluster, const Kafka& kafka, int broker);
 

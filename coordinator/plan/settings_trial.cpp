@@ -10,6 +10,7 @@
 #include "common/base/setting_value.hpp"
 #include "common/base/text.hpp"
 #include "common/base/units.hpp"
+#include "common/cluster/role_keys.hpp"
 #include "common/document/config_values.hpp"
 #include "common/document/pools.hpp"
 #include "coordinator/guard/risky_settings.hpp"
@@ -98,9 +99,9 @@ std::optional<Blocker> buffer_blocker(const document::Document& from, const docu
                     .code = "SETTING_REFUSED",
                     .message = fmt::format(
                         "kafka.config.{}: a buffer of {} cannot fit into the {} heap of {}; a "
-                        "quarter of the heap is {} bytes. Use a smaller buffer, or raise "
-                        "kafka.jvm.heap",
-                        key, format_size(bytes), format_size(heap), broker->name, heap / 4)};
+                        "quarter of the heap is {} bytes. Use a smaller buffer, or raise {}",
+                        key, format_size(bytes), format_size(heap), broker->name, heap / 4,
+                        heap_key(Role::kafka, heap_pool_of(to.kafka, broker->id)))};
             }
         }
     }

@@ -109,6 +109,14 @@ TEST_F(MachineFactsTest, TheHeapIsThatOfTheCommandLine) {
     EXPECT_EQ(gather_machine(inputs_).heap_bytes, 0);
 }
 
+TEST_F(MachineFactsTest, NamesAPoolOnlyIfItSetsTheHeap) {
+    be(Role::kafka);
+    inputs_.document.kafka.pools = {{.name = "large", .first_id = 1, .replicas = 1}};
+    EXPECT_EQ(gather_machine(inputs_).heap_pool, "");
+    inputs_.document.kafka.pools[0].heap = 400 * kMebi;
+    EXPECT_EQ(gather_machine(inputs_).heap_pool, "large");
+}
+
 TEST_F(MachineFactsTest, ForgetsAFullDiskThatHasRoomAgain) {
     const test::Tmpfs disk(folder_.path(), "size=20m");
     if (!disk.mounted()) {

@@ -51,5 +51,13 @@ TEST(HeapAboveLimit, NamesTheHeapKeyOfADedicatedController) {
     EXPECT_THAT(verdict->finding.next_step, HasSubstr("set controllers.jvm.heap"));
 }
 
+TEST(HeapAboveLimit, NamesTheHeapKeyOfAPool) {
+    auto facts = with(900 * kMebi, 1000 * kMebi);
+    facts.heap_pool = "large";
+    const auto verdict = kHeapAboveLimit.before_start(facts);
+    ASSERT_TRUE(verdict);
+    EXPECT_THAT(verdict->finding.next_step, HasSubstr("set kafka.pools.large.jvm.heap"));
+}
+
 }  // namespace
 }  // namespace ballast::agent

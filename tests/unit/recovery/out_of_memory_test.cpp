@@ -72,5 +72,15 @@ TEST(OutOfMemory, NamesTheHeapKeyOfADedicatedController) {
     }
 }
 
+TEST(OutOfMemory, NamesTheHeapKeyOfAPoolOnlyForABroker) {
+    for (auto facts : {ExitFacts{.exit_code = 3}, ExitFacts{.signal = 9, .oom_killed = true}}) {
+        facts.heap_pool = "large";
+        EXPECT_THAT(explain_exit(facts).finding.next_step,
+                    HasSubstr(" kafka.pools.large.jvm.heap"));
+        facts.role = Role::controller;
+        EXPECT_THAT(explain_exit(facts).finding.next_step, HasSubstr(" controllers.jvm.heap"));
+    }
+}
+
 }  // namespace
 }  // namespace ballast::agent
