@@ -15,6 +15,12 @@ namespace {
 
 constexpr std::string_view kCode = "FAILED";
 
+// A KRaft node exits when it cannot write its metadata log, even if its other directories work.
+bool has_storage_fault(const ExitFacts& facts) {
+    return reason_of_end(facts, "KafkaStorageException") != nullptr ||
+           find_entry(facts, "Shutdown broker because the metadata log dir ") != nullptr;
+}
+
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     if (facts.signal != 0 || facts.exit_code < 0 || facts.exit_code > 1) {
         return std::nullopt;
@@ -32,9 +38,13 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
     const auto* entry = failure == nullptr ? last_complaint(facts) : failure;
     return ExitVerdict{
         .after = AfterExit::restart,
-        .finding = {.code = std::string(kCode),
-                    .reason = entry == nullptr ? "the JVM logged no error" : complaint_of(*entry),
-                    .next_step = fmt::format("ballast logs {} --level ERROR", facts.node)}};
+        .finding = {
+            .code = std::string(kCode),
+            .reason = entry == nullptr ? "the JVM logged no error" : complaint_of(*entry),
+            .next_step = fmt::format(
+                "{}ballast logs {} --level ERROR",
+                has_storage_fault(facts) ? "check the disk (dmesg, mount, smartctl), and run " : "",
+                facts.node)}};
 }
 
 }  // namespace

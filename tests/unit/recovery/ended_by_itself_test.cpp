@@ -23,6 +23,24 @@ TEST(EndedByItself, WithoutACauseThatIsKnownQuotesTheLastError) {
     EXPECT_EQ(verdict.finding.next_step, "ballast logs kafka-0 --level ERROR");
 }
 
+TEST(EndedByItself, PointsToTheDiskAfterAnIoErrorInTheMetadataLog) {
+    constexpr std::string_view kNoSpace = "No space left on device";
+    auto fatal_fault = test::ended(Role::controller, 1, "controller_disk_full.log");
+    for (auto& entry : fatal_fault.recent) {
+        entry.stack.replace(entry.stack.find(kNoSpace), kNoSpace.size(), "Input/output error");
+    }
+    const ExitFacts failed_directory{
+        .exit_code = 1,
+        .recent = {{.level = LogLevel::error,
+                    .logger = "kafka.server.ReplicaManager",
+                    .message = "Shutdown broker because the metadata log dir /data has failed"}}};
+    for (const auto& facts : {fatal_fault, failed_directory}) {
+        const auto finding = explain_exit(facts).finding;
+        EXPECT_EQ(finding.code, "FAILED");
+        EXPECT_TRUE(finding.next_step.starts_with("check the disk")) << finding.next_step;
+    }
+}
+
 TEST(EndedByItself, IsOneLineOfBoundedLength) {
     const auto verdict = explain_exit(
         {.exit_code = 1,
