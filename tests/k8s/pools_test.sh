@@ -20,10 +20,6 @@ large='{"name": "large", "firstId": 20, "replicas": 3, "jvm": {"heap": "400Mi"},
 pool=(--set 'kafka.replicas=0,operations.throttle=400KB/s'
   --set-json "kafka.pools=[$large, {\"name\": \"old\", \"firstId\": 10, \"replicas\": 0, \"storage\": {\"size\": \"2Gi\"}}]")
 
-password_of() { # USER
-  ballast client-config "$1" --with-password | grep -o 'password="[^"]*"'
-}
-
 released() {
   local processes password
   install_release_of d967b7d8 4.4.0

@@ -68,6 +68,10 @@ jvms() {
   kube get pods --selector "$nodes" -o name | xargs -I{} "$here/in" kubectl exec --quiet {} -- sh -c 'echo "$(hostname) $(pidof java)"'
 }
 
+password_of() { # USER
+  ballast client-config "$1" --with-password | grep -o 'password="[^"]*"'
+}
+
 node_image() {
   kube get pod demo-kafka-0 -o 'jsonpath={.spec.containers[0].image}'
 }

@@ -45,15 +45,14 @@ upgrade() {
 }
 
 take_over() {
-  local processes login
+  local processes password
   start_clients
   processes=$(jvms)
-  login=$(ballast client-config billing --with-password)
+  password=$(password_of billing)
   check "the chart is upgraded" upgrade
   kube delete pod --selector "$cluster,app.kubernetes.io/component=coordinator" >/dev/null
   ready >/dev/null
-  check "the next coordinator has the same password" \
-    test "$(grep -o 'password="[^"]*"' <<<"$login")" = "$(ballast client-config billing --with-password | grep -o 'password="[^"]*"')"
+  check "the next coordinator has the same password" test "$password" = "$(password_of billing)"
   check "it manages topics through the old agents" ballast topic create later --partitions 2
   check "the cluster is healthy" settled
   check "no JVM has restarted" test "$(wc -l <<<"$processes") $processes" = "$((pods - 1)) $(jvms)"

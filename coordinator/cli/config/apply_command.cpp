@@ -9,6 +9,7 @@
 #include "common/base/display_width.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/role_keys.hpp"
 #include "common/document/members.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/config/declaration_apply.hpp"
@@ -172,10 +173,10 @@ Result<Question> ask_what_differs(const DocumentChoice& document, const ClusterC
     };
     TRY(question.diff, compare());
     if (const auto scale = std::as_const(question.diff)["scale"]; !scale.isNull()) {
-        question.scale = {
-            .role = scale["role"] == "controller" ? "controllers" : scale["role"].asString(),
-            .count = scale["replicas"].asInt(),
-            .throttle = "auto"};
+        TRY(const auto role, parse_role(scale["role"].asString()));
+        question.scale = {.role = std::string(kRoleSections[role]),
+                          .count = scale["replicas"].asInt(),
+                          .throttle = "auto"};
         question.document["accept_scale"] = true;
         TRY(question.diff, compare());
     }

@@ -5,6 +5,7 @@
 #include "common/base/files.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/cluster/role_keys.hpp"
 #include "common/document/migration.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
 #include "coordinator/cli/frame/command.hpp"
@@ -68,11 +69,11 @@ Result<Json::Value> Migration::request() const {
 // Empty where the cluster is not in Kubernetes.
 std::string Migration::helm_upgrade(const Json::Value& goal) const {
     const auto release = read_release(folder).value_or(std::nullopt);
-    return release
+    const auto role = parse_role(goal["role"].asString());
+    return release && role
                ? fmt::format(
                      "helm upgrade {} CHART -n {} --reset-then-reuse-values --set {}.replicas={}",
-                     release->name, release->name_space,
-                     goal["role"] == "controller" ? "controllers" : goal["role"].asString(),
+                     release->name, release->name_space, kRoleSections[*role],
                      goal["replicas"].asInt())
                : std::string();
 }
