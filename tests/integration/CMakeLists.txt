@@ -81,7 +81,11 @@ ballast_smoke_test(lifecycle_test -*.L2_* ci)
 ballast_integration_test(overview_test SOURCES overview_test.cpp TIMEOUT 900)
 ballast_integration_test(roll_test SOURCES roll_test.cpp TIMEOUT 1500
   ENVIRONMENT GTEST_FILTER=-*HoldsWhenABroker*:*TenTimes*:*KilledAgainAndAgain*)
-foreach(filter HoldsWhenABroker TenTimes KilledAgainAndAgain)
+# In --full, rack_roll_test rolls all nodes, and the refusals share the next test's cluster.
+set_property(TEST roll_test APPEND PROPERTY LABELS subset)
+ballast_integration_run(roll_test.HoldsWhenABroker roll_test TIMEOUT 1800
+  ENVIRONMENT GTEST_FILTER=*IsRefused*:*HoldsWhenABroker*)
+foreach(filter TenTimes KilledAgainAndAgain)
   ballast_integration_run(roll_test.${filter} roll_test TIMEOUT 1800
     ENVIRONMENT GTEST_FILTER=*${filter}*)
 endforeach()
@@ -205,6 +209,7 @@ target_compile_definitions(page_test PRIVATE
   BALLAST_PAGE_OUTPUT="${CMAKE_CURRENT_BINARY_DIR}/page")
 
 ballast_integration_test(schema_test SOURCES schema/schema_test.cpp TIMEOUT 700)
+ballast_integration_run(schema_test.long schema_test TIMEOUT 700 ENVIRONMENT BALLAST_EXAMPLES=15)
 target_compile_definitions(schema_test PRIVATE
   BALLAST_SCHEMA_CHECK="${CMAKE_CURRENT_SOURCE_DIR}/schema/schema_check.sh")
 

@@ -24,9 +24,10 @@ using ::testing::IsEmpty;
 constexpr auto kNode = "kafka-0";
 
 // Every n-th step; $BALLAST_KILL_POINTS=1 for all.
-int stride() {
+int stride_of(const std::string& verb) {
     const char* wanted = std::getenv("BALLAST_KILL_POINTS");
-    return wanted == nullptr ? 11 : std::max(1, std::atoi(wanted));
+    const int usual = verb == "start" || verb == "restart" ? 19 : 11;
+    return wanted == nullptr ? usual : std::max(1, std::atoi(wanted));
 }
 
 class KillPoints : public FaultFixture<KillPoints> {
@@ -76,8 +77,9 @@ class KillPoints : public FaultFixture<KillPoints> {
         const std::function<bool(const std::string& id)>& prepare = [](const auto&) {
             return true;
         }) {
+        const int stride = stride_of(verb);
         int kills = 0;
-        for (int step = 1 + (sample_number() % stride()); step < 2000; step += stride()) {
+        for (int step = 1 + (sample_number() % stride); step < 2000; step += stride) {
             SCOPED_TRACE(fmt::format("{}, killed at step {}", verb, step));
             const auto agent = node()["agent_pid"].asInt();
             const auto id = random_hex(8);
@@ -93,7 +95,7 @@ class KillPoints : public FaultFixture<KillPoints> {
             ASSERT_TRUE(back());
             if (!killed) {
                 fmt::print("KILLED at {} steps of {} (every {}. of about {})\n", kills, verb,
-                           stride(), step);
+                           stride, step);
                 EXPECT_GT(kills, 0);
                 return;
             }

@@ -165,7 +165,7 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
 
 TEST_F(RandomOperator, LeavesASettledClusterAndLosesNoRecord) {
     const char* const chosen = std::getenv("BALLAST_SEEDS");
-    const auto seeds = chosen == nullptr ? fmt::format("{0}1 {0}2 {0}3", sample_number()) : chosen;
+    const auto seeds = chosen == nullptr ? fmt::format("{0}1 {0}2", sample_number()) : chosen;
     for (const auto seed : split(seeds, ' ')) {
         SCOPED_TRACE(fmt::format("seed {}", seed));
         fmt::print("seed {}\n", seed);

@@ -7,8 +7,8 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=common/scripts/lib.sh
 source "$here/../../../common/scripts/lib.sh"
 
-EXAMPLES=15 # at most for each operation, in the phase that draws them
-SEED=1      # the same requests each time
+EXAMPLES=${BALLAST_EXAMPLES:-5} # at most for each operation, in the phase that draws them
+SEED=1                          # the same requests each time
 
 # install_into FOLDER: whole or not at all.
 install_into() {
