@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <utility>
 
 #include "common/base/text.hpp"
@@ -132,8 +133,9 @@ Result<std::string> JsonView::string_or(const char* key, std::string fallback) c
 
 Result<std::int64_t> JsonView::integer(const char* key) const {
     const auto* found = find(key);
-    // isInt64 is also true for 1.0, which is no integer in our documents.
-    if (found == nullptr || !found->isInt64() || found->type() == Json::realValue) {
+    // JSON Schema counts 1.0 as an integer. From 2^53, such a number may have been rounded.
+    if (found == nullptr || !found->isInt64() ||
+        (found->type() == Json::realValue && std::abs(found->asDouble()) >= 0x1p53)) {
         return bad(key, "an integer");
     }
     return found->asInt64();

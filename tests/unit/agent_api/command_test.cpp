@@ -71,7 +71,7 @@ TEST(Command, ErrorsNameTheMember) {
          "/expected_incarnation: expected a string"},
         {R"({"id":"a","verb":"stop","force_after_seconds":"30"})",
          "/force_after_seconds: expected an integer"},
-        {R"({"id":"a","verb":"stop","force_after_seconds":1.0})",
+        {R"({"id":"a","verb":"stop","force_after_seconds":1.5})",
          "/force_after_seconds: expected an integer"},
         {R"({"id":"a","verb":"stop","force_after_seconds":0})",
          "/force_after_seconds: expected 1 to 86400"},

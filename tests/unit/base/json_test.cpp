@@ -87,7 +87,7 @@ TEST(Json, WritesOneLineWithSortedKeys) {
 class JsonViews : public ::testing::Test {
   protected:
     const Json::Value value_ = *parse_json(
-        "{\"s\":\"x\",\"i\":7,\"f\":1.0,\"big\":9223372036854775808,\"t\":true,\"n\":null,"
+        "{\"s\":\"x\",\"i\":7,\"f\":1.5,\"big\":9223372036854775808,\"t\":true,\"n\":null,"
         "\"o\":{\"k\":\"v\"},\"os\":[{\"k\":1},{\"k\":\"bad\"}],\"ss\":[\"a\",\"b\"],\"mix\":[1,"
         "\"a\"]}");
     const JsonView view_{value_};
@@ -105,6 +105,17 @@ TEST_F(JsonViews, GiveMembersOfTheirType) {
     EXPECT_EQ(view_.object("o")->string("k"), "v");
     EXPECT_THAT(*view_.strings("ss"), ElementsAre("a", "b"));
     EXPECT_EQ(view_.objects("os")->size(), 2U);
+}
+
+TEST_F(JsonViews, AcceptWholeNumbersWithAFractionUnlessTheyMayBeRounded) {
+    const auto value = *parse_json(R"({"a":2456309173.0,"b":-1e3,"exact":9007199254740993,
+        "rounded":9007199254740993.0,"negative":-9007199254740993.0})");
+    const JsonView view(value);
+    EXPECT_EQ(view.integer("a"), 2456309173);
+    EXPECT_EQ(view.integer("b"), -1000);
+    EXPECT_EQ(view.integer("exact"), 9007199254740993);
+    EXPECT_EQ(message(view.integer("rounded")), "/rounded: expected an integer");
+    EXPECT_EQ(message(view.integer("negative")), "/negative: expected an integer");
 }
 
 TEST_F(JsonViews, HaveDefaultsForWhatIsMissingOrNull) {
