@@ -36,7 +36,9 @@ Result<Settings> read_settings(const Json::Value& object, const std::string& pla
         if (!value.isString() && !value.isIntegral() && !value.isBool()) {
             return fail(ErrorKind::invalid, fmt::format("{}/{}: must be a string", place, name));
         }
-        settings[name] = value.asString();
+        // Kafka does not read "5.0" as an integer.
+        const bool has_fraction = value.type() == Json::realValue;
+        settings[name] = has_fraction ? fmt::format("{:.0f}", value.asDouble()) : value.asString();
     }
     return settings;
 }

@@ -43,6 +43,13 @@ TEST(InventoryJson, TakesValuesWithoutQuotes) {
     EXPECT_EQ(read->acls, std::nullopt) << "of which it says nothing";
 }
 
+TEST(InventoryJson, WritesWholeNumbersWithoutAFraction) {
+    const auto read = parse_inventory(
+        R"({"topics":{"a":{"partitions":1.0,"replicas":1,"config":{"retention.ms":8.64e7}}}})");
+    ASSERT_TRUE(read) << read.error().message;
+    EXPECT_EQ(read->topics.at("a").config.at("retention.ms"), "86400000");
+}
+
 TEST(InventoryJson, SaysWhereItIsWrong) {
     EXPECT_THAT(refusal("{}"), HasSubstr("/topics"));
     EXPECT_THAT(refusal(R"({"topics":{},"topic":{}})"), HasSubstr("topic"));
