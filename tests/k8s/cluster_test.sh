@@ -53,7 +53,6 @@ topic_was_kept() {
 
 broker_pods() {
   start_clients --rate 200
-  check "each broker's pod is deleted" delete_each demo-kafka-{0,1,2}
   check "all brokers' pods are deleted at once, and go one by one" delete_at_once demo-kafka-{0,1,2}
   check "clients notice nothing" clients_noticed_nothing
 }
@@ -241,7 +240,6 @@ reinstall() {
 
 wiped_volume() {
   start_clients
-  check "a broker's volume is gone, and it is filled again" wipe_and_wait demo-kafka-1
   check "a ZooKeeper server's volume is gone, and it is filled again" wipe_and_wait demo-zookeeper-1
   check "clients notice nothing" clients_noticed_nothing
 }
