@@ -166,7 +166,7 @@ Result<TopicDescription> TopicClient::describe(const std::string& name) {
     description.has_eligible_leaders =
         kafka::level_of(reached_.front()->exchange.api_versions().features,
                         kafka::kEligibleLeaders) > 0;
-    add_config(description);
+    TRY_VOID(add_config(description));
     return description;
 }
 
@@ -185,7 +185,7 @@ Result<kafka::ReplicationFactors> TopicClient::target_factors(
     return std::move(answers.front());
 }
 
-void TopicClient::add_config(TopicDescription& description) {
+Result<void> TopicClient::add_config(TopicDescription& description) {
     const kafka::ConfigResource resource{kafka::ResourceType::topic, description.topic.name};
     const auto answer =
         brokers_
@@ -199,13 +199,17 @@ void TopicClient::add_config(TopicDescription& description) {
             .front();
     if (!answer || answer->size() != 1 || answer->front().error != 0) {
         const auto what = about("cannot read the settings of", description.topic.name);
-        description.config_failure =
-            !answer ? what + ": " + answer.error().message
-            : answer->empty()
-                ? what + ": the broker returned none"
-                : to_error({answer->front().error, answer->front().message}, Deed::read, what)
-                      .message;
-        return;
+        if (!answer || answer->empty()) {
+            description.config_failure =
+                what + ": " + (answer ? "the broker returned none" : answer.error().message);
+            return {};
+        }
+        auto error = to_error({answer->front().error, answer->front().message}, Deed::read, what);
+        if (error.kind == ErrorKind::not_found) {  // The topic was deleted a moment ago.
+            return std::unexpected(std::move(error));
+        }
+        description.config_failure = error.message;
+        return {};
     }
     description.settings = answer->front().entries;
     std::ranges::sort(description.settings, {}, &kafka::ConfigEntry::name);
@@ -225,7 +229,7 @@ void TopicClient::add_config(TopicDescription& description) {
         for (const auto leader : leaders) {
             description.min_isr[leader] = own.value_or(1);
         }
-        return;
+        return {};
     }
     // Each leader applies its own, which only it can tell.
     auto asked = reached_;
@@ -250,6 +254,7 @@ void TopicClient::add_config(TopicDescription& description) {
                 broker != nullptr && broker->silence ? ": " + broker->silence->message : "");
         }
     }
+    return {};
 }
 
 Result<AskedBroker*> TopicClient::controller() {

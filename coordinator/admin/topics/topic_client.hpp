@@ -96,7 +96,7 @@ class TopicClient {
     Result<void> ask_to_create(const guard::TopicCreation& topic, std::string body);
     Result<void> ask_to_alter(const guard::TopicChange& wanted, guard::TopicRequests requests,
                               bool applies);
-    void add_config(TopicDescription& description);
+    Result<void> add_config(TopicDescription& description);
 };
 
 }  // namespace ballast

@@ -67,5 +67,5 @@ export SCHEMATHESIS_HOOKS=hooks PYTHONPATH=$here PYTHONDONTWRITEBYTECODE=1
 # The event streams are left out, because they stay open. Most requests wait for fresh cluster state,
 # so several run at once.
 "$tools/bin/schemathesis" --config-file "$scratch/schemathesis.toml" run "$origin/openapi.json" \
-  --exclude-operation-id watch --exclude-operation-id watchOperation --workers 8 \
+  --exclude-operation-id watch --exclude-operation-id watchOperation --workers 4 \
   --max-examples "$EXAMPLES" --seed "$SEED" --request-timeout 10 --continue-on-failure --no-color

@@ -228,6 +228,19 @@ TEST_F(TopicClientTest, KnowsWhichTopicThereIsNot) {
     EXPECT_FALSE(client().wait_until_known("absent", true, std::chrono::milliseconds{60}));
 }
 
+TEST_F(TopicClientTest, DoesNotFindATopicThatIsDeletedWhileItIsDescribed) {
+    for (auto* agent : agents_) {
+        agent->on_asked = [&](std::int16_t key) {
+            if (key == std::to_underlying(kafka::ApiKey::describe_configs)) {
+                kafka_.topics.erase("orders");
+            }
+        };
+    }
+    const auto topic = client().describe("orders");
+    ASSERT_FALSE(topic);
+    EXPECT_EQ(topic.error().kind, ErrorKind::not_found);
+}
+
 TEST(Refusals, SayWhatKafkaSaysAndTheWayOut) {
     struct Case {
         KafkaVerdict verdict;
