@@ -133,7 +133,7 @@ ballast_integration_test(migration_test SOURCES migration_test.cpp TIMEOUT 900
 ballast_integration_run(migration_test.back migration_test TIMEOUT 1800
   ENVIRONMENT GTEST_FILTER=*GoesBack*-*BeforeTheCopy BALLAST_SMALL=1)
 ballast_integration_run(migration_test.kills migration_test TIMEOUT 2400
-  ENVIRONMENT GTEST_FILTER=*OutlivesKills* BALLAST_SMALL=1)
+  ENVIRONMENT GTEST_FILTER=*OutlivesKills* BALLAST_SMALL=1 BALLAST_TLS=1)
 ballast_integration_run(migration_test.back.large migration_test TIMEOUT 1800
   ENVIRONMENT GTEST_FILTER=*GoesBack*)
 ballast_integration_run(migration_test.kills.large migration_test TIMEOUT 2400

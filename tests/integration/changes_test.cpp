@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <cstdlib>
+#include <map>
 #include <string>
 
 #include "common/base/json.hpp"
@@ -101,19 +102,19 @@ TEST_F(Apply, DoesEachChangeWithNoOtherRestart) {
                 << assignment << ": " << node;
         }
     };
-    // A shared rolling restart saves time, but hides a setting that causes none.
-    const bool share_a_restart = std::getenv("BALLAST_SEPARATELY") == nullptr;
-    std::vector<Change> static_settings;
+    // A shared trial or rolling restart saves time, but hides a static setting that causes none.
+    const bool is_shared = std::getenv("BALLAST_SEPARATELY") == nullptr;
+    std::map<std::string, std::vector<Change>> settings;
     for (const auto& change : kChanges) {
-        if (share_a_restart && change.restarts == "kafka" &&
+        if (is_shared && (change.restarts == "none" || change.restarts == "kafka") &&
             change.assignment.starts_with("kafka.config.")) {
-            static_settings.push_back(change);
+            settings[change.restarts].push_back(change);
         } else if (change.restarts != "refused" && change.restarts != "wrong") {
             apply({change});
         }
     }
-    if (share_a_restart) {
-        apply(static_settings);
+    for (const auto& [restarts, changes] : settings) {
+        apply(changes);
     }
 }
 

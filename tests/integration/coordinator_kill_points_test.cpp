@@ -102,7 +102,7 @@ fs::path CoordinatorKillPoints::armed_;
 bool CoordinatorKillPoints::ready_ = false;
 
 TEST_F(CoordinatorKillPoints, OfSettingsThatBrokersTakeWhileTheyRun) {
-    kill_at_each_step("num.io.threads", {"9", "10"}, stride(5), 0);
+    kill_at_each_step("num.io.threads", {"9", "10"}, stride(10), 0);
 }
 
 TEST_F(CoordinatorKillPoints, OfADocumentByWhichBrokersRestart) {

@@ -128,6 +128,22 @@ class Migration : public RollFixture<Migration> {
         EXPECT_EQ(forward.get().exit_code, 1);
     }
 
+    static void migrate() {
+        EXPECT_THAT(attempt({"migrate", "finalize", "--yes"}).err,
+                    HasSubstr("BROKERS_WITH_ZOOKEEPER"));
+        EXPECT_THAT(
+            run({"migrate", "kraft"}),
+            ContainsRegex("all the metadata that ZooKeeper had.* 1 quotas, [1-9] ACLs, 1 SCRAM"));
+        EXPECT_EQ(attempt({"migrate", "finalize"}).exit_code, 4) << "nobody has said yes";
+    }
+
+    static void expect_finalized() {
+        expect_all_there();
+        EXPECT_FALSE(std::filesystem::exists(cluster().node_folder("zookeeper-1")));
+        EXPECT_THAT(attempt({"migrate", "revert"}).err,
+                    HasSubstr("cannot be reverted to ZooKeeper"));
+    }
+
     static void revert() {
         run({"migrate", "revert"});
         expect_all_there();
@@ -173,23 +189,17 @@ TEST_F(Migration, GoesBackWithWhatChangedSinceBrokersLeft) {
 }
 
 TEST_F(Migration, ClientsDoNotNoticeItAndItsEndIsForGood) {
-    EXPECT_THAT(attempt({"migrate", "finalize", "--yes"}).err, HasSubstr("BROKERS_WITH_ZOOKEEPER"));
     unnoticed([] {
-        EXPECT_THAT(
-            run({"migrate", "kraft"}),
-            ContainsRegex("all the metadata that ZooKeeper had.* 1 quotas, [1-9] ACLs, 1 SCRAM"));
-        EXPECT_EQ(attempt({"migrate", "finalize"}).exit_code, 4) << "nobody has said yes";
+        migrate();
         run({"migrate", "finalize", "--yes"});
     });
-    expect_all_there();
-    EXPECT_FALSE(std::filesystem::exists(cluster().node_folder("zookeeper-1")));
-    EXPECT_THAT(attempt({"migrate", "revert"}).err, HasSubstr("cannot be reverted to ZooKeeper"));
+    expect_finalized();
 }
 
 // In a run of its own: it needs a cluster that has ZooKeeper still.
 TEST_F(Migration, OutlivesKillsInEachPhaseAndGoesOnToKafka4) {
     unnoticed([&] {
-        auto forward = std::async(std::launch::async, run, Words{"migrate", "kraft"});
+        auto forward = std::async(std::launch::async, migrate);
         for (const auto* const from : {"both", "controllers"}) {
             await_starts(brokers, from);
             kill_coordinator_and_leader();
@@ -201,7 +211,7 @@ TEST_F(Migration, OutlivesKillsInEachPhaseAndGoesOnToKafka4) {
                     HasSubstr("cannot be reverted to ZooKeeper"));
         kill_coordinator_and_leader();
     });
-    expect_all_there();
+    expect_finalized();
     unnoticed([] {
         EXPECT_THAT(run({"upgrade", "--to", "4.0.2", "--wait"}), HasSubstr("older than Kafka 2.1"));
         EXPECT_THAT(run({"upgrade", "finalize"}), HasSubstr("metadata.version: 21 -> 25"));

@@ -14,7 +14,7 @@ source "$here/release.sh"
 source "$here/security.sh"
 steps=(install upgrade new_document broker_pods zookeeper_pods roll drain missing_image
   node_gone full_volume reinstall wiped_volume wiped_majority secured secured_by_others refused_option)
-repeats=(drain)
+repeats=(broker_pods drain)
 
 upgrade() {
   local before

@@ -42,11 +42,12 @@ drain_and_uncordon() { # WORKER
   kube drain "$1" --delete-emptydir-data --timeout=400s && kube uncordon "$1"
 }
 
-drain_two_at_once() {
-  local first code=0
-  drain_and_uncordon worker-1 &
+drain_all_but() { # WORKER
+  local first code=0 others
+  mapfile -t others < <(printf '%s\n' worker-{1,2,3} | grep -vx "$1")
+  drain_and_uncordon "${others[0]}" &
   first=$!
-  drain_and_uncordon worker-2 || code=$?
+  drain_and_uncordon "${others[1]}" || code=$?
   wait "$first" && return "$code"
 }
 
@@ -57,11 +58,10 @@ recovers() {
 drains() {
   local worker
   start_clients
-  for worker in worker-{1,2,3}; do
-    check "$worker is drained while the coordinator is on $(workers_of coordinator)" drain_and_uncordon "$worker"
-    check "and the cluster recovers" recovers
-  done
-  check "two drains at once finish" drain_two_at_once
+  worker=$(workers_of coordinator)
+  check "the coordinator's worker is drained" drain_and_uncordon "$worker"
+  check "and the cluster recovers" recovers
+  check "the other two are drained at once" drain_all_but "$worker"
   check "and the cluster recovers" recovers
   check "no record was refused, lost or duplicated" clients_noticed_nothing
 }
