@@ -83,7 +83,8 @@ is_copying() {
 
 move() {
   local before watcher
-  check "clients get an address that outlasts the move" prints ,demo-kafka-bootstrap.default.svc.cluster.local:9092 ballast client-config
+  check "clients get an address that outlasts the move" prints ,demo-kafka-bootstrap.default.svc.cluster.local:9092 \
+    ballast client-config --listener clients
   head -c 90000000 /dev/urandom | base64 -w 1000 | produce_from_outside 32090 topic-1
   start_clients --rate 50
   record_verdicts &
