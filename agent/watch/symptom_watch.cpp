@@ -62,17 +62,22 @@ std::vector<agent_api::Symptom> check_connections(const ConnectionLimits& limits
     return find_connection_limits(limits, counts);
 }
 
-// The limits can be changed while the broker runs.
-net::awaitable<Result<ConnectionLimits>> ask_connection_limits(NodeIdentity identity,
-                                                               std::vector<std::string> keys) {
+// The limits can be changed while the broker runs. The connection is kept, because a broker that
+// has reached a new limit refuses another one.
+net::awaitable<Result<ConnectionLimits>> ask_connection_limits(
+    std::optional<kafka::Connection>* kept, NodeIdentity identity, std::vector<std::string> keys) {
     constexpr std::chrono::seconds kLimit{2};
-    CO_TRY(auto connection, co_await log_in(BrokerLogin::of(identity), "ballast-agent", kLimit));
+    auto connection = std::exchange(*kept, std::nullopt);
+    if (!connection) {
+        CO_TRY(connection, co_await log_in(BrokerLogin::of(identity), "ballast-agent", kLimit));
+    }
     const kafka::DescribeConfigs request{
         .resources = {
             {{kafka::ResourceType::broker, std::to_string(identity.id)}, std::move(keys)}}};
-    CO_TRY(const auto answer, co_await connection.exchange().ask(
+    CO_TRY(const auto answer, co_await connection->exchange().ask(
                                   kafka::ApiKey::describe_configs, encode_describe_configs(request),
                                   kafka::decode_describe_configs, {.time = kLimit}));
+    *kept = std::move(connection);
     if (answer.size() != 1 || answer.front().error != 0) {
         co_return fail(ErrorKind::refused, "the broker did not describe its connection limits");
     }
@@ -97,6 +102,7 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         SteadyTime next_limits{};
         agent_api::ControllerPorts controller_ports = {};
         SteadyTime next_port_test{};
+        std::optional<kafka::Connection> connection = {};
     };
     Parts parts;
     net::steady_timer timer;
@@ -119,7 +125,7 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
         });
     }
 
-    // A broker at its limit refuses the agent too, so the last known limits stay in use.
+    // If the broker does not answer, the last known limits stay in use.
     static net::awaitable<void> check(std::shared_ptr<State> self, std::shared_ptr<Jvm> jvm) {
         const auto identity = self->parts.node.identity();
         if (jvm->setup.directories.empty()) {
@@ -132,9 +138,10 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
             co_return;
         }
         const auto now = self->parts.clock.steady();
-        if (now >= jvm->next_limits || !jvm->of_connections.empty()) {
+        if (now >= jvm->next_limits || !jvm->connection || !jvm->of_connections.empty()) {
             jvm->next_limits = now + kLimitsPeriod;
-            if (auto limits = co_await ask_connection_limits(identity, jvm->setup.limits.keys())) {
+            if (auto limits = co_await ask_connection_limits(&jvm->connection, identity,
+                                                             jvm->setup.limits.keys())) {
                 jvm->setup.limits = *std::move(limits);
             }
         }
