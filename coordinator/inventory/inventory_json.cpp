@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <json/value.h>
 
+#include <cmath>
 #include <limits>
 
 #include "common/base/json.hpp"
@@ -33,12 +34,13 @@ Result<Settings> read_settings(const Json::Value& object, const std::string& pla
     }
     for (const auto& name : object.getMemberNames()) {
         const auto& value = object[name];
-        if (!value.isString() && !value.isIntegral() && !value.isBool()) {
+        const bool is_real = value.type() == Json::realValue;
+        const bool may_be_rounded = is_real && std::abs(value.asDouble()) >= 0x1p53;
+        if (may_be_rounded || (!value.isString() && !value.isIntegral() && !value.isBool())) {
             return fail(ErrorKind::invalid, fmt::format("{}/{}: must be a string", place, name));
         }
         // Kafka does not read "5.0" as an integer.
-        const bool has_fraction = value.type() == Json::realValue;
-        settings[name] = has_fraction ? fmt::format("{:.0f}", value.asDouble()) : value.asString();
+        settings[name] = is_real ? fmt::format("{:.0f}", value.asDouble()) : value.asString();
     }
     return settings;
 }

@@ -50,6 +50,21 @@ TEST(InventoryJson, WritesWholeNumbersWithoutAFraction) {
     EXPECT_EQ(read->topics.at("a").config.at("retention.ms"), "86400000");
 }
 
+TEST(InventoryJson, RefusesANumberThatMayHaveBeenRounded) {
+    const auto with_retention = [](const std::string& value) {
+        return R"({"topics":{"a":{"partitions":1,"replicas":1,"config":{"retention.ms":)" + value +
+               "}}}}";
+    };
+    for (const auto* value : {"9007199254740993.0", "-9007199254740993.0", "9.3e18"}) {
+        EXPECT_THAT(refusal(with_retention(value)),
+                    HasSubstr("/topics/a/config/retention.ms: must be a string"))
+            << value;
+    }
+    const auto read = parse_inventory(with_retention("9223372036854775807"));
+    ASSERT_TRUE(read) << read.error().message;
+    EXPECT_EQ(read->topics.at("a").config.at("retention.ms"), "9223372036854775807");
+}
+
 TEST(InventoryJson, SaysWhereItIsWrong) {
     EXPECT_THAT(refusal("{}"), HasSubstr("/topics"));
     EXPECT_THAT(refusal(R"({"topics":{},"topic":{}})"), HasSubstr("topic"));
