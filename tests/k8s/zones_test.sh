@@ -99,10 +99,12 @@ coordinator_log() { # WORKER, which need not be reachable
 }
 
 # Kubernetes stops evicting when most of a zone is down. These tolerations have the same effect.
+# Without NoExecute, they would also let the scheduler put the next pod on the lost worker.
 no_eviction() {
   local worker advice
-  helm_waits upgrade --set-json 'coordinator.tolerations=[{"key": "node.kubernetes.io/unreachable", "operator": "Exists"},
-    {"key": "node.kubernetes.io/not-ready", "operator": "Exists"}]' >/dev/null
+  helm_waits upgrade --set-json 'coordinator.tolerations=[
+    {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"},
+    {"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}]' >/dev/null
   own_ballast context add demo --kubernetes -n default >/dev/null
   worker=$(workers_of coordinator)
   "$here/worker" cut "${worker#worker-}"
