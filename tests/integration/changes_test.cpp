@@ -113,8 +113,10 @@ TEST_F(Apply, DoesEachChangeWithNoOtherRestart) {
             apply({change});
         }
     }
-    for (const auto& [restarts, changes] : settings) {
-        apply(changes);
+    if (is_shared) {
+        // The restart comes last, to show that the brokers start with the dynamic settings.
+        apply(settings.at("none"));
+        apply(settings.at("kafka"));
     }
 }
 
