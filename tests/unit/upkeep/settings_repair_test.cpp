@@ -71,6 +71,19 @@ TEST_F(DynamicChange, RefusesOnlyANewMismatchOfBufferAndHeap) {
     EXPECT_FALSE(buffer_blocker(smaller_heap, smaller_heap, view));
 }
 
+TEST_F(DynamicChange, AdvisesTheHeapKeyThatAppliesToTheBroker) {
+    const auto advice = [&] {
+        const auto large = with("offsets.load.buffer.size", "134217728");
+        return buffer_blocker(present, large, view).value_or(Blocker{}).message;
+    };
+    present.kafka.replicas = 2;
+    present.kafka.pools = {{.name = "small", .first_id = 2, .replicas = 1}};
+    present.kafka.pools[0].heap = 128 * kMebi;
+    EXPECT_THAT(advice(), testing::EndsWith("raise kafka.pools.small.jvm.heap"));
+    present.kafka.jvm.heap = 128 * kMebi;
+    EXPECT_THAT(advice(), testing::EndsWith("raise kafka.jvm.heap"));
+}
+
 TEST_F(DynamicChange, AResetReturnsToTheConfiguredValueAndLeavesOtherKeys) {
     const auto change = plan_reset({"num.io.threads"},
                                    {{"", "num.io.threads", "99"},
