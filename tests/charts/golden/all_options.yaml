@@ -6,9 +6,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-coordinator.team-a
 rules:
 - apiGroups:
@@ -26,9 +26,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-coordinator.team-a
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -181,9 +181,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders
   namespace: team-a
 ---
@@ -202,10 +202,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
     grafana_dashboard: '1'
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-dashboards
   namespace: team-a
 ---
@@ -217,9 +217,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -259,7 +259,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 4f9c485b941a53232f3d2290d74da73dd8023bba6e87e8befc11df208f2dbb5b
+          value: 45709ffce6d3d233a175f3da765adcbbb0bf515da62af53934711001c0891098
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -270,7 +270,7 @@ spec:
           value: /data
         - name: XDG_CACHE_HOME
           value: /tmp
-        image: registry.example.com/ballast/coordinator:0.3.0
+        image: registry.example.com/ballast/coordinator:0.4.0
         imagePullPolicy: Always
         livenessProbe:
           failureThreshold: 6
@@ -374,9 +374,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-mirror-old
   namespace: team-a
 spec:
@@ -409,7 +409,7 @@ spec:
         env:
         - name: KAFKA_HEAP_OPTS
           value: -XX:MaxRAMPercentage=65
-        image: registry.example.com/ballast/coordinator:0.3.0
+        image: registry.example.com/ballast/coordinator:0.4.0
         imagePullPolicy: Always
         name: mirror
         resources:
@@ -481,9 +481,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -507,9 +507,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -554,9 +554,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -593,9 +593,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-test
   namespace: team-a
 spec:
@@ -663,9 +663,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -683,9 +683,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -703,9 +703,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
     release: prometheus
   name: orders
   namespace: team-a
@@ -725,9 +725,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-coordinator
   namespace: team-a
 rules:
@@ -884,9 +884,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-coordinator
   namespace: team-a
 roleRef:
@@ -906,9 +906,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-coordinator
   namespace: team-a
 spec:
@@ -933,9 +933,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -967,9 +967,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-bootstrap
   namespace: team-a
 spec:
@@ -990,10 +990,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: name
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-external
   namespace: team-a
 spec:
@@ -1014,10 +1014,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-external-0
   namespace: team-a
 spec:
@@ -1036,10 +1036,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-external-1
   namespace: team-a
 spec:
@@ -1058,10 +1058,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: nodeport
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-external-20
   namespace: team-a
 spec:
@@ -1080,10 +1080,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: name
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-proxied
   namespace: team-a
 spec:
@@ -1106,10 +1106,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-public
   namespace: team-a
 spec:
@@ -1137,10 +1137,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-public-0
   namespace: team-a
 spec:
@@ -1165,10 +1165,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-public-1
   namespace: team-a
 spec:
@@ -1193,10 +1193,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: loadbalancer
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-public-20
   namespace: team-a
 spec:
@@ -1219,10 +1219,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-routed
   namespace: team-a
 spec:
@@ -1243,10 +1243,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-routed-0
   namespace: team-a
 spec:
@@ -1264,10 +1264,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-routed-1
   namespace: team-a
 spec:
@@ -1285,10 +1285,10 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/listener-type: tlsroute
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-routed-20
   namespace: team-a
 spec:
@@ -1306,9 +1306,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -1344,9 +1344,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-coordinator
   namespace: team-a
 ---
@@ -1358,9 +1358,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
     release: prometheus
   name: orders
   namespace: team-a
@@ -1390,9 +1390,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka
   namespace: team-a
 spec:
@@ -1703,11 +1703,11 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     ballast.dev/first-id: '20'
     ballast.dev/pool: large
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-large
   namespace: team-a
 spec:
@@ -2016,9 +2016,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-zookeeper
   namespace: team-a
 spec:
@@ -2059,7 +2059,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: registry.example.com/ballast/node:0.3.0-kafka-3.8.1
+        image: registry.example.com/ballast/node:0.4.0-kafka-3.8.1
         imagePullPolicy: Always
         livenessProbe:
           failureThreshold: 6
@@ -2146,7 +2146,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: registry.example.com/ballast/node:0.3.0-kafka-3.8.1
+        image: registry.example.com/ballast/node:0.4.0-kafka-3.8.1
         imagePullPolicy: Always
         name: join
         resources:
@@ -2249,9 +2249,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-routed
   namespace: team-a
 spec:
@@ -2272,9 +2272,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-routed-0
   namespace: team-a
 spec:
@@ -2295,9 +2295,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-routed-1
   namespace: team-a
 spec:
@@ -2318,9 +2318,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-routed-20
   namespace: team-a
 spec:
@@ -2341,9 +2341,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-version.team-a
 spec:
   matchConstraints:
@@ -2385,9 +2385,9 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     cost-center: orders
-    helm.sh/chart: ballast-0.3.0
+    helm.sh/chart: ballast-0.4.0
   name: orders-kafka-version.team-a
 spec:
   paramRef:

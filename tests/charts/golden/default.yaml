@@ -34,8 +34,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo
   namespace: default
 ---
@@ -47,8 +47,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -82,7 +82,7 @@ spec:
         - ballast-coordinator
         env:
         - name: BALLAST_VALUES_CHECKSUM
-          value: 788e9552b805770d2cb5bc91d8becd4e9e7b32609eb8777ed096a4be02aa4ab3
+          value: e6f4299f3785c9c5318731ac7e0781f1bdcb0cb6e26ddaa8eb4b6ddd338e363d
         - name: BALLAST_POD_NAME
           valueFrom:
             fieldRef:
@@ -93,7 +93,7 @@ spec:
           value: /data
         - name: XDG_CACHE_HOME
           value: /tmp
-        image: ballast/coordinator:0.3.0
+        image: ballast/coordinator:0.4.0
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -185,8 +185,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -210,8 +210,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-kafka
   namespace: default
 spec:
@@ -248,8 +248,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -286,8 +286,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-test
   namespace: default
 spec:
@@ -306,7 +306,7 @@ spec:
     command:
     - sh
     - -euc
-    image: ballast/node:0.3.0-kafka-3.9.2
+    image: ballast/node:0.4.0-kafka-3.9.2
     imagePullPolicy: Never
     name: record
     resources:
@@ -348,8 +348,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-kafka
   namespace: default
 spec:
@@ -367,8 +367,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -386,8 +386,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-coordinator
   namespace: default
 rules:
@@ -524,8 +524,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-coordinator
   namespace: default
 roleRef:
@@ -545,8 +545,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-coordinator
   namespace: default
 spec:
@@ -571,8 +571,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-kafka
   namespace: default
 spec:
@@ -604,8 +604,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-kafka-bootstrap
   namespace: default
 spec:
@@ -626,8 +626,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -663,8 +663,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-coordinator
   namespace: default
 ---
@@ -679,8 +679,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-kafka
   namespace: default
 spec:
@@ -718,7 +718,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: ballast/node:0.3.0-kafka-3.9.2
+        image: ballast/node:0.4.0-kafka-3.9.2
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -801,7 +801,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: ballast/node:0.3.0-kafka-3.9.2
+        image: ballast/node:0.4.0-kafka-3.9.2
         imagePullPolicy: Never
         name: join
         resources:
@@ -901,8 +901,8 @@ metadata:
     app.kubernetes.io/instance: demo
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: ballast
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: ballast-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: ballast-0.4.0
   name: demo-zookeeper
   namespace: default
 spec:
@@ -942,7 +942,7 @@ spec:
         - /usr/bin/ballast-agent
         command:
         - ballast-init
-        image: ballast/node:0.3.0-kafka-3.9.2
+        image: ballast/node:0.4.0-kafka-3.9.2
         imagePullPolicy: Never
         livenessProbe:
           failureThreshold: 6
@@ -1027,7 +1027,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: ballast/node:0.3.0-kafka-3.9.2
+        image: ballast/node:0.4.0-kafka-3.9.2
         imagePullPolicy: Never
         name: join
         resources:
