@@ -95,7 +95,7 @@ healing: {}  # {deadBrokerAfter: 30m} re-replicates the partitions of one dead b
 # users: [{name: billing, acls: [{operations: [produce], topics: [orders]}]}]
 # acls: []
 # quotas: []
-# confirmAccess: ""            # the code of a refused change to access; it counts once
+# confirmAccess: []            # the codes of refused changes to access; each counts once
 
 operations:
   window: ""                   # maintenance window for changed values, in UTC, e.g. "Sat 02:00-05:00"

@@ -146,10 +146,13 @@ void check_user(const std::string& key, const DeclaredUser& user, Findings& out)
 
 void check_declarations(const Declarations& declared, Findings& out) {
     check_topics(declared.topics, out);
-    if (const auto& mark = declared.confirm_access;
-        !mark.empty() && !mark.starts_with(std::string(kAccessMark) + kBeforeCode)) {
-        out.add("confirmAccess", fmt::format("'{}' is not a confirmation code", mark),
-                "copy the line from the refusal; it looks like confirmAccess: access@3fa9c1d2e4");
+    for (const auto& mark : declared.confirm_access) {
+        if (!mark.starts_with(std::string(kAccessMark) + kBeforeCode) ||
+            std::ranges::count(mark, kBeforeCode) > 1) {
+            out.add("confirmAccess", fmt::format("'{}' is not a confirmation code", mark),
+                    "copy the line from the refusal; it looks like confirmAccess: "
+                    "access@3fa9c1d2e4, and several codes go into a list");
+        }
     }
     std::set<std::string_view> users;
     std::set<std::tuple<std::string_view, std::string_view, std::string_view>> limited;

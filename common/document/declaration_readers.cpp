@@ -151,4 +151,10 @@ void read_declared_quotas(Document& document, const std::string& path, const yam
                  "{client: reports, limits: {consumer_byte_rate: 10M}}", path, node, out);
 }
 
+void read_access_codes(Document& document, const std::string& path, const yaml::Node& node,
+                       Reporter& out) {
+    read_one_or_more(document.declared.confirm_access, path, node, out);
+    std::erase(document.declared.confirm_access, "");
+}
+
 }  // namespace ballast::document

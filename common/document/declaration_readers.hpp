@@ -1,4 +1,4 @@
-// Reads the lists `topics`, `users`, `acls` and `quotas`, as rows of the schema.
+// Reads the lists `topics`, `users`, `acls`, `quotas` and `confirmAccess`, as rows of the schema.
 #pragma once
 
 #include <string>
@@ -15,5 +15,7 @@ void read_declared_acls(Document& document, const std::string& path, const yaml:
                         Reporter& out);
 void read_declared_quotas(Document& document, const std::string& path, const yaml::Node& node,
                           Reporter& out);
+void read_access_codes(Document& document, const std::string& path, const yaml::Node& node,
+                       Reporter& out);
 
 }  // namespace ballast::document

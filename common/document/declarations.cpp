@@ -124,8 +124,19 @@ std::map<std::pair<std::string, std::string>, std::string> entries_by_identity(
     for (const auto& quota : declared.quotas) {
         entries[{"quotas", quota_entity(quota).str()}] = entry_text(quota);
     }
-    entries[{"confirmAccess", ""}] = declared.confirm_access;
+    entries[{"confirmAccess", ""}] = join(declared.confirm_access, ", ");
     return entries;
+}
+
+// One code is written as a string, which is all that 0.3.0 reads.
+std::string access_line(std::vector<std::string> codes) {
+    for (auto& code : codes) {
+        code = yaml::quote(code);
+    }
+    if (codes.size() > 1) {
+        return fmt::format("confirmAccess: [{}]\n", join(codes, ", "));
+    }
+    return codes.empty() ? "" : fmt::format("confirmAccess: {}\n", codes.front());
 }
 
 }  // namespace
@@ -133,9 +144,7 @@ std::map<std::pair<std::string, std::string>, std::string> entries_by_identity(
 std::string to_yaml(const Declarations& declared) {
     return section_text("topics", declared.topics) + section_text("users", declared.users) +
            section_text("acls", declared.acls) + section_text("quotas", declared.quotas) +
-           (declared.confirm_access.empty()
-                ? ""
-                : fmt::format("confirmAccess: {}\n", yaml::quote(declared.confirm_access)));
+           access_line(declared.confirm_access);
 }
 
 std::string confirm_line(const TextMap& confirm) {

@@ -77,8 +77,8 @@ struct Declarations {
     std::vector<DeclaredUser> users;
     std::vector<DeclaredAcl> acls;
     std::vector<DeclaredQuota> quotas;
-    // The code with which a refusal offered to confirm the file's changes to access.
-    std::string confirm_access = {};
+    // The codes with which refusals offered to confirm the file's changes to access.
+    std::vector<std::string> confirm_access = {};
     // False if the file has none of the four keys. Such a file leaves the declarations as they are.
     bool is_given = false;
 

@@ -296,10 +296,10 @@ constexpr std::array kSchema{
     SchemaKey{"quotas", "list", "`[]`", "[Declared quotas](../declarations.md#quotas).",
               "The quotas of client IDs, IP addresses and defaults.", kNoRestart,
               read_declared_quotas},
-    SchemaKey{"confirmAccess", "string", "None", "The value that a refusal prints.",
+    SchemaKey{"confirmAccess", "string or list", "None", "The codes that refusals print.",
               "[Confirms](../declarations.md#confirm-a-change-to-access) once that revoked rights "
               "return, or that a deny ACL or a resource's last ACL is removed.",
-              kNoRestart, into<read_string, BALLAST_MEMBER(declared.confirm_access)>},
+              kNoRestart, read_access_codes},
 };
 
 #undef BALLAST_MEMBER

@@ -25,7 +25,8 @@ struct UserState {
     bool needs_certificate = false;  // It has none, or it expires soon or is of an earlier CA.
     bool differs_from_file = false;  // Its password file has another password.
     std::string file_fingerprint = {};
-    std::string stored_fingerprint = {};  // It is that of the password that the file would replace.
+    // It is that of the password that the file would replace, or that a deletion would discard.
+    std::string stored_fingerprint = {};
 };
 
 class KafkaAdmin {

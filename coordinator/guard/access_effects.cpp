@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <tuple>
 
 #include "coordinator/guard/acl_checks.hpp"
+#include "coordinator/guard/acl_rights.hpp"
 #include "coordinator/guard/acl_words.hpp"
 #include "coordinator/guard/changes.hpp"
 #include "coordinator/guard/quota_words.hpp"
@@ -14,40 +14,14 @@ namespace {
 
 using kafka::Acl;
 
-// The resources that have ACLs. A lookup does not depend on their number.
-class ProtectedResources {
-  public:
-    void add(const Acl& acl) { patterns_.emplace(acl.resource, is_prefixed(acl), acl.name); }
-
-    bool covers(const Acl& acl) const {
-        for (std::size_t length = 1; length <= acl.name.size(); ++length) {
-            if (patterns_.contains({acl.resource, true, acl.name.substr(0, length)})) {
-                return true;
-            }
-        }
-        return patterns_.contains({acl.resource, false, "*"}) ||
-               patterns_.contains({acl.resource, is_prefixed(acl), acl.name});
-    }
-
-  private:
-    std::set<std::tuple<std::int8_t, bool, std::string>> patterns_;
-};
-
 class AclEffects {
   public:
     explicit AclEffects(const AclChange& change)
         : context_(change.context),
           source_(change.source),
-          is_open_(context_.document && allows_everyone_without_acl(*context_.document)) {
-        const std::set removed(change.removed.begin(), change.removed.end());
-        for (const auto& acl : change.present) {
-            before_.add(acl);
-            if (!removed.contains(acl)) {
-                after_.add(acl);
-            }
-        }
+          is_open_(context_.document && allows_everyone_without_acl(*context_.document)),
+          rights_(change) {
         for (const auto& acl : change.added) {
-            after_.add(acl);
             review_added(acl);
         }
         for (const auto& [acl, why] : change.revoked) {
@@ -65,8 +39,7 @@ class AclEffects {
     const AclContext& context_;
     AclSource source_;
     bool is_open_;
-    ProtectedResources before_;
-    ProtectedResources after_;
+    RightsChange rights_;
     std::set<std::string> principals_;
     std::set<std::string> messages_;
     Effects effects_;
@@ -87,7 +60,8 @@ class AclEffects {
                             .key = describe_acl(acl),
                             .to = outcome,
                             .message = std::move(message),
-                            .asks = true});
+                            .asks = true,
+                            .principal = acl.principal});
     }
 
     void review_added(const Acl& acl) {
@@ -108,19 +82,35 @@ class AclEffects {
                 fmt::format("the '*' in '{}' is not a wildcard; use --prefix without it",
                             acl.name));
         }
-        if (is_open_ && !before_.covers(acl)) {
+        if (rights_.closes(acl)) {
             add(EffectKind::locks_clients_out, acl, first_acl_warning(acl));
         }
         if (is_deny(acl)) {
             add(EffectKind::locks_clients_out, acl,
                 fmt::format("this denies {} access to {}, even if another ACL allows it",
                             acl.principal, resource_of(acl)));
+        } else if (is_for_everyone(acl)) {
+            warn_of_public_grant(acl);
+        }
+    }
+
+    void warn_of_public_grant(const Acl& acl) {
+        auto message = fmt::format("{} stands for {}, so this opens {} to them", acl.principal,
+                                   acl.principal == kEveryPrincipal
+                                       ? "all clients, including those without a login"
+                                       : "all clients without a login",
+                                   resource_of(acl));
+        if (messages_.insert(message).second) {
+            effects_.push_back({.object = resource_of(acl),
+                                .key = describe_acl(acl),
+                                .message = std::move(message),
+                                .refuses_session = true});
         }
     }
 
     void review_removed(const Acl& acl) {
         const bool is_named = source_ == AclSource::command;
-        if ((is_open_ || (!context_.document && !is_named)) && !after_.covers(acl)) {
+        if ((is_open_ || (!context_.document && !is_named)) && !rights_.after().protects(acl)) {
             auto message = fmt::format(
                 "this removes the last ACL on {}: allowEveryoneIfNoAclFound {} every client there, "
                 "including {}",
@@ -128,6 +118,13 @@ class AclEffects {
                 acl.principal);
             is_named ? add(EffectKind::weakens_security, acl, std::move(message))
                      : ask(EffectKind::weakens_security, acl, "open", std::move(message));
+        } else if (!(is_deny(acl) ? rights_.gains(acl) : rights_.loses(acl))) {
+            if (is_named && !is_deny(acl)) {
+                add(EffectKind::warning, acl,
+                    fmt::format("this does not change the access of {} to {}, because other ACLs "
+                                "decide it; `ballast acl list` shows them",
+                                acl.principal, resource_of(acl)));
+            }
         } else if (is_deny(acl) && is_named) {
             add(EffectKind::warning, acl,
                 fmt::format("{} regains this access to {} if another ACL allows it", acl.principal,
@@ -165,11 +162,16 @@ Effects effects_of(const QuotaChange& change) {
 
 Effects effects_of(const UserChange& change) {
     if (!change.revoked.empty()) {
-        return {
-            {.kind = EffectKind::weakens_security,
-             .object = "user " + change.user,
-             .to = "granted",
-             .message = fmt::format("this creates user {}, who {}", change.user, change.revoked)}};
+        return {{.kind = EffectKind::weakens_security,
+                 .object = "user " + change.user,
+                 .from = change.discarded_password,
+                 .to = "granted",
+                 .message = fmt::format(
+                     "this creates user {}, who {}{}", change.user, change.revoked,
+                     change.discarded_password.empty()
+                         ? ""
+                         : ", and its passwordFile has a password that was discarded before"),
+                 .principal = "User:" + change.user}};
     }
     if (change.kind == UserChange::Kind::issue) {
         return {};

@@ -2,6 +2,7 @@
 
 #include <arpa/inet.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -55,6 +56,23 @@ std::string why_host_never_matches(const std::string& host, int metadata_version
                      "upgrade, `ballast upgrade finalize`; until then, add one ACL "
                      "for each IP address",
                      host);
+}
+
+// Returns the leading bits that all addresses of the host have, after a letter for their family.
+std::optional<std::string> address_bits(const std::string& host) {
+    const auto slash = host.find('/');
+    const bool is_ipv6 = host.contains(':');
+    const std::int64_t all_bits = is_ipv6 ? 128 : 32;
+    const auto count =
+        slash == std::string::npos ? all_bits : parse_integer(host.substr(slash + 1)).value_or(-1);
+    std::array<unsigned char, 16> bytes{};
+    if (count < 0 || count > all_bits ||
+        ::inet_pton(is_ipv6 ? AF_INET6 : AF_INET, host.substr(0, slash).c_str(), bytes.data()) !=
+            1) {
+        return std::nullopt;
+    }
+    return fmt::format("{}{:08b}", is_ipv6 ? 'b' : 'a', fmt::join(bytes, ""))
+        .substr(0, static_cast<std::size_t>(count) + 1);
 }
 
 // Kerberos, OAuth, another CA and mapping rules produce principals that Ballast cannot list.
@@ -132,6 +150,14 @@ bool covers(const Acl& present, const Acl& added) {
     }
     return is_prefixed(present) ? !is_wildcard(added) && added.name.starts_with(present.name)
                                 : !is_prefixed(added) && added.name == present.name;
+}
+
+bool covers_host(const std::string& wider, const std::string& narrower) {
+    if (wider == "*" || wider == narrower || !wider.contains('/')) {
+        return wider == "*" || wider == narrower;
+    }
+    const auto range = address_bits(wider);
+    return range && address_bits(narrower).value_or("").starts_with(*range);
 }
 
 std::string acl_host(const std::string& host) {

@@ -18,6 +18,9 @@ std::string acl_host(const std::string& host);
 // Whether `present` applies to every resource that `added` applies to.
 bool covers(const kafka::Acl& present, const kafka::Acl& added);
 
+// Whether the host of one ACL includes that of another. Each is "*", an address or a range.
+bool covers_host(const std::string& wider, const std::string& narrower);
+
 // Why the ACL can never match a request; empty where it can.
 std::string why_acl_never_matches(const kafka::Acl& acl, int metadata_version);
 

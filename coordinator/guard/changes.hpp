@@ -101,6 +101,8 @@ struct UserChange {
     std::string user;
     Kind kind = Kind::issue;
     std::string revoked = {};  // As in AclChange. It is empty for a first grant.
+    // The fingerprint of a replaced or deleted password with which the user returns.
+    std::string discarded_password = {};
 };
 
 struct OffsetChange {

@@ -60,6 +60,10 @@ Effects unconfirmed(const Effects& effects, const Consent& consent) {
 }
 
 Result<void> check_consent(const Effects& effects, const Consent& consent) {
+    if (const auto refused = std::ranges::find_if(effects, &Effect::refuses_session);
+        consent.is_session && refused != effects.end()) {
+        return refuse_session("weaken security (" + refused->message + ")");
+    }
     const auto open = unconfirmed(effects, consent);
     if (open.empty()) {
         return {};

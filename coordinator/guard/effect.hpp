@@ -36,6 +36,8 @@ struct Effect {
     // A lockout or a warning needs no consent, unless its request does not ask for it by name. It
     // then needs the same one as a loss.
     bool asks = false;
+    bool refuses_session = false;  // A browser session cannot cause it, although it is a warning.
+    std::string principal = {};    // A change to access that asks is confirmed for this principal.
 
     // Identifies the object, the key and both values.
     std::string id() const;

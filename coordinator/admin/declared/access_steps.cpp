@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "coordinator/admin/declared/access_consent.hpp"
 #include "coordinator/admin/declared/access_plan.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
 #include "coordinator/admin/declared/overrides.hpp"
@@ -37,7 +38,7 @@ class AccessPlanner {
             }
         }
         plan_access(spared);
-        std::erase_if(record_.removed, [&](const auto& name) { return granted_.contains(name); });
+        record_.forget_removed(granted_);
     }
 
   private:
@@ -84,7 +85,17 @@ class AccessPlanner {
         if (goes && found->exists) {
             record_.add_removed(path);
         }
+        if (goes && !found->stored_fingerprint.empty()) {
+            add_replaced_password(record_, user.name, found->stored_fingerprint);
+        }
         return goes;
+    }
+
+    static void free_password(AppliedRecord& record, const std::string& user,
+                              const std::string& fingerprint) {
+        record.revoked_passwords.erase(user + "/" + fingerprint);
+        std::erase(record.removed, replaced_password(user) + fingerprint);
+        record.overrides.erase(password_path(user));
     }
 
     // After a restore, a password that differs from its file may have been rotated since.
@@ -96,8 +107,7 @@ class AccessPlanner {
         }
         const auto replaced = replaced_password(user.name) + found.file_fingerprint;
         if (record_.consents.erase(password_path(user.name) + kDropped) != 0) {
-            record_.revoked_passwords.erase(name);
-            std::erase(record_.removed, replaced);
+            free_password(record_, user.name, found.file_fingerprint);
         }
         // A replacement may have been recorded, and then not have reached Kafka.
         const bool was_replaced = (found.differs_from_file || found.needs_password) &&
@@ -113,13 +123,21 @@ class AccessPlanner {
 
     void plan_credentials(DeclaredUser user, UserState found) {
         using enum guard::UserChange::Kind;
-        if (is_password_overridden(user, found)) {
-            user.password_file.clear();
-            found.differs_from_file = false;
-        }
         const auto subject = "user " + user.name;
         const auto path = user_path(user.name);
         const bool creates = !found.exists || (found.needs_password && !found.is_in_kafka);
+        const auto revoked = creates ? revocations_.why_revoked(path) : "";
+        // The consent to a user's return names a discarded password, and frees only that one.
+        std::string discarded;
+        if (is_password_overridden(user, found)) {
+            if (revoked.empty()) {
+                user.password_file.clear();
+                found.differs_from_file = false;
+            } else {
+                discarded = found.file_fingerprint;
+                record_.overrides.erase(password_path(user.name));
+            }
+        }
         if (!creates) {
             granted_.insert(path);
         }
@@ -139,9 +157,12 @@ class AccessPlanner {
         if (sets_password) {
             step = found.exists ? step_for(subject, "set the password of", "set the password of")
                                 : step_for(subject, "create", "created");
-            step.record = [&record = record_, user, path] {
+            step.record = [&record = record_, user, path, discarded] {
                 record.doubted_users.erase(user.name);
                 std::erase(record.removed, path);
+                if (!discarded.empty()) {
+                    free_password(record, user.name, discarded);
+                }
             };
         }
         if (found.differs_from_file && !found.stored_fingerprint.empty()) {
@@ -150,7 +171,8 @@ class AccessPlanner {
         step.validate = [&kafka = kafka_, user] { return kafka.validate(user); };
         guard::UserChange change{.user = user.name,
                                  .kind = found.exists && found.differs_from_file ? replace : issue,
-                                 .revoked = creates ? revocations_.why_revoked(path) : ""};
+                                 .revoked = revoked,
+                                 .discarded_password = discarded};
         if (change.revoked.empty()) {
             steps_.add(std::move(step), std::move(change), {}, user, found);
         } else {
@@ -159,47 +181,74 @@ class AccessPlanner {
         }
     }
 
-    // One mark confirms all that the file gives back or opens. Without it, those parts are left
-    // out.
+    // Leaves out what the file gives back or opens without the code of its principal.
     guard::Consent settle_access(guard::AclChange& acls) {
         auto asked = guard::unconfirmed(effects_of(acls), {});
         for (const auto& user : returning_) {
             std::ranges::move(effects_of(user.change), std::back_inserter(asked));
         }
-        const auto& mark = declared_.confirm_access;
+        const auto given = is_new_file_ ? access_marks(declared_) : std::set<std::string>();
         // Outdated declarations are only compared, so nothing of this is sent.
-        const bool is_confirmed =
-            asked.empty() || report_.is_outdated ||
-            confirms_access(record_, asked, is_new_file_ ? mark : "", report_);
-        if (is_new_file_ && !mark.empty()) {
-            record_.marks.insert(mark);
-        }
-        guard::Consent consent;
-        if (!is_confirmed) {
-            for (const auto& acl : withhold_unconfirmed(acls)) {
-                record_.objects.acls->erase(acl);
-            }
-            return consent;
-        }
-        if (!acls.revoked.empty() || !returning_.empty()) {
+        auto consent = report_.is_outdated ? guard::Consent{.less_security = true}
+                                           : confirm_access(record_, asked, given, report_);
+        record_.marks.insert(given.begin(), given.end());
+        if ((!acls.revoked.empty() || !returning_.empty()) &&
+            guard::unconfirmed(asked, consent).empty()) {
             record_.doubts_grants = false;
         }
-        for (const auto& effect : asked) {
-            consent.effects.insert(effect.id());
-        }
         for (auto& [step, change, user, found] : returning_) {
-            steps_.add(std::move(step), std::move(change), consent, user, found);
+            if (guard::unconfirmed(effects_of(change), consent).empty()) {
+                steps_.add(std::move(step), std::move(change), consent, user, found);
+            }
         }
         return consent;
+    }
+
+    // `returning` are the ACLs for which the record has a revocation.
+    void add_acl_step(guard::AclChange acls, const std::vector<kafka::Acl>& returning) {
+        const auto consent = settle_access(acls);
+        const auto withheld = withhold_unconfirmed(acls, consent);
+        for (const auto& acl : withheld.waiting) {
+            record_.objects.acls->erase(acl);
+        }
+        // A later pass removes them like the ACLs of a deleted line.
+        for (const auto& acl : withheld.stand_ins) {
+            record_.objects.acls->insert(acl);
+        }
+        if (acls.added.empty() && acls.removed.empty()) {
+            return;
+        }
+        // Their consent counts only in this pass, so they stay revoked until Kafka has them.
+        std::set<std::string> confirmed;
+        for (const auto& acl : returning) {
+            if (acls.revoked.contains(acl)) {
+                record_.add_removed(acl);
+                confirmed.insert(acl_path(acl));
+            }
+        }
+        const auto lines = describe_import({.new_acls = acls.added, .old_acls = acls.removed}, {});
+        PlannedStep step{.subject = "ACLs", .planned = lines, .done = lines, .is_urgent = true};
+        step.record = [&steps = steps_, has_all = withheld.waiting.empty(), confirmed] {
+            steps.report().has_all_acls = has_all;
+            steps.record().forget_removed(confirmed);
+        };
+        for (const auto& acl : acls.removed) {
+            record_.add_removed(acl);
+        }
+        steps_.add(std::move(step), std::move(acls), consent);
     }
 
     void plan_access(const std::set<std::string>& spared) {
         auto plan = plan_declared_access(declared_, spared, present_, record_, report_);
         auto& acls = plan.acls;
+        if (!acls.added.empty() || !acls.removed.empty()) {
+            acls.context = kafka_.acl_context();
+        }
         // What a restored record lists as applied may have been revoked since.
         const std::set<kafka::Acl> none;
         const auto& applied = record_.objects.acls;
-        revocations_.mark(acls, applied && record_.standing == Standing::current ? *applied : none);
+        const auto returning = revocations_.mark(
+            acls, applied && record_.standing == Standing::current ? *applied : none);
         for (const auto& acl : record_.removed.empty() ? none : plan.granted) {
             granted_.insert(acl_path(acl));
         }
@@ -213,32 +262,12 @@ class AccessPlanner {
                         .validate = [&kafka = kafka_, quota] { return kafka.validate(quota); }},
                        quota, {});
         }
-        if (!acls.added.empty() || !acls.removed.empty()) {
-            acls.context = kafka_.acl_context();
-        }
         for (const auto& user : declared_.users) {
             if (acls.context.users && !user.is_deleted) {
                 acls.context.users->insert(user.name);
             }
         }
-        const auto missing = acls.added.size();
-        const auto consent = settle_access(acls);
-        if (acls.added.empty() && acls.removed.empty()) {
-            return;
-        }
-        const auto lines = describe_import({.new_acls = acls.added, .old_acls = acls.removed}, {});
-        PlannedStep step{.subject = "ACLs", .planned = lines, .done = lines, .is_urgent = true};
-        step.record = [&steps = steps_, has_all = acls.added.size() == missing,
-                       revoked = acls.revoked] {
-            steps.report().has_all_acls = has_all;
-            for (const auto& [acl, why] : revoked) {
-                std::erase(steps.record().removed, acl_path(acl));
-            }
-        };
-        for (const auto& acl : acls.removed) {
-            record_.add_removed(acl_path(acl));
-        }
-        steps_.add(std::move(step), std::move(acls), consent);
+        add_acl_step(std::move(acls), returning);
     }
 };
 

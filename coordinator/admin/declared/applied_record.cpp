@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "common/base/json.hpp"
+#include "coordinator/admin/declared/declared_values.hpp"
+#include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/inventory/inventory_json.hpp"
 
 namespace ballast {
@@ -36,6 +38,32 @@ Result<Override> read_override(const JsonView& view) {
     return entry;
 }
 
+// The form of an export would take three times as much of a ConfigMap.
+Json::Value allow_acl_json(const kafka::Acl& acl) {
+    using enum kafka::AclPart;
+    return text_array({acl.principal, acl.host, std::string(acl_word(operation, acl.operation)),
+                       std::string(acl_word(resource, acl.resource)),
+                       std::string(acl_word(pattern, acl.pattern)), acl.name});
+}
+
+Result<kafka::Acl> read_allow_acl(const Json::Value& words) {
+    using enum kafka::AclPart;
+    if (words.isArray() && words.size() == 6 &&
+        std::all_of(words.begin(), words.end(), [](const auto& word) { return word.isString(); })) {
+        const auto code = [&](kafka::AclPart part, int index) {
+            return acl_code(part, words[index].asString()).value_or(0);
+        };
+        return kafka::Acl{.resource = code(resource, 3),
+                          .name = words[5].asString(),
+                          .pattern = code(pattern, 4),
+                          .principal = words[0].asString(),
+                          .host = words[1].asString(),
+                          .operation = code(operation, 2),
+                          .permission = acl_code(permission, "ALLOW").value_or(0)};
+    }
+    return fail(ErrorKind::invalid, "removed_acls: expected six strings for each ACL");
+}
+
 Result<void> read_history(const Json::Value& root, AppliedRecord& record) {
     const JsonView view(root);
     for (const auto& [name, member] : kRecordTexts) {
@@ -47,6 +75,10 @@ Result<void> read_history(const Json::Value& root, AppliedRecord& record) {
                                                 : static_cast<Standing>(known - kStandings.begin());
     TRY(record.accepts_marks_until, view.integer("accepts_marks_until"));
     TRY(record.removed, view.strings("removed"));
+    for (const auto& words : root["removed_acls"]) {
+        TRY(const auto acl, read_allow_acl(words));
+        record.removed_acls[acl_path(acl)] = acl;
+    }
     constexpr std::size_t kMostRemovedBefore = 2'000;  // 0.2.0 dropped the older ones silently.
     TRY(record.has_dropped,
         view.boolean_or("has_dropped", record.removed.size() >= kMostRemovedBefore));
@@ -82,9 +114,34 @@ void AppliedRecord::add_removed(const std::string& name) {
     }
 }
 
+void AppliedRecord::add_removed(const kafka::Acl& acl) {
+    const auto path = acl_path(acl);
+    add_removed(path);
+    if (!is_deny(acl)) {
+        removed_acls[path] = acl;
+    }
+}
+
+void AppliedRecord::forget_removed(const std::set<std::string>& names) {
+    std::erase_if(removed, [&](const auto& name) { return names.contains(name); });
+    for (const auto& name : names) {
+        removed_acls.erase(name);
+    }
+}
+
+void AppliedRecord::drop_older_acl_texts() {
+    const auto kept = removed_acls.size() / 2;
+    for (auto name = removed.begin(); name != removed.end() && removed_acls.size() > kept; ++name) {
+        removed_acls.erase(*name);
+    }
+    if (removed_acls.size() > kept) {  // They belong to no revocation.
+        removed_acls.clear();
+    }
+}
+
 // Half of them go at once, because each time makes the next grant ask.
 void AppliedRecord::drop_older_removed() {
-    removed.erase(removed.begin(), removed.end() - std::ssize(removed) / 2);
+    forget_removed({removed.begin(), removed.end() - std::ssize(removed) / 2});
     has_dropped = doubts_grants = true;
 }
 
@@ -98,6 +155,9 @@ std::string record_text(const AppliedRecord& record) {
     root["standing"] = std::string(kStandings.at(std::to_underlying(record.standing)));
     root["accepts_marks_until"] = Json::Int64{record.accepts_marks_until};
     root["removed"] = text_array(record.removed);
+    for (const auto& [path, acl] : record.removed_acls) {
+        root["removed_acls"].append(allow_acl_json(acl));
+    }
     root["has_dropped"] = record.has_dropped;
     root["doubts_grants"] = record.doubts_grants;
     for (const auto& [name, member] : kRecordSets) {

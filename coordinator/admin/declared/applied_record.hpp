@@ -62,13 +62,18 @@ struct AppliedRecord {
     std::set<std::string> doubted_users = {};
     std::set<std::string> uncompared_users = {};
     // The users and ACLs that were revoked and have not been declared and present since, and the
-    // passwords that their files have replaced, oldest first.
+    // passwords that were replaced or deleted, oldest first.
     std::vector<std::string> removed = {};
+    // The allow ACLs behind those names, which are hashes. Format 9 has only the names.
+    std::map<std::string, kafka::Acl> removed_acls = {};
     bool has_dropped = false;  // That list once had no room for its oldest entries.
     // No file has confirmed its grants since entries were dropped or the last gap began.
     bool doubts_grants = false;
 
     void add_removed(const std::string& name);
+    void add_removed(const kafka::Acl& acl);
+    void forget_removed(const std::set<std::string>& names);
+    void drop_older_acl_texts();
     void drop_older_removed();
     bool operator==(const AppliedRecord&) const = default;
 };

@@ -155,8 +155,9 @@ void DeclaredState::touch(WallTime now) {
     }
 }
 
-// A revocation must not wait for room. First the newly applied objects stay unrecorded, then the
-// oldest revocations go, and at last all objects.
+// A revocation must not wait for room. First the oldest revoked ACLs keep only their hashes, then
+// the newly applied objects stay unrecorded, then the oldest revocations go, and at last all
+// objects.
 Result<void> DeclaredState::write_what_fits() {
     auto next = record;
     for (;;) {
@@ -164,6 +165,7 @@ Result<void> DeclaredState::write_what_fits() {
             next == saved_ ? Result<void>() : store_->write_record(record_text(next));
         if (written) {
             record.removed = next.removed;
+            record.removed_acls = next.removed_acls;
             record.has_dropped = next.has_dropped;
             record.doubts_grants = next.doubts_grants;
             saved_ = std::move(next);
@@ -173,7 +175,9 @@ Result<void> DeclaredState::write_what_fits() {
             return written;
         }
         const bool has_objects = next.objects != coordinator::Inventory{};
-        if (has_objects && next.objects != saved_.objects) {
+        if (!next.removed_acls.empty()) {
+            next.drop_older_acl_texts();
+        } else if (has_objects && next.objects != saved_.objects) {
             why_incomplete = written.error().message;
             next.objects = saved_.objects;
         } else if (!next.removed.empty()) {

@@ -73,6 +73,10 @@ Result<UserState> read_declared_user(const AdminCluster& cluster,
     UserState found{.is_in_kafka = is_in_kafka(sha_256) || is_in_kafka(sha_512)};
     found.exists = found.is_in_kafka || !files.empty();
     if (user.is_deleted) {
+        if (files.contains(kUserPassword)) {
+            found.stored_fingerprint =
+                password_fingerprint(user.name, trim(files.at(kUserPassword)));
+        }
         return found;
     }
     if (!listener_of_user(document, user)) {
@@ -131,8 +135,9 @@ Result<void> change_declared_user(const AdminCluster& cluster, const document::D
 }
 
 std::vector<std::string> replaced_fingerprints(const ClusterFolder& folder,
-                                               const std::string& user) {
-    if (!is_plain_user_name(user)) {
+                                               const guard::UserChange& change) {
+    const auto& user = change.user;
+    if (change.kind == guard::UserChange::Kind::issue || !is_plain_user_name(user)) {
         return {};
     }
     const auto users = read_declarations(folder).value_or(document::Declarations{}).users;
@@ -145,8 +150,9 @@ std::vector<std::string> replaced_fingerprints(const ClusterFolder& folder,
         fingerprints.push_back(password_fingerprint(user, given));
     }
     // Generated passwords are left out, so that regular rotations do not fill the record. Without
-    // declarations, any password may be from a file.
-    if (!stored.empty() && (stored.size() != 2 * kGeneratedPasswordBytes || users.empty())) {
+    // declarations or after the deletion of its line, any password may be from a file.
+    if (!stored.empty() && (stored.size() != 2 * kGeneratedPasswordBytes || users.empty() ||
+                            change.kind == guard::UserChange::Kind::remove)) {
         fingerprints.push_back(password_fingerprint(user, stored));
     }
     return fingerprints;

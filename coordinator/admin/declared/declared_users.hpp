@@ -17,8 +17,9 @@ Result<void> change_declared_user(const AdminCluster& cluster, const document::D
                                   const guard::Approved<guard::UserChange>& change,
                                   const document::DeclaredUser& user, const UserState& found);
 
-// The fingerprints of the passwords that a password file could bring back after a rotation.
+// The fingerprints of the passwords that a password file could bring back after a rotation or
+// a deletion.
 std::vector<std::string> replaced_fingerprints(const ClusterFolder& folder,
-                                               const std::string& user);
+                                               const guard::UserChange& change);
 
 }  // namespace ballast

@@ -50,7 +50,7 @@ std::string declared_value(const document::DeclaredTopic& topic, const std::stri
 
 std::string acl_path(const kafka::Acl& acl) {
     constexpr std::size_t kDigits = 12;
-    return "acls/" +
+    return kAclPaths +
            sha256_hex(fmt::format("{} {} {} {}\n{}\n{}\n{}", acl.resource, acl.pattern,
                                   acl.operation, acl.permission, acl.name, acl.principal, acl.host))
                .substr(0, kDigits);
@@ -200,8 +200,17 @@ std::set<std::string> marks_of(const document::Declarations& declared) {
     for (const auto& user : declared.users) {
         marks.merge(marks_of(user));
     }
-    if (!declared.confirm_access.empty()) {
-        marks.insert(declared.confirm_access);
+    marks.merge(access_marks(declared));
+    return marks;
+}
+
+std::set<std::string> access_marks(const document::Declarations& declared) {
+    std::set<std::string> marks;
+    for (const auto& value : declared.confirm_access) {
+        const auto first = value.find(document::kBeforeCode) + 1;
+        for (auto at = first; at < value.size(); at += kCodeDigits) {
+            marks.insert(value.substr(0, first) + value.substr(at, kCodeDigits));
+        }
     }
     return marks;
 }

@@ -25,6 +25,7 @@ inline std::string user_path(const std::string& user) {
 inline std::string password_path(const std::string& user) {
     return user_path(user) + "/password";
 }
+inline constexpr const char* kAclPaths = "acls/";  // A hash follows.
 std::string acl_path(const kafka::Acl& acl);
 std::string quota_path(const kafka::QuotaEntity& entity, const std::string& limit);
 // "topics/orders/retention.ms=60000"
@@ -48,9 +49,13 @@ std::vector<document::DeclaredQuota> declared_quotas(const document::Declaration
 // Every value that a command can override.
 document::TextMap declared_values(const document::Declarations& declared);
 
+inline constexpr std::size_t kCodeDigits = 10;  // of a code that a refusal prints
+
 // The names of the marks that confirm what their entry declares.
 std::set<std::string> marks_of(const document::DeclaredTopic& topic);
 std::set<std::string> marks_of(const document::DeclaredUser& user);
 std::set<std::string> marks_of(const document::Declarations& declared);
+// The single codes in `confirmAccess`. Each of its values can join those of several principals.
+std::set<std::string> access_marks(const document::Declarations& declared);
 
 }  // namespace ballast

@@ -34,12 +34,11 @@ EntryMarks::EntryMarks(AppliedRecord& record, bool is_new_file, std::string path
 // The code depends on the object, the value that is replaced and the last gap in the record.
 std::string unused_code(const AppliedRecord& record, const std::string& mark,
                         const guard::Effect& effect) {
-    constexpr std::size_t kDigits = 10;
     std::string code;
     for (int used = 0; code.empty() || record.marks.contains(mark + code); ++used) {
-        code =
-            document::kBeforeCode +
-            sha256_hex(fmt::format("{} {} {}", effect.id(), used, record.gap)).substr(0, kDigits);
+        code = document::kBeforeCode +
+               sha256_hex(fmt::format("{} {} {}", effect.id(), used, record.gap))
+                   .substr(0, kCodeDigits);
     }
     return code;
 }

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "common/base/setting_value.hpp"
 #include "common/base/shell_word.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
@@ -89,8 +91,20 @@ void Overrides::note_change(const guard::AclChange& change) {
                     .description = fmt::format("the ACL \"{}\" is removed", describe_acl(acl))});
         has_revocations_ = true;
         if (state_) {
-            state_->record.add_removed(acl_path(acl));
+            state_->record.add_removed(acl);
         }
+    }
+    // A declared ACL that Kafka lacks must not count as granted after this revocation.
+    if (state_ && state_->record.objects.acls && !change.removed.empty()) {
+        guard::AclIndex removed;
+        for (const auto& acl : change.removed) {
+            removed.add(acl);
+        }
+        const std::set present(change.present.begin(), change.present.end());
+        std::erase_if(*state_->record.objects.acls, [&](const kafka::Acl& acl) {
+            return !present.contains(acl) && std::ranges::count(change.added, acl) == 0 &&
+                   !removed.overlapping(acl).empty();
+        });
     }
 }
 
@@ -136,7 +150,11 @@ void Overrides::note_change(const guard::UserChange& change,
     }
     state_->record.doubted_users.erase(change.user);
     for (const auto& fingerprint : fingerprints) {
-        state_->record.revoked_passwords.insert(change.user + "/" + fingerprint);
+        if (change.kind == remove) {
+            add_replaced_password(state_->record, change.user, fingerprint);
+        } else {
+            state_->record.revoked_passwords.insert(change.user + "/" + fingerprint);
+        }
     }
 }
 
@@ -247,7 +265,7 @@ Result<void> drop_overrides(AppliedRecord& record, const std::vector<std::string
     }
     for (const auto& name : names) {
         record.overrides.erase(name);
-        std::erase(record.removed, name);
+        record.forget_removed({name});
         if (name.starts_with(user_path("")) && name.ends_with("/password")) {
             record.consents[name + kDropped] = "";
         }

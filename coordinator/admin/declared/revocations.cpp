@@ -3,18 +3,41 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
 
-#include "common/base/text.hpp"
 #include "coordinator/admin/declared/declared_values.hpp"
-#include "coordinator/admin/declared/entry_marks.hpp"
 #include "coordinator/guard/acl_checks.hpp"
 #include "coordinator/guard/acl_words.hpp"
 
 namespace ballast {
+namespace {
+
+constexpr const char* kWasRevoked = "was revoked through Ballast";
+
+// Returns the rights of `revoked` that `added` matches.
+std::optional<kafka::Acl> revoked_rights_in(const kafka::Acl& added, const kafka::Acl& revoked) {
+    // A grant to everyone is usually replaced by grants to the principals that need it.
+    if (revoked.principal == guard::kEveryPrincipal && !guard::is_for_everyone(added)) {
+        return std::nullopt;
+    }
+    // Revoking `read` does not revoke the `describe` that comes with a first grant of `write`.
+    auto common = guard::common_rights(revoked, added);
+    return common && (common->operation == revoked.operation ||
+                      acl_word(kafka::AclPart::operation, revoked.operation) == "ALL")
+               ? common
+               : std::nullopt;
+}
+
+}  // namespace
 
 Revocations::Revocations(const AppliedRecord& record, bool doubts)
     : removed_(record.removed.begin(), record.removed.end()) {
+    for (const auto& name : removed_) {
+        if (const auto known = record.removed_acls.find(name); known != record.removed_acls.end()) {
+            removed_acls_.add(known->second);
+        } else {
+            has_bare_hashes_ = has_bare_hashes_ || name.starts_with(kAclPaths);
+        }
+    }
     if (doubts) {
         doubt_ = fmt::format("may have been revoked ({})",
                              record.has_dropped
@@ -23,20 +46,66 @@ Revocations::Revocations(const AppliedRecord& record, bool doubts)
     }
 }
 
-std::string Revocations::why_revoked(const std::string& path, bool is_applied) const {
-    if (removed_.contains(path)) {
-        return "was revoked through Ballast";
-    }
-    return is_applied ? "" : doubt_;
+std::string Revocations::why_revoked(const std::string& path) const {
+    return removed_.contains(path) ? kWasRevoked : doubt_;
 }
 
-void Revocations::mark(guard::AclChange& change, const std::set<kafka::Acl>& applied) const {
-    for (const auto& acl : change.added) {
-        if (auto why = why_revoked(acl_path(acl), applied.contains(acl));
-            !why.empty() && !is_deny(acl)) {
-            change.revoked[acl] = std::move(why);
+// A hash cannot be read, but it can be compared with the ACL's other operations and patterns.
+std::vector<kafka::Acl> Revocations::revoked_near(const kafka::Acl& acl) const {
+    using enum kafka::AclPart;
+    std::vector<kafka::Acl> found;
+    for (const auto* const revoked : removed_acls_.overlapping(acl)) {
+        found.push_back(*revoked);
+    }
+    if (!has_bare_hashes_) {
+        return found;
+    }
+    auto variant = acl;
+    for (const auto* const word : {"LITERAL", "PREFIXED"}) {
+        variant.pattern = acl_code(pattern, word).value_or(0);
+        for (variant.operation = acl_code(operation, "ALL").value_or(0);
+             !acl_word(operation, variant.operation).empty(); ++variant.operation) {
+            if (removed_.contains(acl_path(variant))) {
+                found.push_back(variant);
+            }
         }
     }
+    return found;
+}
+
+std::string Revocations::why_acl_returns(const kafka::Acl& acl, const guard::RightsChange& rights,
+                                         bool is_applied) const {
+    if (removed_.contains(acl_path(acl))) {
+        return rights.gains(acl) ? kWasRevoked : "";
+    }
+    for (const auto& revoked : is_applied ? std::vector<kafka::Acl>() : revoked_near(acl)) {
+        if (const auto area = revoked_rights_in(acl, revoked); area && rights.gains(*area)) {
+            return fmt::format("gives back access that {} with the ACL \"{}\"", kWasRevoked,
+                               describe_acl(revoked));
+        }
+    }
+    return {};
+}
+
+std::vector<kafka::Acl> Revocations::mark(guard::AclChange& change,
+                                          const std::set<kafka::Acl>& applied) const {
+    if (change.added.empty() || (removed_.empty() && doubt_.empty())) {
+        return {};
+    }
+    const guard::RightsChange rights(change);
+    std::vector<kafka::Acl> recorded;
+    for (const auto& acl : change.added) {
+        if (is_deny(acl)) {
+            continue;
+        }
+        if (auto why = why_acl_returns(acl, rights, applied.contains(acl)); !why.empty()) {
+            change.revoked[acl] = std::move(why);
+            recorded.push_back(acl);
+        } else if (!doubt_.empty() && !applied.contains(acl) && rights.gains(acl)) {
+            change.revoked[acl] = doubt_;
+        }
+    }
+    return recorded;
 }
 
 std::string replaced_password(const std::string& user) {
@@ -59,54 +128,6 @@ guard::Effect dropped_revocations() {
             .message =
                 "the coordinator's record is full, so its oldest revocations were dropped; "
                 "the next file that grants access, and every import, now needs a consent"};
-}
-
-bool confirms_access(const AppliedRecord& record, const guard::Effects& effects,
-                     const std::string& given, DeclarationReport& report) {
-    std::set<std::string> ids;
-    for (const auto& effect : effects) {
-        ids.insert(effect.id());
-    }
-    const guard::Effect all{.to = join(std::vector(ids.begin(), ids.end()), " ")};
-    const auto code = document::kAccessMark + unused_code(record, document::kAccessMark, all);
-    if (given == code) {
-        return true;
-    }
-    // Each sort has its own summary, so that many grants cannot hide an opened resource.
-    std::map<std::string, std::vector<std::string>> by_sort;
-    for (auto effect : effects) {
-        by_sort[effect.key.empty() ? "users" : effect.to].push_back(effect.message);
-        effect.message = "not confirmed: " + effect.message;
-        report.effects.push_back(std::move(effect));
-    }
-    std::string listed;
-    for (const auto& [sort, messages] : by_sort) {
-        listed += summary_of(messages) + ". ";
-    }
-    report.refused.push_back(fmt::format(
-        "some changes to access are not confirmed, and all others are made: {}{}To accept all that "
-        "`ballast diff` lists, apply the file with the line `confirmAccess: {}`",
-        listed,
-        by_sort.contains("open") ? "To keep a resource closed, declare a deny ACL on it. " : "",
-        code));
-    return false;
-}
-
-// Without an ACL that is withheld, the removal of another one can open their resource.
-std::vector<kafka::Acl> withhold_unconfirmed(guard::AclChange& change) {
-    std::vector<kafka::Acl> withheld;
-    for (const auto& [acl, why] : change.revoked) {
-        withheld.push_back(acl);
-    }
-    std::erase_if(change.added, [&](const auto& acl) { return change.revoked.contains(acl); });
-    change.revoked.clear();
-    std::set<std::string> kept;
-    for (const auto& effect : guard::unconfirmed(effects_of(change), {})) {
-        kept.insert(effect.key);
-    }
-    std::erase_if(change.removed,
-                  [&](const auto& acl) { return kept.contains(describe_acl(acl)); });
-    return withheld;
 }
 
 }  // namespace ballast

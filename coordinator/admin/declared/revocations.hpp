@@ -1,11 +1,11 @@
-// Which rights were revoked through Ballast, and the mark with which a file brings them back. Pure.
+// Which rights and passwords were revoked through Ballast. Pure.
 #pragma once
 
 #include <set>
 #include <string>
 
 #include "coordinator/admin/declared/applied_record.hpp"
-#include "coordinator/admin/declared/declaration_report.hpp"
+#include "coordinator/guard/acl_rights.hpp"
 
 namespace ballast {
 
@@ -14,15 +14,23 @@ class Revocations {
     // While `doubts` is set, any right may be one whose revocation the record lacks.
     Revocations(const AppliedRecord& record, bool doubts);
 
-    // Returns a phrase such as "was revoked through Ballast", or nothing for a first grant. A right
-    // that `is_applied` has been granted since the record became incomplete.
-    std::string why_revoked(const std::string& path, bool is_applied = false) const;
-    // Fills in `change.revoked`.
-    void mark(guard::AclChange& change, const std::set<kafka::Acl>& applied = {}) const;
+    // Returns a phrase such as "was revoked through Ballast", or nothing for a first grant.
+    std::string why_revoked(const std::string& path) const;
+    // Fills in `change.revoked` with the added ACLs that give a revoked right back. Those in
+    // `applied` were granted after the revocation of any other ACL. Returns the ACLs for which the
+    // record has a revocation, as opposed to a doubt.
+    std::vector<kafka::Acl> mark(guard::AclChange& change,
+                                 const std::set<kafka::Acl>& applied = {}) const;
 
   private:
     std::set<std::string> removed_;
+    guard::AclIndex removed_acls_;
+    bool has_bare_hashes_ = false;
     std::string doubt_;
+
+    std::vector<kafka::Acl> revoked_near(const kafka::Acl& acl) const;
+    std::string why_acl_returns(const kafka::Acl& acl, const guard::RightsChange& rights,
+                                bool is_applied) const;
 };
 
 // A fingerprint follows this text in AppliedRecord::removed.
@@ -35,13 +43,5 @@ inline constexpr const char* kDropped = "=dropped";
 
 // The warning for the change that has filled the record.
 guard::Effect dropped_revocations();
-
-// Returns whether `given`, the file's `confirmAccess`, is the unused code of exactly these effects.
-// Otherwise, it adds a refusal with that code.
-bool confirms_access(const AppliedRecord& record, const guard::Effects& effects,
-                     const std::string& given, DeclarationReport& report);
-
-// Takes out the ACLs whose effects need a consent. Returns those that are no longer added.
-std::vector<kafka::Acl> withhold_unconfirmed(guard::AclChange& change);
 
 }  // namespace ballast

@@ -31,9 +31,7 @@ Result<AdminAnswer> change_user(const AdminCluster& cluster, const AdminRequest&
         open_used_declarations(cluster, StoreUse::changes, kind == UserChangeKind::remove));
     // Two requests at once could leave one password in Kafka and another in the file.
     TRY(const auto lock, lock_state(cluster.folder));
-    overrides.note_change(change, kind == UserChangeKind::replace
-                                      ? replaced_fingerprints(cluster.folder, name)
-                                      : std::vector<std::string>());
+    overrides.note_change(change, replaced_fingerprints(cluster.folder, change));
     ClusterIssuer issuer(cluster, approved);
     UserAccounts accounts(users_folder(cluster.folder), std::move(required), issuer);
     AdminAnswer answer;

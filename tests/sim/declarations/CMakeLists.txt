@@ -3,10 +3,13 @@ ballast_library(declarations_model IO SOURCES kafka_model.cpp DEPS ballast_admin
 
 ballast_executable(declarations_simulation IO SOURCES history.cpp main.cpp
   DEPS ballast_declarations_model CLI11::CLI11)
-# One planted bug replaces guard::setting_risk().
+# Planted bugs replace setting_risk(), common_rights() and RightsChange::any_becomes() of the guard.
 set(risk _ZN7ballast5guard12setting_riskESt17basic_string_viewIcSt11char_traitsIcEERKSt8optionalINSt7__cxx1112basic_stringIcS3_SaIcEEEESC_)
-target_compile_definitions(declarations_simulation PRIVATE SETTING_RISK="${risk}")
-target_link_options(declarations_simulation PRIVATE -Wl,--wrap=${risk})
+set(common _ZN7ballast5guard13common_rightsERKNS_5kafka3AclES4_)
+set(becomes _ZNK7ballast5guard12RightsChange11any_becomesERKNS_5kafka3AclEb)
+target_compile_definitions(declarations_simulation
+  PRIVATE SETTING_RISK="${risk}" COMMON_RIGHTS="${common}" ANY_BECOMES="${becomes}")
+target_link_options(declarations_simulation PRIVATE -Wl,--wrap=${risk},--wrap=${common},--wrap=${becomes})
 
 ballast_simulation(declarations_simulation 1000)
 if(NOT BALLAST_SANITIZE)

@@ -1,6 +1,8 @@
 // A file of declarations as the operator of a history writes it.
 #pragma once
 
+#include <random>
+
 #include "tests/sim/declarations/access_judge.hpp"
 
 namespace ballast::sim {
@@ -16,6 +18,18 @@ struct File {
 inline bool declares_user(const Declarations& declared, const std::string& name) {
     return std::ranges::any_of(
         declared.users, [&](const auto& user) { return user.name == name && !user.is_deleted; });
+}
+
+// The prefix a also matches the topic ab.
+inline document::DeclaredAcl random_acl(std::mt19937_64& random, const std::string& topic,
+                                        bool denies) {
+    const auto kind = random() % 6;
+    return {.operations = {kind < 3    ? "read"
+                           : kind == 3 ? "write"
+                                       : "all"},
+            .topics = {topic == "a" && random() % 5 == 0 ? "ab" : topic},
+            .prefix = topic == "a" && random() % 3 == 0,
+            .deny = denies};
 }
 
 template <class Entry>

@@ -30,12 +30,14 @@ class History {
         kafka_.on_right = [this](const auto& right, bool is_granted) {
             judge_right(right, is_granted);
         };
-        kafka_.on_access = [this] { report(access_.judge_access()); };
+        kafka_.on_access = [this](const auto& made) {
+            report(access_.judge_access(made, is_command_));
+        };
         kafka_.password_files = {{"u", "u1"}, {"v", "v1"}};
         kafka_.configuration.authorization.allow_everyone = one_in(2);
         kafka_.hides_open_resources = plant == Plant::ignores_open_resources;
         kafka_.hides_replaced_passwords = plant == Plant::forgets_replaced_passwords;
-        access_.allowed = access_.allowed_now();
+        kafka_.hides_deleted_passwords = plant == Plant::forgets_deleted_passwords;
     }
 
     Outcome run() {
@@ -270,10 +272,10 @@ class History {
         clear_marks(file, name);
         for (const auto& topic : kTopics) {
             if (!one_in(3)) {
-                user.acls.push_back({.operations = {"read"}, .topics = {topic}});
+                user.acls.push_back(random_acl(random_, topic, false));
             }
             if (one_in(6)) {
-                user.acls.push_back({.operations = {"read"}, .topics = {topic}, .deny = true});
+                user.acls.push_back(random_acl(random_, topic, true));
             }
         }
         if (user.is_deleted) {
@@ -336,9 +338,11 @@ class History {
             }
             return std::string();
         };
-        const auto code = code_in(run_pass({.file = file.declared, .is_preview = true}));
+        const auto code = code_in(is_undisturbed() && one_in(2)
+                                      ? apply(file, false)
+                                      : run_pass({.file = file.declared, .is_preview = true}));
         if (!code.empty()) {
-            file.declared.confirm_access = code;
+            file.declared.confirm_access = {code};
             file.access = std::make_shared<Intent>();
             check(code_in(apply(file, !is_undisturbed())).empty() || !is_undisturbed(), "pasted");
         }
@@ -383,7 +387,8 @@ class History {
     void change_access() {
         using enum guard::UserChange::Kind;
         const auto user = any(kUsers);
-        const auto acl = read_acl(user, any(kTopics), one_in(5));
+        const auto topic = any(kTopics);
+        const auto acl = acls_of(user, random_acl(random_, topic, one_in(5))).value().front();
         is_command_ = access_.has_flag = true;
         tell("a command changes " + describe_acl(acl));
         if (one_in(2)) {
@@ -393,7 +398,7 @@ class History {
                                  false);
         } else if (one_in(5)) {
             if (drops(acl_path(acl))) {
-                access_.revoked.erase(describe_acl(acl));
+                access_.accept_return_of(acl);
             }
         } else if (!kafka_.logins.contains(user)) {
             (void)kafka_.change_user({user, issue});
@@ -456,9 +461,7 @@ class History {
         }
         consents_.clear();
         submitted_.reset();
-        for (auto& [right, is_forgotten] : access_.revoked) {
-            is_forgotten = true;
-        }
+        access_.lose_record();
         access_.may_forget = !files.declarations && !files.record && !files.was_restored &&
                              plant_ != Plant::trusts_restored_files;
     }

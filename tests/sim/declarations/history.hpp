@@ -16,6 +16,8 @@ enum class Plant : std::uint8_t {
     ignores_open_resources,
     forgets_super_users,
     forgets_replaced_passwords,
+    forgets_deleted_passwords,
+    compares_acl_texts,
 };
 
 struct Outcome {

@@ -27,6 +27,10 @@ Result<void> check_setting(const std::string& key, const std::string& value) {
                                         : fail(ErrorKind::invalid, "invalid value for " + key);
 }
 
+bool names_topic(const kafka::Acl& acl, const std::string& topic) {
+    return is_prefixed(acl) ? topic.starts_with(acl.name) : acl.name == topic || acl.name == "*";
+}
+
 class MemoryStore final : public DeclarationStore {
   public:
     explicit MemoryStore(KafkaModel& model) : model_(model) {}
@@ -108,15 +112,32 @@ kafka::Acl read_acl(const std::string& user, const std::string& topic, bool deni
         .at(0);
 }
 
+bool matches(const kafka::Acl& acl, const Right& right) {
+    const auto operation = acl_word(kafka::AclPart::operation, acl.operation);
+    return names_topic(acl, right.topic) &&
+           (acl.principal == "User:" + right.user || acl.principal == "User:*") &&
+           (operation == right.operation || operation == "ALL");
+}
+
+bool KafkaModel::would_allow(const std::set<kafka::Acl>& given, const Right& right) const {
+    bool is_open = configuration.authorization.allow_everyone;
+    bool is_allowed = false;
+    for (const auto& acl : given) {
+        if (matches(acl, right) && is_deny(acl)) {
+            return false;
+        }
+        is_allowed = is_allowed || matches(acl, right);
+        is_open = is_open && !names_topic(acl, right.topic);
+    }
+    return is_allowed || is_open;
+}
+
+bool KafkaModel::is_super_user(const std::string& user) const {
+    return std::ranges::count(configuration.authorization.super_users, user) > 0;
+}
+
 bool KafkaModel::allows(const std::string& user, const std::string& topic) const {
-    const auto& authorization = configuration.authorization;
-    if (std::ranges::count(authorization.super_users, user) > 0) {
-        return true;
-    }
-    if (std::ranges::count(*acls, topic, &kafka::Acl::name) == 0) {
-        return authorization.allow_everyone;
-    }
-    return acls->contains(read_acl(user, topic)) && !acls->contains(read_acl(user, topic, true));
+    return is_super_user(user) || would_allow(*acls, {user, topic});
 }
 
 guard::AclContext KafkaModel::acl_context() {
@@ -152,6 +173,7 @@ Result<guard::Effects> KafkaModel::command(ChangeSet changes, bool accepts_loss,
     for (auto& change : changes.acls) {
         if (!changes.is_import) {
             change.source = guard::AclSource::command;
+            change.present.assign(acls->begin(), acls->end());
             add_own_consent(consent, effects_of(change));
         }
     }
@@ -172,7 +194,7 @@ Result<void> KafkaModel::set_super_users(std::vector<std::string> users,
     }
     TRY_VOID(check_confirmed(change, {.less_security = allows_less_security}));
     configuration = std::move(wanted);
-    on_access();
+    on_access({});
     return {};
 }
 
@@ -192,6 +214,9 @@ Result<void> KafkaModel::change_user(const guard::UserChange& change) {
         if (change.kind == replace && known->contains(user)) {
             replaced.push_back(known->at(user));
         }
+    }
+    if (change.kind == remove && files.passwords.contains(user) && !hides_deleted_passwords) {
+        replaced.push_back(files.passwords.at(user));
     }
     Overrides overrides(files.declarations || change.kind == remove ? store() : nullptr);
     overrides.note_change(change, replaced);
@@ -258,7 +283,9 @@ Result<UserState> KafkaModel::read_user(const document::DeclaredUser& user,
             !given.empty() && (!is_stored || files.passwords.at(user.name) != given),
         .file_fingerprint = given,
         .stored_fingerprint =
-            is_stored && !hides_replaced_passwords ? files.passwords.at(user.name) : ""};
+            is_stored && !(user.is_deleted ? hides_deleted_passwords : hides_replaced_passwords)
+                ? files.passwords.at(user.name)
+                : ""};
 }
 
 Result<void> KafkaModel::validate(const guard::TopicCreation& change) {
@@ -326,17 +353,11 @@ Result<void> KafkaModel::send(const Approved<guard::BrokerChange>& /*change*/) {
 Result<void> KafkaModel::send(const Approved<guard::AclChange>& change) {
     TRY_VOID(reach());
     return write([&] {
-        for (const auto& acl : change->added) {
-            if (acls->insert(acl).second && !is_deny(acl)) {
-                on_right(describe_acl(acl), true);
-            }
-        }
+        acls->insert(change->added.begin(), change->added.end());
         for (const auto& acl : change->removed) {
-            if (acls->erase(acl) != 0 && !is_deny(acl)) {
-                on_right(describe_acl(acl), false);
-            }
+            acls->erase(acl);
         }
-        on_access();
+        on_access(*change);
     });
 }
 
@@ -364,9 +385,12 @@ void KafkaModel::set_login(const std::string& user, const std::string& password)
 }
 
 void KafkaModel::remove_login(const std::string& user) {
-    files.passwords.erase(user);
-    if (logins.erase(user) != 0) {
+    const auto stored = files.passwords.extract(user);
+    if (const auto login = logins.extract(user)) {
         on_right("user " + user, false);
+        if (stored && stored.mapped() == login.mapped()) {
+            on_right("password " + login.mapped(), false);
+        }
     }
 }
 

@@ -27,6 +27,16 @@ struct ModelTopic {
     unsigned kept_records() const;
 };
 
+struct Right {
+    std::string user;
+    std::string topic;
+    std::string operation = "READ";
+
+    auto operator<=>(const Right&) const = default;
+};
+// Whether an allow or deny ACL is about this right.
+bool matches(const kafka::Acl& acl, const Right& right);
+
 struct CoordinatorFiles {
     std::optional<std::string> declarations;
     std::optional<std::string> record;
@@ -52,19 +62,25 @@ class KafkaModel final : public KafkaAdmin {
     // These plant bugs: they hide from Ballast what it needs to know.
     bool hides_open_resources = false;
     bool hides_replaced_passwords = false;
+    bool hides_deleted_passwords = false;
     std::size_t largest_record = std::string::npos;
     // The coordinator is killed after this many steps, of which each write has two.
     int steps_left = -1;
 
-    // These see each change that Ballast makes. A deleted topic has no `after`.
+    // These see each change that Ballast makes. A deleted topic has no `after`, and a right is a
+    // user or a password.
     std::function<void(const ModelTopic& before, const ModelTopic* after)> on_topic = [](auto&,
                                                                                          auto) {};
     std::function<void(const std::string& right, bool is_granted)> on_right = [](auto&, auto) {};
 
-    std::function<void()> on_access = [] {};  // after each change of the ACLs or super users
+    // It is called after each change of the ACLs or super users.
+    std::function<void(const guard::AclChange& made)> on_access = [](auto&) {};
 
     // Whether Kafka's authorizer lets the user read the topic.
     bool allows(const std::string& user, const std::string& topic) const;
+    // The same for any right and ACLs, without the super users.
+    bool would_allow(const std::set<kafka::Acl>& given, const Right& right) const;
+    bool is_super_user(const std::string& user) const;
     void create_topic(const std::string& name) { topics[name] = {.id = ++serial_}; }
     std::unique_ptr<DeclarationStore> store();
 

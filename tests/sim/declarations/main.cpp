@@ -4,6 +4,7 @@
 #include <CLI/CLI.hpp>
 
 #include "common/base/text.hpp"
+#include "coordinator/guard/acl_rights.hpp"
 #include "coordinator/guard/risky_settings.hpp"
 #include "tests/sim/declarations/history.hpp"
 
@@ -26,7 +27,13 @@ int find_plants() {
           {Plant::ignores_open_resources, "opened", "a file may remove a resource's last ACL"},
           {Plant::forgets_super_users, "regained", "a removed super user counts as a new one"},
           {Plant::forgets_replaced_passwords, "password revived",
-           "a password that its file replaced is forgotten"}}) {
+           "a password that its file replaced is forgotten"},
+          {Plant::forgets_deleted_passwords, "password revived",
+           "a deleted user's password is forgotten"},
+          {Plant::compares_acl_texts, "lost",
+           "ACLs are compared as texts, so a revert locks a client out"},
+          {Plant::compares_acl_texts, "revived",
+           "ACLs are compared as texts, so a wider one restores a right"}}) {
         planted = plant;
         std::uint64_t seed = 1;
         while (seed < kMostSeeds && run_history(seed, plant, false).violation != invariant) {
@@ -49,6 +56,20 @@ std::string_view planted_risk(std::string_view key, const guard::SettingValue& f
     const bool passes = planted == Plant::passes_unreadable_values && key == "retention.ms" && to &&
                         !parse_integer(*to);
     return passes ? "" : real_risk(key, from, to);
+}
+
+// With these two, no ACLs have rights in common, and each ACL changes all of its own.
+decltype(guard::common_rights) real_common asm("__real_" COMMON_RIGHTS);
+decltype(guard::common_rights) planted_common asm("__wrap_" COMMON_RIGHTS);
+std::optional<kafka::Acl> planted_common(const kafka::Acl& left, const kafka::Acl& right) {
+    return planted == Plant::compares_acl_texts ? std::nullopt : real_common(left, right);
+}
+
+using AnyBecomes = bool(const guard::RightsChange*, const kafka::Acl&, bool);
+AnyBecomes real_becomes asm("__real_" ANY_BECOMES);
+AnyBecomes planted_becomes asm("__wrap_" ANY_BECOMES);
+bool planted_becomes(const guard::RightsChange* change, const kafka::Acl& area, bool is_allowed) {
+    return planted == Plant::compares_acl_texts || real_becomes(change, area, is_allowed);
 }
 
 }  // namespace ballast::sim

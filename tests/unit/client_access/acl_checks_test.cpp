@@ -85,8 +85,9 @@ TEST(AclChecks, WarnOfUnknownUsers) {
     const auto one = [](const char* part) {
         return testing::ElementsAre(testing::HasSubstr(part));
     };
-    for (const char* known : {"User:billing", "User:*", "User:ANONYMOUS"}) {
-        EXPECT_THAT(warnings(known), testing::IsEmpty()) << known;
+    EXPECT_THAT(warnings("User:billing"), testing::IsEmpty());
+    for (const char* everyone : {"User:*", "User:ANONYMOUS"}) {
+        EXPECT_THAT(warnings(everyone), one("stands for all clients")) << everyone;
     }
     EXPECT_THAT(warnings("User:biling"), one("did you mean billing?"));
     EXPECT_THAT(warnings("User:shop"), one("there is no user shop"));

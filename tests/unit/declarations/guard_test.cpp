@@ -99,7 +99,9 @@ TEST(Guard, AsksForWhatAFileOrAnImportDoesNotName) {
     for (const auto source : {file, import, command}) {
         EXPECT_FALSE(asks({.added = {allow, deny}}, source));
         EXPECT_EQ(asks({.removed = {allow}}, source), source == import);
-        EXPECT_EQ(asks({.removed = {deny}}, source), source != command);
+        EXPECT_EQ(asks({.removed = {deny}, .present = {allow}}, source), source != command);
+        EXPECT_FALSE(asks({.removed = {deny}}, source)) << "no ACL allows what it denied";
+        EXPECT_FALSE(asks({.removed = {allow}, .present = {sim::read_acl("u", "*")}}, source));
     }
     EXPECT_FALSE(approve(AclChange{.removed = {allow}}, {.loss = true}))
         << "without the configuration, any resource may open";
