@@ -46,17 +46,9 @@ std::optional<UsageError> usage_problem(const NodeOrderOptions& options) {
     return std::nullopt;
 }
 
-// Who does not serve, is on hold or would not start again is mended by a person's order, which asks
-// for nothing; the cluster cannot lose what it has not.
-bool are_well(const agent_api::Agents& agents, const std::vector<NodeIdentity>& nodes) {
-    return std::ranges::all_of(agent_api::ask_nodes(agents, nodes), [](const auto& report) {
-        return report && report->ready && !report->on_hold && !report->next_start;
-    });
-}
-
 // Only a warning: `node stop` must work whatever the coordinator says, and without one.
 void warn_if_needed_by_cluster(const agent_api::Agents& agents, const ChosenNodes& chosen,
-                               Terminal& terminal) {
+                               bool restarts, Terminal& terminal) {
     constexpr std::chrono::seconds kMayStopLimit{5};
     const auto reports = agent_api::ask_nodes(agents, chosen.nodes);
     std::vector<std::string> running;
@@ -65,18 +57,26 @@ void warn_if_needed_by_cluster(const agent_api::Agents& agents, const ChosenNode
             running.push_back(chosen.nodes[i].name);
         }
     }
-    const auto coordinator = find_coordinator(chosen.folder);
-    if (running.empty() || !coordinator) {
+    if (running.empty()) {
         return;
     }
-    const auto answer = ask_coordinator(
-        *coordinator, {.target = "/v1/may-stop?node=" + join(running, "&node=")}, kMayStopLimit);
+    const auto coordinator = find_coordinator(chosen.folder);
+    const auto answer =
+        coordinator ? ask_coordinator(*coordinator,
+                                      {.target = "/v1/may-stop?node=" + join(running, "&node=")},
+                                      kMayStopLimit)
+                    : std::unexpected(coordinator.error());
+    if (!answer && restarts) {
+        print_warning(terminal,
+                      fmt::format("restarting {} although no coordinator can tell whether "
+                                  "that is safe",
+                                  join(running, ", ")));
+    }
     if (!answer || text_member(*answer, "answer") != "no") {
         return;
     }
-    auto warning =
-        fmt::format("stopping {} although `ballast may-stop` reports that it is not safe:",
-                    join(running, ", "));
+    auto warning = fmt::format("{} {} although `ballast may-stop` reports that it is not safe:",
+                               restarts ? "restarting" : "stopping", join(running, ", "));
     for (const auto& blocker : (*answer)["blockers"]) {
         warning += fmt::format("\n  {}  {}", text_member(blocker, "code"),
                                text_member(blocker, "message"));
@@ -84,13 +84,13 @@ void warn_if_needed_by_cluster(const agent_api::Agents& agents, const ChosenNode
     print_warning(terminal, warning);
 }
 
-std::optional<int> restart_by_coordinator(const NodeOrderOptions& options,
-                                          const ChosenNodes& chosen, const ClusterChoice& choice,
-                                          Terminal& terminal) {
+std::optional<int> restart_by_coordinator(const OrderRequest& request,
+                                          const std::vector<NodeIdentity>& nodes,
+                                          const ClusterChoice& choice, Terminal& terminal) {
     Json::Value body;
     body["kind"] = "restart";
-    body["reason"] = options.reason;
-    for (const auto& node : chosen.nodes) {
+    body["reason"] = request.reason;
+    for (const auto& node : nodes) {
         body["nodes"].append(node.name);
     }
     const auto line = [&](const std::string& name, SteadyTime::duration took) {
@@ -98,7 +98,20 @@ std::optional<int> restart_by_coordinator(const NodeOrderOptions& options,
         return progress_line(terminal, name, Colour::green, "SERVING",
                              "restarted, " + seconds_text(took));
     };
-    return have_done(choice, {.request = body, .most = options.timeout, .line = line}, terminal);
+    return have_done(choice, {.request = body, .most = request.timeout, .line = line}, terminal);
+}
+
+// The sick nodes come first, because the healthy ones may not be safe to stop without them.
+int restart_several(const OrderPorts& ports, OrderRequest request, std::vector<NodeIdentity> nodes,
+                    const ClusterChoice& choice) {
+    const auto began = ports.clock.steady();
+    if (const int code = restart_sick_nodes(ports, request, nodes);
+        code != kExitDone || nodes.empty()) {
+        return code;
+    }
+    request.timeout -= std::chrono::floor<std::chrono::seconds>(ports.clock.steady() - began);
+    const auto code = restart_by_coordinator(request, nodes, choice, ports.terminal);
+    return code ? *code : give_orders(ports, request, nodes);
 }
 
 int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
@@ -114,15 +127,8 @@ int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
     if (!agents) {
         return report_error(terminal, agents.error());
     }
-    // A coordinator kills nothing: --force-after is a person's.
-    if (options.verb == "restart" && chosen->nodes.size() > 1 && !options.force_after &&
-        are_well(*agents, chosen->nodes)) {
-        if (const auto code = restart_by_coordinator(options, *chosen, choice, terminal)) {
-            return *code;
-        }
-    }
     if (options.verb == "stop") {
-        warn_if_needed_by_cluster(*agents, *chosen, terminal);
+        warn_if_needed_by_cluster(*agents, *chosen, false, terminal);
     }
     const SystemClock clock;
     InterruptWait interrupts;
@@ -135,11 +141,20 @@ int run_node_order(const NodeOrderOptions& options, const ClusterChoice& choice,
     if (options.force_after) {
         request.force_after = std::chrono::ceil<std::chrono::seconds>(*options.force_after);
     }
-    return give_orders({.agents = *agents,
-                        .clock = clock,
-                        .terminal = terminal,
-                        .pause = [&](auto time) { return interrupts.wait(time); }},
-                       request, chosen->nodes);
+    const OrderPorts ports{.agents = *agents,
+                           .clock = clock,
+                           .terminal = terminal,
+                           .pause = [&](auto time) { return interrupts.wait(time); },
+                           .before_restart =
+                               [&](const NodeIdentity& node) {
+                                   auto one = *chosen;
+                                   one.nodes = {node};
+                                   warn_if_needed_by_cluster(*agents, one, true, terminal);
+                               }};
+    // A coordinator kills nothing: --force-after is a person's.
+    return options.verb == "restart" && chosen->nodes.size() > 1 && !options.force_after
+               ? restart_several(ports, request, chosen->nodes, choice)
+               : give_orders(ports, request, chosen->nodes);
 }
 
 int run_node_order_command(const Reader& read, const ClusterChoice& choice, Terminal& terminal) {
@@ -235,23 +250,25 @@ CommandSpec node_start_spec() {
 }
 
 CommandSpec node_restart_spec() {
-    return {.path = "node restart",
-            .run = run_node_order_command,
-            .summary = "Restart nodes one at a time",
-            .text =
-                "Restarts each node's JVM and waits until it is ready before moving on to the next "
-                "node. The command stops at the first failure.\nA single node is restarted without "
-                "checking whether the cluster can tolerate it. Several healthy nodes are restarted "
-                "by a coordinator operation (see `ballast operations`), which waits until each "
-                "node is safe to stop, but does not wait for partitions that can never tolerate a "
-                "restart. Ctrl-C and --timeout stop the wait, not the operation.\nWith "
-                "--force-after, or if one of the nodes is not healthy or the coordinator is "
-                "unavailable, this command restarts the nodes itself, without that safety check.",
-            .arguments = one_or_more_nodes(),
-            .options = order_options(true),
-            .examples = {{"ballast node restart kafka-0 kafka-1 kafka-2",
-                          "Restart three brokers in turn"}},
-            .exit_codes = order_exit_codes("the nodes were restarted and are ready")};
+    return {
+        .path = "node restart",
+        .run = run_node_order_command,
+        .summary = "Restart nodes one at a time",
+        .text =
+            "Restarts each node's JVM and waits until it is ready before moving on to the next "
+            "node. The command stops at the first failure.\nOf several nodes, those that are "
+            "not healthy restart first. The healthy ones are restarted by a coordinator "
+            "operation (see `ballast operations`), which waits until each node is safe to "
+            "stop, but does not wait for partitions that can never tolerate a restart. Ctrl-C "
+            "and --timeout stop the wait, not the operation.\nA single node, a node that is not "
+            "healthy, and all nodes with --force-after or without the coordinator are restarted "
+            "at once. If `ballast may-stop` reports that this is not safe, Ballast only prints "
+            "a warning.",
+        .arguments = one_or_more_nodes(),
+        .options = order_options(true),
+        .examples = {{"ballast node restart kafka-0 kafka-1 kafka-2",
+                      "Restart three brokers in turn"}},
+        .exit_codes = order_exit_codes("the nodes were restarted and are ready")};
 }
 
 CommandSpec node_hold_spec() {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "common/agent_api/at_once.hpp"
@@ -71,6 +72,12 @@ Failure to_failure(const Errand& errand, const Error& error) {
     return {silent ? kExitUnreachable : exit_code_of(error),
             silent ? "its agent is not responding: " + error.message : error.message,
             silent ? show + "; " + remedy(errand.order.node.deployment, Remedy::start_node) : ""};
+}
+
+// A restart that the agent itself suggests gets the disk reserve.
+bool suggests_restart(const NodeReport& report) {
+    return report.next_start && report.next_start->code == "DISK_FULL" &&
+           report.next_start->next_step.contains("ballast node restart");
 }
 
 class Orders {
@@ -162,10 +169,7 @@ class Orders {
 
     // A person's order is obeyed all the same; better now than when the node stays down.
     void warn_of_next_start(const NodeReport& report) const {
-        // A restart that the agent itself suggests gets the disk reserve.
-        const bool is_suggested = request_.verb == Verb::restart && report.next_start &&
-                                  report.next_start->code == "DISK_FULL" &&
-                                  report.next_start->next_step.contains("ballast node restart");
+        const bool is_suggested = request_.verb == Verb::restart && suggests_restart(report);
         if ((request_.verb == Verb::stop || request_.verb == Verb::restart) && report.next_start &&
             !is_suggested) {
             print_warning(ports_.terminal, held_next_start(report));
@@ -276,6 +280,53 @@ int report(const std::vector<Errand>& errands, Terminal& terminal) {
     return code;
 }
 
+// Restarts the node at `place`. If that fails, it names the later ones.
+int restart_in_turn(const OrderPorts& ports, const OrderRequest& request,
+                    const std::vector<NodeIdentity>& nodes, std::size_t place,
+                    SteadyTime deadline) {
+    if (ports.before_restart) {
+        ports.before_restart(nodes[place]);
+    }
+    int code = report(Orders(ports, request, {nodes[place]}, deadline).run(), ports.terminal);
+    if (code == kExitDone && place + 1 < nodes.size() && ports.clock.steady() >= deadline) {
+        print_problem(ports.terminal,
+                      fmt::format("timed out after {}", format_duration(request.timeout)));
+        code = kExitTimedOut;
+    }
+    if (code != kExitDone) {
+        name_untouched(nodes, place + 1, ports.terminal);
+    }
+    return code;
+}
+
+// One probe can fail by chance, and a node that only lacked its quorum becomes ready soon after the
+// others.
+constexpr std::chrono::seconds kNextProbe{6};
+constexpr std::chrono::seconds kRecoversWithOthers{15};
+
+// Nodes take their turns in this order, so those that the cluster misses least come first.
+enum class Sickness : std::uint8_t { no_jvm, not_ready, silent, on_hold, disk_full, none };
+
+Sickness sickness_of(const Result<NodeReport>& report) {
+    if (!report || report->on_hold) {
+        return report ? Sickness::on_hold : Sickness::silent;
+    }
+    if (!report->ready) {
+        return report->pid == 0 ? Sickness::no_jvm : Sickness::not_ready;
+    }
+    return suggests_restart(*report) ? Sickness::disk_full : Sickness::none;
+}
+
+// The node may be healthy, so it gets no order even if its agent would answer the next request.
+int report_silence(const std::vector<NodeIdentity>& nodes, const Error& error, Terminal& terminal) {
+    Errand errand;
+    errand.order.node = nodes.front();
+    fail_errand(errand, to_failure(errand, error));
+    const int code = report({errand}, terminal);
+    name_untouched(nodes, 1, terminal);
+    return code;
+}
+
 }  // namespace
 
 int give_orders(const OrderPorts& ports, const OrderRequest& request,
@@ -285,17 +336,46 @@ int give_orders(const OrderPorts& ports, const OrderRequest& request,
         return report(Orders(ports, request, nodes, deadline).run(), ports.terminal);
     }
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-        if (i > 0 && ports.clock.steady() >= deadline) {
-            print_problem(ports.terminal,
-                          fmt::format("timed out after {}", format_duration(request.timeout)));
-            name_untouched(nodes, i, ports.terminal);
-            return kExitTimedOut;
-        }
-        const int code = report(Orders(ports, request, {nodes[i]}, deadline).run(), ports.terminal);
-        if (code != kExitDone) {
-            name_untouched(nodes, i + 1, ports.terminal);
+        if (const int code = restart_in_turn(ports, request, nodes, i, deadline);
+            code != kExitDone) {
             return code;
         }
+    }
+    return kExitDone;
+}
+
+int restart_sick_nodes(const OrderPorts& ports, const OrderRequest& request,
+                       std::vector<NodeIdentity>& nodes) {
+    const SteadyTime deadline = ports.clock.steady() + request.timeout;
+    auto recovered_by = std::min(deadline, ports.clock.steady() + kNextProbe);
+    while (!nodes.empty()) {
+        std::vector<Sickness> found;
+        const auto reports = agent_api::ask_nodes(ports.agents, nodes);
+        std::ranges::transform(reports, std::back_inserter(found), sickness_of);
+        const auto worst = std::ranges::min_element(found);
+        if (*worst == Sickness::none) {
+            break;
+        }
+        if ((*worst == Sickness::not_ready || *worst == Sickness::silent) &&
+            ports.clock.steady() < recovered_by) {
+            if (ports.pause(kBetweenQuestions)) {
+                print_problem(ports.terminal, "interrupted");
+                name_untouched(nodes, 0, ports.terminal);
+                return kExitNo;
+            }
+            continue;
+        }
+        const auto next = nodes.begin() + (worst - found.begin());
+        std::rotate(nodes.begin(), next, next + 1);
+        if (const auto& seen = *(reports.begin() + (worst - found.begin())); !seen) {
+            return report_silence(nodes, seen.error(), ports.terminal);
+        }
+        if (const int code = restart_in_turn(ports, request, nodes, 0, deadline);
+            code != kExitDone) {
+            return code;
+        }
+        nodes.erase(nodes.begin());
+        recovered_by = std::min(deadline, ports.clock.steady() + kRecoversWithOthers);
     }
     return kExitDone;
 }

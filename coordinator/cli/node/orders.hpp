@@ -30,6 +30,7 @@ struct OrderPorts {
     Terminal& terminal;
     // Waits; true when the user broke it off.
     std::function<bool(std::chrono::milliseconds)> pause;
+    std::function<void(const NodeIdentity&)> before_restart = {};
 };
 
 // All nodes at once, but a restart goes one node after the other and ends at the first failure. A
@@ -37,5 +38,10 @@ struct OrderPorts {
 // the first node, in their order, that is not where it should be.
 int give_orders(const OrderPorts& ports, const OrderRequest& request,
                 const std::vector<NodeIdentity>& nodes);
+
+// Restarts those of the nodes that are not healthy, and returns the exit code. The healthy ones
+// stay in `nodes`, including any that recover meanwhile.
+int restart_sick_nodes(const OrderPorts& ports, const OrderRequest& request,
+                       std::vector<NodeIdentity>& nodes);
 
 }  // namespace ballast::cli

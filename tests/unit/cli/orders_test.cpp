@@ -215,6 +215,41 @@ TEST_F(Orders, RestartDoesNotBeginAnotherNodeAfterTheTimeout) {
     EXPECT_EQ(terminal.result()["not_processed"][0].asString(), "kafka-1");
 }
 
+TEST_F(Orders, OfSeveralNodesOnlyThoseThatStaySickRestartWithoutACheck) {
+    agents.nodes["kafka-0"].reports = {report(
+        0, "SERVING", std::string(kJvmA) + R"(,"next_start":{"code":"BROKER_ID_MISMATCH"})")};
+    // It lacks only its quorum, and finds that a few polls after kafka-2 is back.
+    auto& waiting = agents.nodes["kafka-1"].reports;
+    waiting.assign(5, report(1, "NO_QUORUM", kJvmA));
+    waiting.emplace_back(report(1, "SERVING", kJvmA));
+    const auto stopped = report(2, "STOPPED", kStoppedForGood);
+    agents.nodes["kafka-2"] = {.reports = {stopped, stopped, report(2, "SERVING", kJvmB)},
+                               .sends = {accepted()},
+                               .states = {accepted()}};
+    std::vector nodes{broker(0), broker(1), broker(2)};
+    std::vector<std::string> restarted;
+    const agent_api::Agents asked = std::ref(agents);
+    const OrderPorts ports{
+        .agents = asked,
+        .clock = clock,
+        .terminal = terminal,
+        .pause =
+            [this](std::chrono::milliseconds time) {
+                clock.advance(time);
+                return false;
+            },
+        .before_restart = [&](const NodeIdentity& node) { restarted.push_back(node.name); }};
+    const OrderRequest request{.verb = Verb::restart, .timeout = std::chrono::minutes(1)};
+    EXPECT_EQ(restart_sick_nodes(ports, request, nodes), 0) << fake.err;
+    EXPECT_THAT(restarted, testing::ElementsAre("kafka-2"));
+    EXPECT_EQ(nodes.size(), 2U);
+
+    waiting.clear();
+    EXPECT_EQ(restart_sick_nodes(ports, request, nodes), 3);
+    EXPECT_THAT(fake.err, HasSubstr("not processed: kafka-0\n"));
+    EXPECT_EQ(agents.sent.size(), 1U);
+}
+
 TEST_F(Orders, RecordEachNodeAndTheRefusalCodeInTheResult) {
     agents.nodes["kafka-0"].reports = {report(0, "STOPPED", kStoppedForGood)};
     agents.nodes["kafka-1"] = {
