@@ -14,6 +14,8 @@
 #include "common/base/utf8.hpp"
 #include "common/cluster/partition_name.hpp"
 #include "common/document/secret_mask.hpp"
+#include "common/kafka/canary_topic_name.hpp"
+#include "common/kafka/state_topics.hpp"
 
 namespace ballast::agent {
 
@@ -35,6 +37,7 @@ struct RecurringRule {
     const char* severity;
     std::string_view finding;  // These two may have {node}, {leader}, {topic} and {partition}.
     std::string_view advice;
+    std::string_view internal_advice = {};  // It replaces `advice` for an internal topic.
 };
 
 namespace {
@@ -99,7 +102,9 @@ constexpr std::array kRecurringRules{
         "a record with a timestamp in the future keeps retention from deleting {partition}",
         "correct the producer's clock. To free the space, set retention.bytes, or run "
         "`ballast topic truncate {topic}` with --partition and --before-offset. This "
-        "finding ends 11 minutes after the last check that met such a record"},
+        "finding ends 11 minutes after the last check that met such a record",
+        "correct the clocks of the brokers' hosts. This is an internal topic, so keep its records. "
+        "This finding ends 11 minutes after the last check that met such a record"},
 };
 
 // Each is followed by a partition whose copy is gone, or has been loaded after all.
@@ -340,18 +345,20 @@ void LogDigest::append_recurring(std::vector<Symptom>& found, const SymptomSubje
                                    kMostShown)) {
             continue;
         }
+        const auto topic = seen.partition.substr(0, seen.partition.rfind('-'));
         const auto fill = [&](std::string_view text) {
             return fmt::format(
                 fmt::runtime(text), fmt::arg("node", node.name),
                 fmt::arg("leader", fmt::format("kafka-{}", seen.leader.value_or(-1))),
-                fmt::arg("partition", seen.partition),
-                fmt::arg("topic", seen.partition.substr(0, seen.partition.rfind('-'))));
+                fmt::arg("partition", seen.partition), fmt::arg("topic", topic));
         };
+        const bool is_internal = kafka::is_state_topic(topic) || topic == kafka::kCanaryTopic;
         found.push_back(
             {.code = rule.code,
              .severity = rule.severity,
              .reason = fill(rule.finding) + (seen.cause.empty() ? "" : ": " + seen.cause),
-             .next_step = fill(rule.advice),
+             .next_step = fill(is_internal && !rule.internal_advice.empty() ? rule.internal_advice
+                                                                            : rule.advice),
              .partition = seen.partition,
              .unreachable_broker = seen.leader});
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include "common/base/text.hpp"
+#include "common/kafka/state_topics.hpp"
 #include "coordinator/doctor/audit.hpp"
 #include "coordinator/plan/min_isr.hpp"
 
@@ -58,6 +59,38 @@ Subjects groups_behind_retention(const AuditFacts& facts) {
     for (const auto& group : facts.groups) {
         if (group.has_missed_records) {
             found.push_back(group.name);
+        }
+    }
+    return found;
+}
+
+Subjects topics_without_limit(const AuditFacts& facts) {
+    auto found = topics_where([](const Settings& topic) {
+        return topic.text("cleanup.policy") == "delete" && topic.number("retention.ms", 0) < 0 &&
+               topic.number("retention.bytes", 0) < 0 &&
+               topic.text("remote.storage.enable") != "true";
+    })(facts);
+    std::erase_if(found, kafka::is_state_topic);
+    return found;
+}
+
+// The index of tiered storage may expire later than all records that it lists.
+Subjects expiring_state_topics(const AuditFacts& facts) {
+    const auto outlives_tiered_records = [&](std::int64_t retention) {
+        return std::ranges::none_of(facts.topics, [&](const auto& other) {
+            const auto own = other.second.number("retention.ms", -1);
+            return other.second.text("remote.storage.enable") == "true" &&
+                   (own < 0 || own >= retention);
+        });
+    };
+    Subjects found;
+    for (const auto& [name, topic] : facts.topics) {
+        const auto retention = topic.number("retention.ms", -1);
+        if (kafka::is_state_topic(name) && topic.text("cleanup.policy").contains("delete") &&
+            (topic.number("retention.bytes", -1) >= 0 ||
+             (retention >= 0 &&
+              (name != kafka::kRemoteLogMetadata || !outlives_tiered_records(retention))))) {
+            found.push_back(name);
         }
     }
     return found;
@@ -128,12 +161,12 @@ std::vector<AuditRule> topic_rules() {
         {"UNLIMITED_RETENTION", info,
          "The topic is not compacted and has no retention limit, so it grows until the disks are "
          "full.",
-         "Set retention.ms or retention.bytes, or use tiered storage.",
-         topics_where([](const Settings& topic) {
-             return topic.text("cleanup.policy") == "delete" &&
-                    topic.number("retention.ms", 0) < 0 && topic.number("retention.bytes", 0) < 0 &&
-                    topic.text("remote.storage.enable") != "true";
-         })},
+         "Set retention.ms or retention.bytes, or use tiered storage.", topics_without_limit},
+        {"INTERNAL_TOPIC_EXPIRES", warning,
+         "Retention deletes state that the cluster still needs, such as committed offsets or the "
+         "index of the records in tiered storage.",
+         "Remove the limit: set retention.ms=-1 and retention.bytes=-1 on the topic.",
+         expiring_state_topics},
         {"FLUSH_EVERY_RECORD", info, "An fsync after every record limits throughput severely.",
          "Remove flush.messages and rely on replication.", topics_where([](const Settings& topic) {
              return topic.number("flush.messages", 0) == 1;

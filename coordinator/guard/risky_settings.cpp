@@ -54,6 +54,7 @@ constexpr std::string_view kExpires = "records older than that are deleted withi
 constexpr std::string_view kCompactsSooner =
     "compaction removes the earlier records of a key sooner";
 constexpr std::string_view kDropsRemote = "the records in tiered storage can be deleted";
+constexpr std::string_view kIndexRetention = "remote.log.metadata.topic.retention.ms";
 
 constexpr auto kRiskySettings = std::to_array<RiskySetting>({
     {"retention.ms", "log.retention.ms", lowers_limit, kExpires},
@@ -77,6 +78,8 @@ constexpr auto kRiskySettings = std::to_array<RiskySetting>({
      "9223372036854775807"},
     {"", "offsets.retention.minutes", lowers, "the committed offsets of idle groups expire sooner",
      "10080"},
+    {"", kIndexRetention, lowers_limit,
+     "records in tiered storage are lost when their index in __remote_log_metadata expires", "-1"},
     {"remote.storage.enable", "", turns_off, kDropsRemote},
     {"remote.log.delete.on.disable", "", turns_on, kDropsRemote},
 });
@@ -96,6 +99,8 @@ std::string_view setting_risk(std::string_view key, const SettingValue& from,
 
 std::string_view configuration_risk(std::string_view key, const SettingValue& from,
                                     const SettingValue& to) {
+    // This key has a prefix, which is rlmm.config. unless the configuration names another one.
+    key = key.ends_with(kIndexRetention) ? kIndexRetention : key;
     const auto* const row = std::ranges::find(kRiskySettings, key, &RiskySetting::broker_key);
     if (row == kRiskySettings.end()) {
         return "";

@@ -6,6 +6,8 @@
 #include <array>
 #include <set>
 
+#include "common/kafka/canary_topic_name.hpp"
+#include "common/kafka/state_topics.hpp"
 #include "coordinator/model/node_symptoms.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/settled.hpp"
@@ -77,15 +79,20 @@ std::string way_out_with_loss(const Symptom& symptom, const std::string& holder)
     const auto& name = symptom.partition;
     const auto dash = name.rfind('-');
     const auto topic = name.substr(0, dash);
-    if (topic == "__consumer_offsets" || topic == "__transaction_state" ||
-        topic == "__share_group_state") {
+    if (topic == kafka::kCanaryTopic) {
+        return fmt::format(
+            "run `ballast topic delete {} --allow-internal`; the agents create it again", topic);
+    }
+    if (kafka::is_state_topic(topic)) {
         return fmt::format(
             "the only way out loses {}: stop the brokers that have a copy, move its directory {} "
-            "out "
-            "of their log directories and keep it, and start them",
+            "and the file cleaner-offset-checkpoint out of their log directories and keep both, "
+            "and start them",
             topic == "__consumer_offsets"
                 ? "the committed offsets of the groups in this partition, which then continue at "
                   "their auto.offset.reset"
+            : topic == kafka::kRemoteLogMetadata
+                ? "the records in tiered storage that this partition indexes"
                 : "the state in this partition",
             name);
     }

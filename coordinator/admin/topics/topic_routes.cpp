@@ -157,7 +157,8 @@ Result<AdminAnswer> get_topic(const AdminCluster& cluster, const AdminRequest& r
 template <bool Applies>
 Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& request) {
     const JsonView body(request.body);
-    TRY_VOID(body.only({"name", "partitions", "replication_factor", "config", "if_not_exists"}));
+    TRY_VOID(body.only(
+        {"name", "partitions", "replication_factor", "config", "if_not_exists", "allow_internal"}));
     TRY(const auto name, body.string("name"));
     TRY_VOID(checked_topic_name(name));
     TRY(const auto partitions, optional_count(body, "partitions", kMaxTopicPartitions));
@@ -171,6 +172,10 @@ Result<AdminAnswer> post_topic(const AdminCluster& cluster, const AdminRequest& 
                                           factor ? *factor : default_replication_factor(cluster)),
                                       .assignments = {},
                                       .configs = std::move(config)};
+    TRY(const bool allows_internal, body.boolean_or("allow_internal", false));
+    if (const auto harm = harm_of_creation(topic); harm && !allows_internal) {
+        return std::unexpected(internal_topic_refusal(name, *harm));
+    }
     TopicClient client(broker_agents(cluster), {});
     TRY(const auto approved, guard::approve(topic, {}));
     const auto done = Applies ? client.create(approved) : client.validate(topic);
@@ -219,9 +224,12 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
     ClusterKafka kafka(cluster);
     TRY(const auto topic, kafka.describe(name));
     TRY(const auto change, plan_change(topic, options));
-    const auto harm = change.adds_partitions() ? internal_topic_harm(topic.topic, Deed::alter) : "";
-    TRY_VOID(harm.empty() || allows_internal ? Result<void>()
-                                             : check_not_internal(topic.topic, Deed::alter));
+    const auto policy = topic.in_force.find("cleanup.policy");
+    const auto harm =
+        harm_of_change(topic.topic, policy == topic.in_force.end() ? "" : policy->second, change);
+    if (harm && !allows_internal) {
+        return std::unexpected(internal_topic_refusal(name, *harm));
+    }
     const bool does = applies && !change.is_empty();
     TRY(const auto effects,
         make_requested_changes(cluster, kafka, request, {.topics = {change}}, !does));
@@ -234,8 +242,8 @@ Result<AdminAnswer> alter_or_plan(const AdminCluster& cluster, const AdminReques
         }
     }
     add_effects(answer.body, effects);
-    if (!harm.empty()) {
-        answer.body["warnings"].append("this is an internal topic: " + harm);
+    if (harm) {
+        answer.body["warnings"].append("this is an internal topic: " + harm->result);
     }
     return answer;
 }

@@ -75,6 +75,9 @@ Json::Value topic_request(const Reader& read) {
     for (const auto& [key, setting] : read.key_values("config")) {
         body["config"][key] = setting;
     }
+    if (read.flag("allow-internal")) {  // Older coordinators do not know this member.
+        body["allow_internal"] = true;
+    }
     return body;
 }
 
@@ -153,9 +156,6 @@ int run_topic_alter(const Reader& read, const ClusterChoice& choice, Terminal& t
                    .path = fmt::format("/v1/plan/topics/{}/alter", name),
                    .body = topic_request(read)};
     call.body["unset"] = text_array(read.texts("unset"));
-    if (read.flag("allow-internal")) {  // Older coordinators do not know this member.
-        call.body["allow_internal"] = true;
-    }
     auto change = call_admin(choice, call);
     if (!change) {
         return report_error(terminal, change.error());
@@ -238,6 +238,10 @@ int run_topic_delete(const Reader& read, const ClusterChoice& choice, Terminal& 
 constexpr std::int64_t kMaxReplicas = 32767;  // INT16 in CreateTopics
 constexpr std::string_view kTopicTimedOut = "the request timed out; it may still complete";
 
+OptionSpec allow_internal(std::string_view help) {
+    return {.name = "allow-internal", .value = flag(), .help = help};
+}
+
 CommandSpec topic_create_spec() {
     return {
         .path = "topic create",
@@ -261,6 +265,8 @@ CommandSpec topic_create_spec() {
               .value = flag(),
               .help = "Succeed if the topic already exists; its settings are neither "
                       "compared nor changed"},
+             allow_internal("Create an internal topic with a retention limit, although Kafka then "
+                            "loses state"),
              output({"text", "json", "yaml"})},
         .examples = {{"ballast topic create orders --partitions 12",
                       "Create a topic with 12 partitions"},
@@ -322,10 +328,6 @@ CommandSpec topic_describe_spec() {
                            {3, "no broker responded, or the topic's settings could not be read"}}};
 }
 
-OptionSpec allow_internal(std::string_view help) {
-    return {.name = "allow-internal", .value = flag(), .help = help};
-}
-
 CommandSpec topic_delete_spec() {
     return {
         .path = "topic delete",
@@ -376,8 +378,8 @@ CommandSpec topic_alter_spec() {
               .name = "yes",
               .value = flag(),
               .help = "Do not ask for confirmation, even if records may be lost"},
-             allow_internal("Add partitions to an internal topic, although Kafka then no longer "
-                            "finds the state in it"),
+             allow_internal("Add partitions to an internal topic or limit its retention, although "
+                            "Kafka then loses state"),
              output({"text", "json", "yaml"})},
         .examples = {{"ballast topic alter orders --partitions 12 --dry-run",
                       "Preview an increase to 12 partitions"},

@@ -42,7 +42,7 @@ ballast_test(cli_agents_test
   SOURCES agents_test.cpp
   DEPS ballast_cli)
 ballast_test(cli_commands_test
-  SOURCES acl_uses_test.cpp acl_words_test.cpp client_config_test.cpp import_plan_test.cpp served_certificates_test.cpp commands_test.cpp document_edit_test.cpp program_test.cpp quota_words_test.cpp deadline_test.cpp reassignment_file_test.cpp revision_text_test.cpp several_nodes_test.cpp
+  SOURCES acl_uses_test.cpp acl_words_test.cpp client_config_test.cpp import_plan_test.cpp internal_topics_test.cpp served_certificates_test.cpp commands_test.cpp document_edit_test.cpp program_test.cpp quota_words_test.cpp deadline_test.cpp reassignment_file_test.cpp revision_text_test.cpp several_nodes_test.cpp
           confirmed_rollback_test.cpp structured_output_test.cpp
   DEPS ballast_cli)
 add_dependencies(cli_commands_test ballast ballast-agent)

@@ -86,6 +86,12 @@ const std::map<std::string, Fault> kFaults{
     {"UNCLEAN_ELECTION", topic_has("unclean.leader.election.enable", "true")},
     {"TINY_SEGMENTS", topic_has("segment.bytes", "1024")},
     {"UNLIMITED_RETENTION", topic_has("retention.ms", "-1")},
+    {"INTERNAL_TOPIC_EXPIRES",
+     [](AuditFacts& facts) {
+         facts.topics["orders"].values["remote.storage.enable"] = "true";
+         facts.topics["__remote_log_metadata"].values = {{"cleanup.policy", "delete"},
+                                                         {"retention.ms", "60000"}};
+     }},
     {"FLUSH_EVERY_RECORD", topic_has("flush.messages", "1")},
     {"TOPIC_THROTTLE_LEFT", topic_has("follower.replication.throttled.replicas", "0:1")},
     {"BROKER_THROTTLE_LEFT", broker_has("follower.replication.throttled.rate", "")},
@@ -237,6 +243,22 @@ TEST(Audit, TheReferencePageListsEveryRule) {
         ASSERT_TRUE(write_file_durably(file, page));
     }
     EXPECT_EQ(read_file(file).value_or(""), page);
+}
+
+TEST(Audit, FindsNothingInAnInternalTopicAsKafkaCreatesIt) {
+    for (const auto& [name, policy, retention] :
+         {std::tuple{"__consumer_offsets", "compact", "604800000"},
+          {"__transaction_state", "compact", "604800000"},
+          {"__share_group_state", "delete", "-1"},
+          {"__remote_log_metadata", "delete", "-1"},
+          {"__ballast_mirror.old", "compact", "604800000"},
+          {"__ballast_canary", "delete", "3600000"}}) {
+        const auto broken = rules_broken_by([&](AuditFacts& facts) {
+            facts.topics[name].values = {
+                {"cleanup.policy", policy}, {"retention.ms", retention}, {"retention.bytes", "-1"}};
+        });
+        EXPECT_THAT(broken, testing::IsEmpty()) << name;
+    }
 }
 
 }  // namespace

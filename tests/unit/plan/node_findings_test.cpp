@@ -125,6 +125,22 @@ TEST(NodeFindings, WithoutASoundCopyTheAdviceSaysWhatIsLost) {
     EXPECT_THAT(finding_named(view, "REPLICA_DAMAGED").next_step, HasSubstr("Delete nothing"));
 }
 
+TEST(NodeFindings, NoAdviceTruncatesAnInternalTopic) {
+    for (const std::string topic :
+         {"__consumer_offsets", "__transaction_state", "__share_group_state",
+          "__remote_log_metadata", "__ballast_mirror.old", "__ballast_canary"}) {
+        auto view = cluster_of(3, 3, {{topic, 1, {{{2}, {2}}}}});
+        auto damage = damage_on(2);
+        damage.partition = topic + "-0";
+        give_symptom(node(view, "kafka-2"), damage);
+        EXPECT_THAT(
+            finding_named(view, "REPLICA_DAMAGED").next_step,
+            ::testing::AllOf(Not(HasSubstr("truncate")),
+                             HasSubstr(topic == "__ballast_canary" ? "--allow-internal"
+                                                                   : "cleaner-offset-checkpoint")));
+    }
+}
+
 TEST(NodeFindings, AFollowerThatIsMerelyBehindMayHaveASoundCopy) {
     auto view = three_with_isr({2});
     give_symptom(node(view, "kafka-0"), damage_on(2));

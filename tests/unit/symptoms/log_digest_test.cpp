@@ -42,6 +42,17 @@ struct LoggingBroker {
     }
 };
 
+TEST(LogDigest, AdvisesNoLimitForAnInternalTopic) {
+    for (const std::string topic : {"orders", "__remote_log_metadata", "__ballast_canary"}) {
+        LoggingBroker broker;
+        broker.repeat(5, 300s,
+                      "[UnifiedLog partition=" + topic +
+                          "-0, dir=/data] LogSegment(baseOffset=0) contains future timestamp(s)",
+                      "", LogLevel::warn);
+        EXPECT_EQ(broker.symptoms().at(0).next_step.contains("retention.bytes"), topic == "orders");
+    }
+}
+
 TEST(LogDigest, AnUnknownErrorCountsWhileItRepeats) {
     LoggingBroker broker;
     broker.repeat(100, 0s, "Error for partition orders-{} at offset 7");
