@@ -401,7 +401,8 @@ void Agent::on_exited(const init::Exited& exited) {
 
 void Agent::on_entry(const LogEntry& entry) {
     metrics_.count_entry(entry.level);
-    if (const auto finding = find_in_log(entry)) {
+    if (auto finding = find_in_log(entry)) {
+        finding->next_step = document::path_for(finding->next_step, in_.identity.name);
         node_.on_log_finding(*finding);
     }
     health_.on_entry(entry);

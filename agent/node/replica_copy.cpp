@@ -10,6 +10,7 @@
 
 #include "agent/facts/disk_space.hpp"
 #include "agent/facts/durable_folder.hpp"
+#include "agent/node/offset_checkpoints.hpp"
 #include "common/base/units.hpp"
 #include "common/cluster/partition_name.hpp"
 #include "common/document/checks.hpp"
@@ -42,19 +43,6 @@ Result<ReplicaCursor> parse_replica_cursor(std::string_view text) {
     }
     return ReplicaCursor{
         numbers[0], numbers[1], {.position = numbers[2], .end_offset = numbers[3]}};
-}
-
-// A checkpoint file has lines such as "orders 3 4711".
-std::int64_t checkpointed_offset(const fs::path& copy, const char* file) {
-    auto start = "\n" + copy.filename().string() + " ";
-    start[start.rfind('-')] = ' ';
-    const auto text = read_file(copy.parent_path() / file).value_or("");
-    const auto line = text.find(start);
-    if (line == std::string::npos) {
-        return 0;
-    }
-    const auto rest = std::string_view(text).substr(line + start.size());
-    return parse_integer(rest.substr(0, rest.find('\n'))).value_or(0);
 }
 
 Result<std::map<std::int64_t, fs::path>> list_segments(const fs::path& copy) {
@@ -123,8 +111,10 @@ Result<ReplicaCheck> ReplicaCopy::check(const std::string& cursor,
     TRY(const auto copy, folder());
     TRY(auto place, parse_replica_cursor(cursor));
     // This is read first, so the segments must reach it although the broker keeps writing.
-    const auto committed = checkpointed_offset(copy, "replication-offset-checkpoint");
-    const bool is_compacted = checkpointed_offset(copy, "cleaner-offset-checkpoint") > 0;
+    const auto committed =
+        checkpointed_offset(copy.parent_path() / kReplicationCheckpoint, partition_);
+    const bool is_compacted =
+        checkpointed_offset(copy.parent_path() / kCleanerCheckpoint, partition_) > 0;
     TRY(const auto segments, list_segments(copy));
     auto segment = segments.upper_bound(place.segment);
     for (segment = segment == segments.begin() ? segment : std::prev(segment);
@@ -210,6 +200,20 @@ Result<void> ReplicaCopy::check_can_set_aside() const {
     return {};
 }
 
+// With the cleaner's old offset, the new copy would count as compacted up to there: its tombstones
+// would expire, and the values that they delete would stay. The cleaner reads the entries of all
+// log directories, but none of a directory that has failed.
+Result<void> ReplicaCopy::clear_checkpoints(const fs::path& copy, const fs::path& kept) const {
+    for (std::size_t i = 0; i < log_dirs_.size(); ++i) {
+        const auto cleared = remove_from_checkpoints(
+            log_dirs_[i], partition_, kept / fmt::format("checkpoints.{}", i), *calls_);
+        if (!cleared && log_dirs_[i] / partition_ == copy) {
+            return cleared;
+        }
+    }
+    return {};
+}
+
 Result<fs::path> ReplicaCopy::set_aside(const std::string& tag) const {
     if (auto earlier = find_set_aside(tag); !earlier.empty()) {
         return earlier;
@@ -225,6 +229,8 @@ Result<fs::path> ReplicaCopy::set_aside(const std::string& tag) const {
     TRY_VOID(make_folders(target.parent_path(), kPrivateFolder));
     TRY_VOID(sync_folder(place.folder.parent_path(), *calls_));
     TRY_VOID(sync_folder(place.folder, *calls_));
+    // This comes first, because the old copy does no harm without its entries.
+    TRY_VOID(clear_checkpoints(copy, target.parent_path()));
     if (!place.needs_copy) {
         TRY_VOID(rename_durably(copy, target, *calls_));
         TRY_VOID(sync_folder(copy.parent_path(), *calls_));

@@ -31,8 +31,9 @@ class ReplicaCopy {
 
     // Errors: not_found, refused (there is no place for the copy).
     Result<void> check_can_set_aside() const;
-    // Moves the copy out of the log directory, to a name with this tag. After a crash at any step,
-    // it is whole in at least one of the two places. No JVM may run. Errors: as above, io.
+    // Moves the copy out of the log directory, to a name with this tag, and removes it from Kafka's
+    // checkpoint files, whose originals are kept beside it. After a crash at any step, it is whole
+    // in at least one of the two places. No JVM may run. Errors: as above, io.
     Result<std::filesystem::path> set_aside(const std::string& tag) const;
     // Returns an empty path if nothing was set aside with this tag.
     std::filesystem::path find_set_aside(const std::string& tag) const;
@@ -51,6 +52,8 @@ class ReplicaCopy {
     Result<std::filesystem::path> folder() const;
     std::vector<std::filesystem::path> places(const std::filesystem::path& log_dir) const;
     Result<Place> choose_place(const std::filesystem::path& copy) const;
+    Result<void> clear_checkpoints(const std::filesystem::path& copy,
+                                   const std::filesystem::path& kept) const;
 };
 
 }  // namespace ballast::agent

@@ -33,19 +33,19 @@ bool is_of_partition(const std::filesystem::path& file) {
 
 // Tried with each of the files, with one broker and with others in sync: every acknowledged record
 // was read back.
-std::string remedy(const std::vector<std::filesystem::path>& files) {
+std::string remedy(std::string_view node, const std::vector<std::filesystem::path>& files) {
     const auto file = std::ranges::find_if(files, is_of_partition);
     if (file == files.end()) {
-        return "move the file out of the log directory and keep it (Kafka recreates it)";
+        return fmt::format(
+            "move the file out of the log directory and keep it (Kafka recreates it); then run "
+            "`ballast node start {}`",
+            node);
     }
-    const auto folder = file->parent_path();
-    const auto partition = folder.filename().string();
     return fmt::format(
-        "first start any other brokers that are down; if `ballast topic describe {}` then shows "
-        "that {} has another leader and this broker is not in sync, move the directory {} out of "
-        "the log directory (Kafka replicates it again); otherwise move only the file; keep "
-        "whatever you move",
-        partition.substr(0, partition.rfind('-')), partition, folder.string());
+        "first start any other brokers that are down; then run `ballast node replace-replica {0} "
+        "{1}`, which replicates the partition again. If no other replica is in sync, move only the "
+        "file out of the log directory, keep it, and run `ballast node start {0}`",
+        node, file->parent_path().filename().string());
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
@@ -63,8 +63,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
                     .reason = fmt::format("Kafka cannot read {}; every restart would read all logs "
                                           "again and fail in the same way",
                                           names),
-                    .next_step = fmt::format("{}; then run `ballast node start {}`", remedy(files),
-                                             facts.node)}};
+                    .next_step = remedy(facts.node, files)}};
 }
 
 std::optional<Finding> in_log(const LogEntry& entry) {
@@ -75,11 +74,10 @@ std::optional<Finding> in_log(const LogEntry& entry) {
     }
     // "… checkpoint file /data/t-0/leader-epoch-checkpoint"
     const std::filesystem::path file = entry.message.substr(entry.message.find(" file ") + 6);
-    return Finding{
-        .code = std::string(kCode),
-        .reason =
-            fmt::format("Kafka cannot read {}, so its log directory is offline", file.string()),
-        .next_step = fmt::format("stop the node; {}; then start the node", remedy({file}))};
+    return Finding{.code = std::string(kCode),
+                   .reason = fmt::format("Kafka cannot read {}, so its log directory is offline",
+                                         file.string()),
+                   .next_step = "stop the node; " + remedy(kThisNode, {file})};
 }
 
 }  // namespace

@@ -28,12 +28,11 @@ std::filesystem::path path_at_end(const std::string& sentence) {
     return space == std::string::npos ? std::string() : sentence.substr(space + 1);
 }
 
-std::string remedy(const std::filesystem::path& index) {
+std::string remedy(std::string_view node, const std::filesystem::path& index) {
     return fmt::format(
-        "only if another replica of {} is in sync: stop the node, move the directory {} out of the "
-        "log directory (keep it), and start the node, so that Kafka replicates the partition "
-        "again. Do not move only the index file",
-        index.parent_path().filename().string(), index.parent_path().string());
+        "run `ballast node replace-replica {} {}`, which replicates the partition again if another "
+        "replica is in sync. Do not move the index file or its directory by hand",
+        node, index.parent_path().filename().string());
 }
 
 std::optional<Finding> rebuilt(const LogEntry& entry) {
@@ -66,7 +65,7 @@ std::optional<Finding> in_log(const LogEntry& entry) {
                    .reason = fmt::format("the index {} is damaged, and records cannot be written "
                                          "to {}",
                                          index.string(), index.parent_path().filename().string()),
-                   .next_step = remedy(index)};
+                   .next_step = remedy(kThisNode, index)};
 }
 
 std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
@@ -79,8 +78,7 @@ std::optional<ExitVerdict> after_exit(const ExitFacts& facts) {
         .after = AfterExit::hold,
         .finding = {.code = std::string(kCode),
                     .reason = "Kafka cannot load a segment whose offsets overlap: " + sentence,
-                    .next_step = fmt::format("{}. To start the node, run `ballast node start {}`",
-                                             remedy(path_at_end(sentence)), facts.node)}};
+                    .next_step = remedy(facts.node, path_at_end(sentence))}};
 }
 
 }  // namespace

@@ -8,6 +8,9 @@
 
 namespace ballast::agent {
 
+// A log entry does not name its node, so the agent replaces this in the advice of a finding.
+inline constexpr std::string_view kThisNode = "{node}";
+
 bool says(const LogEntry& entry, std::string_view text);
 // The newest entry with `text` in its message or stack trace; null: there is none.
 const LogEntry* find_entry(const ExitFacts& facts, std::string_view text);

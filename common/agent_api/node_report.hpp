@@ -183,6 +183,10 @@ struct NodeReport {
     // The agent applies jvm.home, logging.format and metrics at each start of the JVM.
     std::optional<bool> reloads_settings;
     std::optional<bool> knows_pools = {};  // An older agent cannot read kafka.pools.
+    // An older agent sets a replica aside without its entries in Kafka's checkpoint files.
+    std::optional<bool> clears_checkpoints = {};
+    // An older agent cannot read tls.sharedListenerSettings or listener.name.controller.*.
+    std::optional<bool> shares_listener_settings = {};
     // What would hold the next start; none: it would start, as far as this machine shows.
     std::optional<Finding> next_start;
     std::optional<ControllerFigures> controller;

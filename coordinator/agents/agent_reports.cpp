@@ -76,6 +76,8 @@ void take_over(const agent_api::NodeReport& report, NodeView& node) {
     node.never_served = report.never_served.value_or(false);
     node.reloads_settings = report.reloads_settings.value_or(false);
     node.knows_pools = report.knows_pools.value_or(false);
+    node.clears_checkpoints = report.clears_checkpoints.value_or(false);
+    node.shares_listener_settings = report.shares_listener_settings.value_or(false);
     node.generation = report.generation;
     node.desired_revision = report.desired_revision.value_or("");
     node.placement = parse_placement(report.placement.value_or(""));

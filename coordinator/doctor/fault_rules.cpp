@@ -10,9 +10,11 @@ std::vector<AuditRule> fault_rules() {
          "The leader of this partition does not coordinate the consumer groups that are stored in "
          "it, so they cannot join or commit.",
          "Search the broker's log for \"Failed to load metadata\", and restart the broker if the "
-         "cause has passed. If its copy is damaged, stop the broker, move the partition's "
-         "directory out of the log directory, and start the broker. Unless another replica is in "
-         "sync, that loses the committed offsets of those groups.",
+         "cause has passed. If its copy is damaged, run `ballast node replace-replica`. If no "
+         "other "
+         "copy is sound, or Ballast does not run the broker, stop it, move both the partition's "
+         "directory and the file cleaner-offset-checkpoint out of the log directory, and start it. "
+         "Unless another replica is in sync, that loses the committed offsets of those groups.",
          &AuditFacts::failed_group_partitions},
         {"TRANSACTION_COORDINATOR_FAILED", critical,
          "The broker reports that it is loading __transaction_state for longer than the size of "

@@ -104,6 +104,9 @@ struct NodeView {
     };
     std::vector<Condition> conditions = {};                    // the warnings of its agent
     std::shared_ptr<const agent_api::Symptoms> symptoms = {};  // An older agent has none.
+    // These two are as in its report.
+    bool clears_checkpoints = true;
+    bool shares_listener_settings = true;
 };
 
 // The ports that the voters have announced in the metadata log.

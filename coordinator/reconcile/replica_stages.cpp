@@ -7,7 +7,9 @@
 #include "common/base/display_width.hpp"
 #include "common/base/text.hpp"
 #include "coordinator/operations/replica_orders.hpp"
+#include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
+#include "coordinator/plan/min_isr.hpp"
 #include "coordinator/reconcile/replace_stages.hpp"
 #include "coordinator/reconcile/staged_kinds.hpp"
 
@@ -103,6 +105,13 @@ Decision restart_without_copy(const StageInput& input, const ReplacedReplica& re
         if (!is_stopped && may.answer != Answer::yes) {
             return Decision::wait(may.blockers.front().code, may.blockers.front().message);
         }
+        auto checked = perform(input, {.name = kCheckSetAside}, "checking the partition");
+        if (!checked.is_done()) {
+            return checked;
+        }
+        if (!checked.items.empty()) {
+            return Decision::fail(kCopyNeeded, checked.items.front());
+        }
         auto requested = perform(input, {.name = kRequestSetAside, .nodes = sound_brokers(input)},
                                  "preparing the next start");
         if (!requested.is_done()) {
@@ -166,6 +175,7 @@ Result<ReplacedReplica> find_replaced_replica(const Goal& goal, const ClusterVie
                     "NOT_SAFE");
     }
     replica.ids = replica_ids(table, *place);
+    replica.min_isr = MinIsr(view.kafka).most(partition);
     for (std::size_t i = 0; i < replica.ids.size(); ++i) {
         const auto& node = replica.nodes.emplace_back(fmt::format("kafka-{}", replica.ids[i]));
         if ((partition.isr >> i & 1U) != 0 && is_registered(view.kafka, replica.ids[i])) {
@@ -186,6 +196,39 @@ std::string no_sound_copy(const Goal& goal) {
         "{} keeps its copy of {}, because no other replica is in sync and was read without an "
         "error",
         goal.nodes.front(), goal.partition);
+}
+
+// Kafka keeps a replica eligible to lead if the ISR falls below its minimum without it
+// (PartitionChangeBuilder), and the agent asks the quorum whether it is.
+std::string why_copy_would_stay(const ClusterView& view, const Goal& goal,
+                                const ReplacedReplica& replica, std::size_t in_sync,
+                                bool has_eligible_leaders) {
+    const auto& name = goal.nodes.front();
+    if (const auto* const node = find_node(view, name);
+        node != nullptr && !node->clears_checkpoints) {
+        return fmt::format(
+            "the agent of {} is too old, and deleted keys could return with its new copy; first {}",
+            name, remedy(view.own.deployment, Remedy::upgrade_agents));
+    }
+    if (const auto quorum = ensemble_of(view, Role::kafka);
+        quorum.wanted - 1 < quorum.majority() && std::ranges::count(quorum.members, name) > 0) {
+        return fmt::format(
+            "the controller quorum has no majority without {0}, so nobody could confirm that its "
+            "copy of {1} may go. Move its replicas to another broker with `ballast rebalance "
+            "--leave {0}`, after `ballast scale kafka N` if every broker has this partition",
+            name, goal.partition);
+    }
+    const int minimum = std::min(replica.min_isr.value_or(1), static_cast<int>(replica.ids.size()));
+    if (!has_eligible_leaders || std::cmp_greater_equal(in_sync, minimum)) {
+        return {};
+    }
+    return fmt::format(
+        "{0} has fewer than min.insync.replicas={1} in-sync replicas without {2}, so Kafka would "
+        "still count on that copy as an eligible leader replica. {3} `ballast topic alter {4} "
+        "--config min.insync.replicas={5}`, repeat this command, and then set the value back",
+        goal.partition, minimum, name,
+        in_sync + 1 < replica.ids.size() ? "Bring the other replicas back in sync, or run" : "Run",
+        replica.topic, std::max<std::size_t>(in_sync, 1));
 }
 
 std::vector<Stage> replica_stages(const Goal& /*goal*/) {

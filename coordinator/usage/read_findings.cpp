@@ -66,10 +66,12 @@ Notice failed_coordinator_notice(std::span<const ReadFailure> failures, const st
                                    node, name_objects(failures), failures.front().error),
             .next_step = fmt::format(
                 "search the log of {0} for \"Failed to load metadata\", and restart {0} if the "
-                "cause has passed; if its copy is damaged, stop {0}, move the partition's "
-                "directory out of the log directory, and start {0}; unless another replica is in "
-                "sync, that loses the committed offsets of those groups",
-                node),
+                "cause has passed; if its copy is damaged, run `ballast node replace-replica {0} "
+                "{1}`. If no other copy is sound, or Ballast does not run the broker, stop {0}, "
+                "move both the partition's directory and the file cleaner-offset-checkpoint out of "
+                "the log directory, and start {0}; unless another replica is in sync, that loses "
+                "the committed offsets of those groups",
+                node, failures.front().object),
             .degrades = true,
             .is_critical = true,
             .nodes = {node}};

@@ -57,11 +57,10 @@ TEST_F(Damage, OfAPartitionThatAnotherBrokerLeadsIsMendedByItsCopy) {
     ASSERT_TRUE(damage({partition / "leader-epoch-checkpoint"}));
     ASSERT_TRUE(faults().start("kafka-0"));
     expect_held({partition / "leader-epoch-checkpoint"}, restarts);
-    EXPECT_THAT(
-        shown(cluster(), "kafka-0")["next_step"].asString(),
-        HasSubstr("move the directory " + partition.string() + " out of the log directory"));
-    ASSERT_TRUE(move_out(partition));
-    ASSERT_TRUE(faults().start("kafka-0"));
+    EXPECT_THAT(shown(cluster(), "kafka-0")["next_step"].asString(),
+                HasSubstr("`ballast node replace-replica kafka-0 kept-0`"));
+    const auto replaced = cluster().ballast("node", {"replace-replica", "kafka-0", "kept-0"});
+    ASSERT_EQ(replaced.exit_code, 0) << replaced.out << replaced.err;
     EXPECT_TRUE(faults().ready("kafka-0"));
     EXPECT_TRUE(eventually([] { return faults().all_in_sync(); }, Seconds{60}));
 }

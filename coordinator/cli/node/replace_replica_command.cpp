@@ -37,8 +37,11 @@ int run_replace_replica(const Reader& read, const ClusterChoice& choice, Termina
         return checked ? kExitDone : report_error(terminal, checked.error());
     }
     const int code = run_staged(request, choice, read_deadline(read), terminal);
-    return code == kExitNo && terminal.failure().code == coordinator::kNoSoundCopy ? kExitRefused
-                                                                                   : code;
+    const auto& failure = terminal.failure().code;
+    return code == kExitNo &&
+                   (failure == coordinator::kNoSoundCopy || failure == coordinator::kCopyNeeded)
+               ? kExitRefused
+               : code;
 }
 
 }  // namespace
@@ -78,7 +81,9 @@ std::vector<CommandSpec> replace_replica_rows() {
              {0, "the new copy is in sync"},
              {1, "there is no such replica, or the operation has halted or was cancelled"},
              {3, kNoCoordinator},
-             {4, "refused: no other copy is sound, or the broker cannot be stopped"},
+             {4,
+              "refused: no other copy is sound, Kafka needs this one, or the broker cannot be "
+              "stopped"},
              {5, kOperationTimedOut}}}};
 }
 

@@ -8,6 +8,8 @@
 #include "common/agent_api/damaged_copies.hpp"
 #include "common/base/json.hpp"
 #include "common/base/text.hpp"
+#include "common/kafka/features.hpp"
+#include "coordinator/admin/asked_brokers.hpp"
 #include "coordinator/admin/node_choice.hpp"
 #include "coordinator/operations/send_order.hpp"
 #include "coordinator/plan/ensemble.hpp"
@@ -160,15 +162,41 @@ Result<ActionReport> ask_to_set_aside(const ActionContext& context, const Operat
                       : problem}};
 }
 
+boost::asio::awaitable<Result<bool>> ask_for_eligible_leaders(kafka::Exchange& exchange,
+                                                              kafka::CallLimit /*limit*/) {
+    co_return kafka::level_of(exchange.api_versions().features, kafka::kEligibleLeaders) > 0;
+}
+
+Result<std::string> predict_kept_copy(const ActionContext& context, const Goal& goal,
+                                      const ReplacedReplica& replica, std::size_t in_sync) {
+    TRY(const bool has_eligible_leaders,
+        ask_any_broker<bool>(broker_agents(context.cluster), ask_for_eligible_leaders));
+    return why_copy_would_stay(context.view, goal, replica, in_sync, has_eligible_leaders);
+}
+
+std::size_t others_in_sync(const Goal& goal, const ReplacedReplica& replica) {
+    return replica.in_sync.size() - replica.in_sync.count(goal.nodes.front());
+}
+
+Result<ActionReport> check_set_aside(const ActionContext& context, const Operation& operation,
+                                     const Action& /*action*/) {
+    const auto& goal = operation.staged->goal;
+    TRY(const auto replica, find_replaced_replica(goal, context.view));
+    TRY(auto why, predict_kept_copy(context, goal, replica, others_in_sync(goal, replica)));
+    return why.empty() ? ActionReport{} : ActionReport{.items = {std::move(why)}};
+}
+
 // A damaged leader can keep a follower out of the ISR, which ends when the leadership moves.
+bool may_hold_follower(const ClusterView& view, const ReplacedReplica& replica) {
+    return replica.in_sync.size() < replica.nodes.size() &&
+           std::ranges::all_of(replica.ids, [&](int id) { return is_registered(view.kafka, id); });
+}
+
 Result<void> check_replica_may_stop(const ClusterView& view, const Goal& goal,
                                     const ReplacedReplica& replica) {
-    const bool may_hold_follower =
-        replica.in_sync.size() < replica.nodes.size() &&
-        std::ranges::all_of(replica.ids, [&](int id) { return is_registered(view.kafka, id); });
     const auto may = may_stop(view, goal.nodes, {.allow_unavailable = goal.allow_unavailable});
     for (const auto& blocker : may.blockers) {
-        if (blocker.code != "UNDER_MIN_ISR" || !may_hold_follower) {
+        if (blocker.code != "UNDER_MIN_ISR" || !may_hold_follower(view, replica)) {
             return fail(
                 ErrorKind::refused,
                 fmt::format("{} cannot be restarted now: {}{}", goal.nodes.front(), blocker.message,
@@ -198,6 +226,7 @@ Result<ActionReport> request_leaders(const ActionContext& context, const Order& 
 std::vector<ActionRow> replica_actions() {
     return {{kReadReplicas, read_replicas},
             {kElectSoundReplica, elect_sound_replica},
+            {kCheckSetAside, check_set_aside},
             {kRequestSetAside, ask_to_set_aside},
             {kEndSetAside, ask_to_set_aside}};
 }
@@ -220,6 +249,14 @@ Result<PreparedGoal> prepare_replica_replacement(const ActionContext& context,
     prepared.details["copies"] = text_array(read.notes);
     if (read.items.empty()) {
         prepared.refusal = Error{ErrorKind::refused, no_sound_copy(goal), kNoSoundCopy};
+        return prepared;
+    }
+    TRY(auto why, predict_kept_copy(context, goal, replica,
+                                    may_hold_follower(context.view, replica)
+                                        ? replica.nodes.size() - 1
+                                        : others_in_sync(goal, replica)));
+    if (!why.empty()) {
+        prepared.refusal = Error{ErrorKind::refused, std::move(why), kCopyNeeded};
     } else if (node->incarnation.empty() && !node->on_hold) {
         goal.step = kStartsStoppedBroker;
     } else if (const auto may = check_replica_may_stop(context.view, goal, replica); !may) {

@@ -1,6 +1,6 @@
 set(seeds "BALLAST_SEEDS=1 2 3 4 5 6 7 8 9 10")
-ballast_integration_test(random_operator_test SOURCES random_operator_test.cpp TIMEOUT 2400
-  ENVIRONMENT ${seeds})
+ballast_integration_test(random_operator_test SOURCES keyed_records.cpp random_operator_test.cpp
+  TIMEOUT 2400 ENVIRONMENT ${seeds})
 ballast_integration_run(random_operator_test.zookeeper random_operator_test TIMEOUT 2400
   ENVIRONMENT ${seeds} BALLAST_QUORUM=zookeeper)
 ballast_integration_run(random_operator_test.sample.kraft random_operator_test TIMEOUT 900)

@@ -28,7 +28,8 @@ class OperatorFixture : public RollFixture<Suite> {
         ASSERT_TRUE(write_file_durably(
             file, fmt::format("apiVersion: ballast/v1\n{}: {{replicas: 1}}\nkafka:\n  version: {}\n"
                               "  jvm: {{heap: 256Mi}}\n"
-                              "  config: {{offsets.topic.num.partitions: 3}}\n",
+                              "  config: {{offsets.topic.num.partitions: 3, "
+                              "transaction.state.log.num.partitions: 3}}\n",
                               uses_zookeeper() ? "zookeeper" : "controllers",
                               uses_zookeeper() ? "3.9.2" : "4.4.0")));
         RollFixture<Suite>::start_cluster(name, {"--file", file});

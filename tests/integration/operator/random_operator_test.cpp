@@ -6,6 +6,7 @@
 #include <random>
 
 #include "common/base/text.hpp"
+#include "tests/integration/operator/keyed_records.hpp"
 #include "tests/integration/operator/operator_fixture.hpp"
 #include "tests/integration/support/sample.hpp"
 
@@ -17,10 +18,17 @@ using ::testing::Not;
 using Words = std::vector<std::string>;
 
 constexpr int kCommandsPerSeed = 8;
+constexpr const char* kAccounts = "accounts";
+constexpr const char* kBackoff = "log.cleaner.backoff.ms";
 
 class RandomOperator : public OperatorFixture<RandomOperator> {
   protected:
-    static void SetUpTestSuite() { start_with("random"); }
+    static void SetUpTestSuite() {
+        start_with("random");
+        EXPECT_TRUE(cluster().create_topic(
+            kAccounts, {"--partitions", "1", "--config", "cleanup.policy=compact", "--config",
+                        "segment.ms=1000", "--config", "min.cleanable.dirty.ratio=0.01"}));
+    }
 
     int pick(int count) { return static_cast<int>(random_() % static_cast<unsigned>(count)); }
 
@@ -58,7 +66,7 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
     }
 
     Words next_change() {
-        switch (pick(8)) {
+        switch (pick(11)) {
             case 0:
                 return {"apply", "--set",
                         fmt::format("kafka.config.num.io.threads={}", 8 + pick(4)), "--wait"};
@@ -75,6 +83,11 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
                 return {"rebalance", "--wait"};
             case 5:
                 return {"certificates", "rotate", "--wait"};
+            case 6:
+            case 7:
+                return {"node", "replace-replica", fmt::format("kafka-{}", pick(3)), "accounts-0"};
+            case 8:
+                return {"node", "restart", "kafka-0", fmt::format("kafka-{}", 1 + pick(2))};
             default:
                 return {"scale", "kafka", brokers() == 3 ? "4" : "3", "--wait"};
         }
@@ -160,6 +173,92 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
         EXPECT_THAT(cluster().ballast("export").out, Not(HasSubstr("throttled")));
     }
 
+    KeyedRecords random_records() {
+        KeyedRecords records;
+        for (int count = 0; count < 10; ++count) {
+            const auto key = fmt::format("key-{}", pick(40));
+            records[key] = pick(3) == 0 ? std::nullopt : std::optional(std::to_string(random_()));
+        }
+        return records;
+    }
+
+    void write_accounts() {
+        EXPECT_TRUE(writer_.commit(random_records()));
+        EXPECT_TRUE(writer_.abort(random_records()));
+    }
+
+    static void expect_done(const Words& words) {
+        const auto outcome = attempt(words);
+        EXPECT_EQ(outcome.exit_code, 0) << outcome.out << outcome.err;
+    }
+
+    static Json::Value accounts_partition() {
+        const auto described = cluster().ballast("topic", {"describe", kAccounts, "-o", "json"});
+        return parse_json(described.out).value_or(Json::Value())["partitions"][0];
+    }
+
+    // A new record closes the active segment, which the cleaner would leave alone.
+    bool eventually_cleaned(const std::function<bool()>& is_cleaned) {
+        return eventually(
+            [&] { return writer_.commit({{"filler", std::to_string(random_())}}) && is_cleaned(); },
+            Seconds{120});
+    }
+
+    // Kafka itself loses a tombstone that expires while a replica is away, so they expire early
+    // only here. The replaced copy has been compacted further than the one that it is copied from.
+    void replace_compacted_copy(const KeyedRecords& tombstones) {
+        const auto id = accounts_partition()["replicas"][pick(3)].asString();
+        const auto node = "kafka-" + id;
+        const Words alter{"kafka",         "configs", "--alter",
+                          "--entity-type", "brokers", "--add-config"};
+        for (const auto& more : {Words{fmt::format("{}=3600000", kBackoff), "--entity-default"},
+                                 Words{fmt::format("{}=15000", kBackoff), "--entity-name", id}}) {
+            auto words = alter;
+            words.insert(words.end(), more.begin(), more.end());
+            expect_done(words);
+        }
+        expect_done({"topic", "alter", kAccounts, "--config", "delete.retention.ms=1000", "--yes"});
+        auto values = tombstones;
+        for (auto& [key, value] : values) {
+            value = "deleted later";
+        }
+        ASSERT_TRUE(writer_.commit(values) && writer_.commit(tombstones) && writer_.abort(values));
+        const auto end = read_committed(cluster().bootstrap(), kAccounts).value().end_offset;
+        ASSERT_TRUE(eventually_cleaned([&] {
+            const auto file = cluster().node_folder(node) / "volume/data/cleaner-offset-checkpoint";
+            const auto text = read_file(file).value_or("");
+            const auto line = text.find("\naccounts 0 ");
+            return line != std::string::npos && std::stoll(text.substr(line + 12)) >= end;
+        }));
+        expect_done({"node", "replace-replica", node, "accounts-0"});
+        expect_done({"drift", "reset", kBackoff});
+    }
+
+    // Each replica leads in turn, and is read once its cleaner has removed these tombstones.
+    void expect_same_records_on_each_replica(const KeyedRecords& tombstones) {
+        Words leaders;
+        for (auto left = accounts_partition()["replicas"].size(); left > 0; --left) {
+            const auto leader = "kafka-" + accounts_partition()["leader"].asString();
+            ASSERT_THAT(leaders, Not(testing::Contains(leader)));
+            std::optional<KeyedLog> log;
+            ASSERT_TRUE(eventually_cleaned([&] {
+                log = read_committed(cluster().bootstrap(), kAccounts);
+                return log && log->records["filler"] == writer_.model().at("filler") &&
+                       std::ranges::none_of(log->records, [&](const auto& record) {
+                           return !record.second && tombstones.contains(record.first);
+                       });
+            }));
+            EXPECT_EQ(without_tombstones(log->records), without_tombstones(writer_.model()))
+                << leader;
+            leaders.push_back(leader);
+            if (left > 1) {
+                expect_done({"node", "drain", leader});
+            }
+        }
+        EXPECT_EQ(leaders.size(), 3U);
+    }
+
+    KeyedWriter writer_{cluster().bootstrap(), kAccounts};
     std::mt19937 random_;  // NOLINT(cert-msc32-c,cert-msc51-cpp): each seed sets it
 };
 
@@ -175,7 +274,9 @@ TEST_F(RandomOperator, LeavesASettledClusterAndLosesNoRecord) {
         clients->disturb();
         for (int command = 0; command < kCommandsPerSeed; command += 2) {
             start_and_kill(next_change());
+            write_accounts();
             disturb();
+            write_accounts();
             std::fflush(stdout);
         }
         let_operations_end();
@@ -188,6 +289,9 @@ TEST_F(RandomOperator, LeavesASettledClusterAndLosesNoRecord) {
         EXPECT_TRUE(report->unread.empty());
         ASSERT_FALSE(HasFailure()) << cluster().ballast("events").out;
     }
+    const KeyedRecords tombstones{{"alice", std::nullopt}, {"bob", std::nullopt}};
+    ASSERT_NO_FATAL_FAILURE(replace_compacted_copy(tombstones));
+    expect_same_records_on_each_replica(tombstones);
 }
 
 }  // namespace

@@ -102,18 +102,48 @@ TEST(ReplicaCopy, StaysWholeThroughACrashAtEachWrite) {
         bool has_crashed = true;
         for (int step = 0; has_crashed; ++step) {
             const PartitionDisk disk;
+            disk.put("../cleaner-offset-checkpoint", "0\n1\norders 3 2\n");
             test::CrashingCalls crashing(step);
             test::MountedCalls calls(crashing, is_own_disk);
             const auto moved = disk.copy(calls).set_aside("tag");
             has_crashed = crashing.crashed();
             ASSERT_TRUE(has_crashed || moved) << moved.error().message;
+            const auto cleaner = read_file(disk.folder.parent_path() / "cleaner-offset-checkpoint");
+            EXPECT_TRUE(cleaner == "0\n0\n" ||
+                        (cleaner == "0\n1\norders 3 2\n" && fs::exists(disk.folder)))
+                << step;
             const auto kept = disk.copy().set_aside("tag");
             ASSERT_TRUE(kept) << step << kept.error().message;
             EXPECT_EQ(read_file(*kept / kClosedSegment), PartitionDisk::segment(0));
             EXPECT_EQ(read_file(*kept / kActiveSegment), PartitionDisk::segment(2));
             EXPECT_FALSE(fs::exists(disk.folder));
+            EXPECT_EQ(read_file(kept->parent_path() / "checkpoints.0/cleaner-offset-checkpoint"),
+                      "0\n1\norders 3 2\n");
         }
     }
+}
+
+TEST(ReplicaCopy, LeavesNoEntryInTheCheckpointsOfAnyLogDirectory) {
+    const PartitionDisk disk;
+    const auto own = disk.folder.parent_path();
+    const auto other = disk.root.path() / "other";
+    fs::create_directory(other);
+    const std::vector<fs::path> files{
+        own / "cleaner-offset-checkpoint", own / "replication-offset-checkpoint",
+        own / "recovery-point-offset-checkpoint", own / "log-start-offset-checkpoint",
+        other / "cleaner-offset-checkpoint"};
+    for (const auto& file : files) {
+        write_file_durably(file, "0\n3\nmy-orders 3 9\norders 3 2\norders 30 7\n").value();
+    }
+    const std::string damaged(40, '\0');
+    write_file_durably(other / "replication-offset-checkpoint", damaged).value();
+    ASSERT_TRUE(ReplicaCopy::of("orders-3", {disk.root.path() / "failed", own, other},
+                                disk.root.path() / "volume")
+                    ->set_aside("tag"));
+    for (const auto& file : files) {
+        EXPECT_EQ(read_file(file), "0\n2\nmy-orders 3 9\norders 30 7\n") << file;
+    }
+    EXPECT_EQ(read_file(other / "replication-offset-checkpoint"), damaged);
 }
 
 TEST(ReplicaCopy, ARepeatedRequestLeavesTheNewCopy) {

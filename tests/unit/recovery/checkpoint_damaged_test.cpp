@@ -29,9 +29,8 @@ TEST(CheckpointDamaged, HoldsAfterTheFirstEndOfARealBroker) {
         EXPECT_EQ(verdict.finding.code, "CHECKPOINT_DAMAGED");
         EXPECT_THAT(verdict.finding.reason, HasSubstr(kDir + file));
         EXPECT_THAT(verdict.finding.next_step,
-                    AllOf(HasSubstr("`ballast topic describe t`"),
-                          HasSubstr("move the directory " + kDir + "t-0 out of the log directory"),
-                          HasSubstr("otherwise move only the file"),
+                    AllOf(HasSubstr("`ballast node replace-replica kafka-0 t-0`"),
+                          HasSubstr("If no other replica is in sync, move only the file"),
                           HasSubstr("ballast node start kafka-0")));
     }
 }

@@ -30,7 +30,7 @@ TEST(CorruptIndex, ThatRefusesAnAppendNamesTheFileAndTheFolder) {
         EXPECT_EQ(finding->reason, "the index " + folder + file +
                                        " is damaged, and records cannot be written to orders-0");
         EXPECT_THAT(finding->next_step,
-                    AllOf(HasSubstr("another replica of orders-0"), HasSubstr(folder)));
+                    HasSubstr("`ballast node replace-replica {node} orders-0`"));
     }
 }
 
@@ -51,8 +51,8 @@ TEST(CorruptIndex, WhoseSegmentHasTheSameOffsetsTwiceIsHeld) {
     EXPECT_EQ(verdict.after, AfterExit::hold);
     EXPECT_EQ(verdict.finding.code, "CORRUPT_INDEX");
     EXPECT_THAT(verdict.finding.reason, HasSubstr("00000000000000004096.index"));
-    EXPECT_THAT(verdict.finding.next_step, AllOf(HasSubstr("/orders-0 out of the log directory"),
-                                                 HasSubstr("ballast node start kafka-0")));
+    EXPECT_THAT(verdict.finding.next_step,
+                HasSubstr("`ballast node replace-replica kafka-0 orders-0`"));
 }
 
 }  // namespace

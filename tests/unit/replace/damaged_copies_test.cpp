@@ -75,7 +75,38 @@ TEST_F(DamagedCopy, TheBrokerStopsOnlyAfterASoundCopyLeadsAndMayStopAllowsIt) {
     set_isr({1, 0, 2});
     EXPECT_THAT(drive(), ElementsAre(kElectSoundReplica));
     set_isr({2, 0, 1});
-    EXPECT_THAT(drive(), testing::UnorderedElementsAre(kRequestSetAside, "restart"));
+    EXPECT_THAT(drive(),
+                testing::UnorderedElementsAre(kCheckSetAside, kRequestSetAside, "restart"));
+}
+
+TEST_F(DamagedCopy, TheBrokerDoesNotStopIfItWouldKeepItsCopy) {
+    set_isr({2, 0, 1});
+    reports[kCheckSetAside].items = {"it would be eligible"};
+    begin();
+    EXPECT_THAT(drive(),
+                testing::UnorderedElementsAre(kReadReplicas, kCheckSetAside, kEndSetAside));
+    EXPECT_EQ(operation().code, kCopyNeeded);
+}
+
+TEST_F(DamagedCopy, WouldStayBelowTheMinimumIsrWithoutAQuorumOrWithAnOldAgent) {
+    Goal goal{.nodes = {"kafka-0"}};
+    goal.partition = "orders-0";
+    const auto why = [&](int voters, std::int16_t min_isr, std::size_t in_sync, bool has_eligible) {
+        view = test::quorum_of(3, voters, {{"orders", min_isr, {{{0, 1, 2}, {0, 1, 2}}}}});
+        return why_copy_would_stay(view, goal, find_replaced_replica(goal, view).value(), in_sync,
+                                   has_eligible);
+    };
+    EXPECT_EQ(why(3, 2, 2, true), "");
+    EXPECT_EQ(why(3, 3, 2, false), "");
+    EXPECT_THAT(why(3, 5, 2, true),
+                HasSubstr("Run `ballast topic alter orders --config min.insync.replicas=2`"));
+    EXPECT_THAT(why(3, 2, 1, true), HasSubstr("Bring the other replicas back in sync"));
+    EXPECT_THAT(why(1, 2, 2, false), HasSubstr("`ballast rebalance --leave kafka-0`"));
+    set_isr({0, 1, 2});
+    test::node(view, "kafka-0").clears_checkpoints = false;
+    EXPECT_THAT(
+        why_copy_would_stay(view, goal, find_replaced_replica(goal, view).value(), 2, false),
+        HasSubstr("too old"));
 }
 
 TEST_F(DamagedCopy, NothingChangesIfTheSoundCopyHasFallenOutOfSync) {
