@@ -8,6 +8,7 @@
 #include "common/cluster/replication_password.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/controller_listeners.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/protocol_version.hpp"
@@ -39,7 +40,7 @@ class ListenerKeys {
         // Otherwise Kafka refuses a renewed certificate with another subject or fewer SANs. The
         // agent checks for the names that matter (agent/secrets/tls_ports.hpp).
         for (const auto* const key : {"ssl.allow.dn.changes", "ssl.allow.san.changes"}) {
-            if (!listener_setting(document.kafka, listener_, key)) {
+            if (!listener_setting(with_shared_listener_settings(document), listener_, key)) {
                 set(key, "true");
             }
         }
@@ -186,8 +187,9 @@ void add_controllers_login(const Document& document, const NodePaths& paths, Pro
 bool controllers_reload_themselves(const Document& document) {
     const auto minor = document::minor_version(document.kafka.version);
     const auto needs_factory = [&](const document::BrokersListener& listener) {
-        return listener.tls && !listener_setting(document.kafka, to_lower(listener.name),
-                                                 "ssl.engine.factory.class");
+        return listener.tls &&
+               !listener_setting(with_shared_listener_settings(document), to_lower(listener.name),
+                                 "ssl.engine.factory.class");
     };
     return document.controllers.replicas > 0 &&
            (minor.starts_with("3.") || minor == "4.0" || minor == "4.1" || minor == "4.2") &&

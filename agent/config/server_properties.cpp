@@ -15,6 +15,7 @@
 #include "common/document/broker_ids.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/controller_listeners.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/members.hpp"
 #include "common/document/pools.hpp"
@@ -231,7 +232,7 @@ std::string render_server_properties(const document::Document& document,
     if (paths.may_gate_clients && has_client_gate(identity)) {
         add_client_gate(document, merged);
     }
-    merged.insert(document.kafka.config.begin(), document.kafka.config.end());
+    merged.merge(with_shared_listener_settings(document).config);
     if (identity.role == Role::controller || identity.has_left_zookeeper()) {
         merged.erase(std::string(document::kProtocolKey));  // feature levels take its place
         // Its ACLs have come along; the class reads them from ZooKeeper alone.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/cluster/ports.hpp"
+#include "common/document/listener_pairs.hpp"
 
 namespace ballast::document {
 namespace {
@@ -54,6 +55,7 @@ Document with_meetings_kept(const Document& present, Document wanted) {
     after.replication_moves =
         before.replication_moves && before.replication_tls == after.replication_tls;
     after.zookeeper_moves = before.zookeeper_moves && before.zookeeper_tls == after.zookeeper_tls;
+    after.shares_listener_settings = shares_listener_settings_after(present, wanted);
     return wanted;
 }
 

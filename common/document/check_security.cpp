@@ -9,6 +9,7 @@
 #include "common/cluster/ports.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/checks.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/role_settings.hpp"
 #include "common/net/address.hpp"
@@ -159,7 +160,7 @@ void check_replication(const Document& document, Findings& out) {
 
 }  // namespace
 
-std::array<std::pair<std::string_view, std::string>, 13> settings_of(const Security& security) {
+std::array<std::pair<std::string_view, std::string>, 14> settings_of(const Security& security) {
     return {{{"tls.certificates", security.certificates},
              {"tls.replication", security.replication_tls ? "true" : ""},
              {"tls.replicationPort", security.replication_port == ports::kReplication
@@ -169,6 +170,7 @@ std::array<std::pair<std::string_view, std::string>, 13> settings_of(const Secur
              {"tls.controllerPort", security.controller_port == ports::kController
                                         ? ""
                                         : std::to_string(security.controller_port)},
+             {kSharedListenerSettingsKey, security.shares_listener_settings ? "true" : ""},
              {"tls.zookeeper", security.zookeeper_tls ? "true" : ""},
              {"tls.zookeeperMoves", security.zookeeper_moves ? "true" : ""},
              {"kerberos.realm", security.realm},

@@ -10,6 +10,7 @@
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/config_keys.hpp"
 #include "common/document/config_values.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/owned_keys.hpp"
 #include "common/document/role_settings.hpp"
@@ -277,6 +278,41 @@ void review_references(const Document& document, const Document* accepted, Findi
     }
 }
 
+// Kafka reads a listener's settings only under its name in lower case.
+void review_listener_keys(const Document& document, const Document* accepted, Findings& refused,
+                          Findings& warnings) {
+    constexpr std::string_view kPrefix = "listener.name.";
+    std::vector<std::string> names{std::string(kClients), "replication"};
+    const bool has_controllers = !has_zookeeper(document) || is_migrating(document);
+    if (has_controllers) {
+        names.emplace_back("controller");
+    }
+    for (const auto& listener : further_listeners(document.kafka)) {
+        names.push_back(listener.name);
+    }
+    for (const auto& [key, value] : document.kafka.config) {
+        if (!key.starts_with(kPrefix) || has_control_character(key) ||
+            find_owned_key(Role::kafka, key)) {
+            continue;
+        }
+        const auto name =
+            key.substr(kPrefix.size(), key.find('.', kPrefix.size()) - kPrefix.size());
+        if (std::ranges::count(names, name) > 0 || name == "replication2") {
+            continue;
+        }
+        if (!has_controllers || name != "controller2") {
+            warnings.add(
+                "kafka.config." + key,
+                fmt::format("the cluster has no listener '{}', so Kafka ignores this key", name),
+                "use one of " + join(names, ", "));
+        } else if (is_own_controller_key(key, name)) {
+            (accepted != nullptr && accepted->kafka.config.contains(key) ? warnings : refused)
+                .add("kafka.config." + key,
+                     "Ballast sets this key: it configures the controller listener", "remove it");
+        }
+    }
+}
+
 void warn_of_min_isr(const Document& document, Findings& warnings) {
     const auto now = replication_of(document.kafka);
     const auto compare = [&](const std::string& key, int least, int factor) {
@@ -301,6 +337,7 @@ void review_config(const Document& document, const Document* accepted, Findings&
     }
     review_authorizer(document, accepted, refused, warnings);
     review_references(document, accepted, refused, warnings);
+    review_listener_keys(document, accepted, refused, warnings);
     warn_of_min_isr(document, warnings);
 }
 

@@ -130,6 +130,7 @@ struct Security {
     std::string oauth_keys;  // a URL: JWKS
     std::string oauth_audience;
     Vault vault = {};
+    bool shares_listener_settings = false;  // Ballast writes it (listener_pairs.hpp).
 };
 
 // By their keys.
@@ -137,7 +138,7 @@ std::array<std::pair<std::string, std::string>, 3> metrics_files(const Metrics& 
 
 // Each by its key, as text; empty where it is not set.
 constexpr std::string_view kKdcKey = "kerberos.kdc";
-std::array<std::pair<std::string_view, std::string>, 13> settings_of(const Security& security);
+std::array<std::pair<std::string_view, std::string>, 14> settings_of(const Security& security);
 // Behind "secrets.vault.".
 std::array<std::pair<std::string_view, std::string>, 7> settings_of(const Vault& vault);
 

@@ -7,6 +7,7 @@
 #include "common/cluster/ports.hpp"
 #include "common/document/checks.hpp"
 #include "common/document/document.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/migration.hpp"
 #include "common/document/protocol_version.hpp"
 
@@ -14,8 +15,6 @@ namespace ballast::document {
 namespace {
 
 constexpr const char* kController = "controller";
-constexpr std::array<std::string_view, 2> kOfControllers{"listener.name.controller.",
-                                                         "sasl.mechanism.controller.protocol"};
 
 void check_controllers(const Kafka& kafka, Findings& out) {
     for (std::size_t i = 0; i < kafka.listeners.size(); ++i) {
@@ -29,8 +28,8 @@ void check_controllers(const Kafka& kafka, Findings& out) {
         }
     }
     for (const auto& [key, value] : kafka.config) {
-        if (std::ranges::any_of(kOfControllers,
-                                [&](std::string_view own) { return key.starts_with(own); })) {
+        if (is_own_controller_key(key, kController) ||
+            key == "sasl.mechanism.controller.protocol") {
             out.add("kafka.config." + key,
                     "Ballast sets this key: it configures the controller listener", "remove it");
         }

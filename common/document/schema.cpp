@@ -242,6 +242,10 @@ constexpr std::array kSchema{
               "The port of the KRaft controllers. It changes when a running cluster switches "
               "`tls.replication`.",
               kManaged, into<read_integer, BALLAST_MEMBER(security.controller_port)>},
+    SchemaKey{"tls.sharedListenerSettings", "boolean", "`false`", kBooleans,
+              "Whether the [settings of the inter-broker and controller "
+              "listeners](../security.md#inter-broker-tls) also apply under their other names.",
+              kManaged, into<read_boolean, BALLAST_MEMBER(security.shares_listener_settings)>},
     SchemaKey{"tls.zookeeper", "boolean", "`false`", kBooleans,
               "Whether ZooKeeper servers, brokers and agents connect to ZooKeeper with TLS and "
               "authentication. It requires `zookeeper.version` 3.8.5 or later.",

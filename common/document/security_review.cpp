@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/controller_listeners.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/listeners.hpp"
 #include "common/document/principals.hpp"
 #include "common/document/tls_settings.hpp"
@@ -24,7 +25,10 @@ constexpr std::array<std::string_view, 6> kConflictingStoreKeys{
 
 class SecurityReview {
   public:
-    explicit SecurityReview(const Document& document) : document_(document) {
+    SecurityReview(const Document& document, bool shares_listener_settings)
+        : written_(document.kafka), document_(document) {
+        document_.security.shares_listener_settings = shares_listener_settings;
+        document_.kafka = with_shared_listener_settings(document_);
         const auto& security = document.security;
         for (const auto& listener : document.kafka.listeners) {
             if (listener.tls) {
@@ -52,11 +56,14 @@ class SecurityReview {
     const std::vector<Problem>& warnings() const { return warnings_; }
 
   private:
-    const Document& document_;
+    const Kafka& written_;
+    Document document_;  // It has the settings that a pair of listeners shares.
     std::vector<Problem> errors_;
     std::vector<Problem> warnings_;
 
-    static std::string path(std::string_view key) { return fmt::format("kafka.config.{}", key); }
+    std::string path(std::string_view key) const {
+        return "kafka.config." + written_listener_key(written_, std::string(key));
+    }
     static void add(std::vector<Problem>& to, std::string key, std::string message,
                     std::string hint) {
         if (std::ranges::none_of(to, [&](const Problem& known) {
@@ -257,9 +264,12 @@ class SecurityReview {
 
 void review_security(const Document& document, const Document* accepted, Findings& refused,
                      Findings& warnings) {
-    const SecurityReview review(document);
+    const SecurityReview review(
+        document, accepted == nullptr || shares_listener_settings_after(*accepted, document));
     const auto before =
-        accepted == nullptr ? std::vector<Problem>() : SecurityReview(*accepted).errors();
+        accepted == nullptr
+            ? std::vector<Problem>()
+            : SecurityReview(*accepted, accepted->security.shares_listener_settings).errors();
     for (const auto& error : review.errors()) {
         const bool stood = std::ranges::any_of(before, [&](const Problem& old) {
             return old.key == error.key && old.message == error.message;

@@ -124,7 +124,7 @@ net::awaitable<Result<std::vector<SettingVerdict>>> judge(Conversation& kafka,
         }
         verdict.previous = cluster_value(entries, verdict.setting.name);
         if (auto value = trial_value(verdict.setting, entries);
-            value && verdict.result == SettingClass::live) {
+            value && verdict.result != SettingClass::refused) {
             CO_TRY(const auto refusal,
                    co_await kafka.alter(next_step({{verdict.setting.name, value}}, entries), true,
                                         Reach::this_broker));

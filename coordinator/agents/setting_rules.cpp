@@ -94,19 +94,14 @@ std::optional<GivenByHand> given_by_hand(const ConfigEntry& entry, const BrokerS
     return GivenByHand{.value = given->value.value_or("(hidden)"), .to_one = one != nullptr};
 }
 
-// Who gave it meant it. Empty: nothing is in the way.
-std::string objection_to(const BrokerSetting& wanted, const ConfigEntry& entry,
-                         const BrokerSettings& own) {
+// Returns the value that was set by hand, unless all brokers have just the wanted one.
+std::optional<std::string> drift_from(const BrokerSetting& wanted, const ConfigEntry& entry,
+                                      const BrokerSettings& own) {
     const auto given = given_by_hand(entry, own);
     if (!given || (!given->to_one && wanted.value && is_same(*wanted.value, given->value))) {
-        return {};
+        return std::nullopt;
     }
-    return fmt::format(
-        "{} was set to {} as a dynamic broker configuration outside Ballast, which overrides the "
-        "cluster configuration. Put that value in the cluster configuration, or remove the "
-        "override with `ballast kafka configs --alter --entity-type brokers {} --delete-config {}`",
-        wanted.name, given->value, given->to_one ? "--entity-name ID" : "--entity-default",
-        wanted.name);
+    return given->value;
 }
 
 }  // namespace
@@ -155,11 +150,7 @@ SettingVerdict judge_setting(const BrokerSetting& wanted, const std::vector<Conf
     if (entry == nullptr) {
         return verdict;
     }
-    verdict.why = objection_to(verdict.setting, *entry, own);
-    if (!verdict.why.empty()) {
-        verdict.result = SettingClass::refused;
-        return verdict;
-    }
+    verdict.drift = drift_from(verdict.setting, *entry, own);
     // Without a value the broker's file counts, and that is of its last start.
     const bool has_way_back = verdict.setting.value.has_value() ||
                               find_source(*entry, ConfigSource::static_broker) == nullptr;
@@ -203,11 +194,16 @@ std::optional<std::string> trial_value(const BrokerSetting& setting,
         return std::nullopt;
     }
     const auto* const entry = find_entry(entries, setting.name);
-    if (setting.value || entry == nullptr) {
-        return setting.value;
+    if (entry == nullptr || entry->read_only || entry->sensitive) {
+        return std::nullopt;
     }
-    const auto* const fallback = find_source(*entry, ConfigSource::built_in);
-    // A synonym has another unit, and a value in a file makes the removal a restart.
+    if (setting.value) {
+        return setting.value->contains("${") ? std::nullopt : setting.value;
+    }
+    const auto* const in_file = find_source(*entry, ConfigSource::static_broker);
+    const auto* const fallback =
+        in_file != nullptr ? in_file : find_source(*entry, ConfigSource::built_in);
+    // A synonym has another unit.
     return fallback != nullptr && fallback->name == setting.name ? fallback->value : std::nullopt;
 }
 

@@ -24,8 +24,7 @@ std::optional<std::string> file_value(const std::vector<kafka::ConfigEntry>& ent
 // Kafka changes some settings under another name only: log.retention.hours as log.retention.ms.
 BrokerSetting as_kafka_takes_it(const BrokerSetting& setting);
 
-// Of one that Kafka has not been asked to take yet; `own` are those that Ballast has set. Kafka's
-// own overrides that somebody else set are not overwritten.
+// Of one that Kafka has not been asked to take yet; `own` are those that Ballast has set.
 SettingVerdict judge_setting(const BrokerSetting& wanted,
                              const std::vector<kafka::ConfigEntry>& entries,
                              const BrokerSettings& own);

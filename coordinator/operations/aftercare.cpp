@@ -103,7 +103,7 @@ boost::asio::awaitable<void> Aftercare::remove_overrides_left(std::uint64_t epoc
     }
     const auto id = left->id;
     const auto order =
-        order_to_store(left->work.document.rollout.overrides, overrides_, situation(epoch));
+        order_to_store(undone_overrides(left->work.document.rollout), overrides_, situation(epoch));
     if (!order || !co_await send(*order, epoch, RunnerTimes{}.answer)) {
         co_return;
     }

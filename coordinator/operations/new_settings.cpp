@@ -45,6 +45,16 @@ Batch all_waiting(const Operation& operation) {
     return batch;
 }
 
+void begin_spread(SettingsRollout& rollout) {
+    rollout.has_spread = true;
+    for (const auto& [broker, name, value] : rollout.replaced) {
+        if (const agent_api::DynamicSetting removal{broker, name};
+            std::ranges::count(rollout.overrides, removal) == 0) {
+            rollout.overrides.push_back(removal);
+        }
+    }
+}
+
 // One step of a trial, of the change for all brokers, or of taking either back. The nodes stay in
 // progress throughout, so no pause or other operation can come between an override and its removal.
 class Rollout {
@@ -139,9 +149,10 @@ class Rollout {
     }
 
     void order(OrderKind kind, const Member& member, const BrokerSettings& settings) {
-        auto own = rollout_.overrides;
-        std::erase_if(
-            own, [&](const auto& one) { return one.broker != std::to_string(member.seen->id); });
+        auto own = override_changes();
+        std::erase_if(own, [&](const auto& one) {
+            return one.broker != std::to_string(member.seen->id) || one.value;
+        });
         step_.orders.push_back({.kind = kind,
                                 .node = member.node->name,
                                 .command_id = member.node->command_id,
@@ -150,9 +161,14 @@ class Rollout {
                                 .dynamic = std::move(own)});
     }
 
+    // Each override is removed. While the change is taken back, those that it replaced return.
+    agent_api::DynamicSettings override_changes() const {
+        return rollout_.is_undoing ? undone_overrides(rollout_) : rollout_.overrides;
+    }
+
     agent_api::DynamicSettings with_overrides(const BrokerSettings& settings) const {
         auto changes = cluster_wide(settings);
-        changes.insert(changes.end(), rollout_.overrides.begin(), rollout_.overrides.end());
+        std::ranges::move(override_changes(), std::back_inserter(changes));
         return changes;
     }
 
@@ -247,7 +263,7 @@ class Rollout {
         if (member.attention->has_settings && has_lasted(member, kTrialTime)) {
             operation_.tell(now_.wall, fmt::format("{} has served with the new settings for {}",
                                                    member.node->name, format_duration(kTrialTime)));
-            rollout_.has_spread = true;
+            begin_spread(rollout_);
             begin_phase();
             take_in_hand(row_of(operation_.work.kind).turns, all_waiting(operation_), operation_,
                          attention_, now_);
@@ -296,8 +312,8 @@ class Rollout {
 
     // Whether the brokers themselves have removed all overrides.
     bool have_withdrawn(const Members& members) const {
-        return std::ranges::all_of(rollout_.overrides, [&](const auto& one) {
-            return std::ranges::any_of(members, [&](const Member& member) {
+        return std::ranges::all_of(override_changes(), [&](const auto& one) {
+            return !one.value && std::ranges::any_of(members, [&](const Member& member) {
                 return member.attention->has_settings &&
                        one.broker == std::to_string(member.seen->id);
             });
@@ -340,7 +356,8 @@ class Rollout {
         std::erase_if(members, [](const Member& one) { return one.node->turn != Turn::in_hand; });
         send_to_serving(members, settings);
         if (lasting < std::ssize(members)) {
-            if (rollout_.is_repair && is_stuck(members)) {
+            // The override that is replaced may be what keeps its broker from answering.
+            if ((rollout_.is_repair || !rollout_.replaced.empty()) && is_stuck(members)) {
                 store(settings);
             }
         } else if (have_withdrawn(members) || store({})) {
@@ -427,7 +444,7 @@ std::optional<Batch> next_settings(Operation& operation, Attention& attention, c
     auto& rollout = operation.work.document.rollout;
     attention.stored_settings = {};
     if (rollout.trial_node.empty()) {
-        rollout.has_spread = true;
+        begin_spread(rollout);
         return batch;
     }
     const auto* const broker = find_node(now.view, rollout.trial_node);

@@ -115,6 +115,9 @@ void put_rollout(const SettingsRollout& rollout, Json::Value& out) {
     out["undoing"] = rollout.is_undoing;
     out["failure_code"] = rollout.failure_code;
     out["failure"] = rollout.failure;
+    if (!rollout.replaced.empty()) {
+        put_dynamic_settings(rollout.replaced, out["replaced"]);
+    }
 }
 
 Result<SettingsRollout> read_rollout(const Json::Value& object) {
@@ -129,6 +132,9 @@ Result<SettingsRollout> read_rollout(const Json::Value& object) {
     TRY(rollout.is_undoing, view.boolean_or("undoing", false));
     TRY(rollout.failure_code, view.string("failure_code"));
     TRY(rollout.failure, view.string("failure"));
+    if (view.has("replaced")) {
+        TRY(rollout.replaced, agent_api::read_dynamic_settings(object["replaced"]));
+    }
     return rollout;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "coordinator/guard/risky_settings.hpp"
 #include "coordinator/operations/new_settings.hpp"
 #include "coordinator/operations/operation_book.hpp"
 #include "coordinator/plan/evidence.hpp"
@@ -12,6 +13,20 @@ namespace ballast::coordinator {
 bool has_left_overrides(const Operation& operation) {
     const auto& rollout = operation.work.document.rollout;
     return is_over(operation.state) && !rollout.is_repair && !rollout.overrides.empty();
+}
+
+agent_api::DynamicSettings undone_overrides(const SettingsRollout& rollout) {
+    auto changes = rollout.overrides;
+    for (auto& change : changes) {
+        for (const auto& [broker, name, value] : rollout.replaced) {
+            // As for a cluster-wide value, nobody has consented to a return that can lose records.
+            if (broker == change.broker && name == change.name &&
+                (!rollout.has_spread || guard::setting_risk(name, {}, {}).empty())) {
+                change.value = value;
+            }
+        }
+    }
+    return changes;
 }
 
 std::optional<Order> order_to_store(agent_api::DynamicSettings changes,

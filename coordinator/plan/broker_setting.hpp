@@ -29,6 +29,9 @@ struct SettingsRollout {
     bool is_undoing = false;
     std::string failure_code = {};  // Both are empty if it undoes for a pause or a cancel.
     std::string failure = {};
+    // Somebody set these on single brokers. The change removes them, and a failure brings back
+    // those that have a value here.
+    agent_api::DynamicSettings replaced = {};
 
     bool operator==(const SettingsRollout&) const = default;
 };
@@ -45,10 +48,12 @@ struct SettingVerdict {
     SettingClass result = SettingClass::restart;
     BrokerSetting setting;  // as Kafka takes it: it may have another name there
     std::string why;        // it is refused
-    // These are known only for a live setting.
+    // These are known only for a setting that Kafka can change while it runs.
     std::string node = {};                        // This broker was asked, and tries it first.
     std::optional<std::string> trial_value = {};  // There is none if it cannot be tried there.
     std::optional<std::string> previous = {};     // This is the present cluster-wide value.
+    // Somebody set this value by hand, for all brokers or for the one that was asked.
+    std::optional<std::string> drift = {};
 
     bool operator==(const SettingVerdict&) const = default;
 };

@@ -9,10 +9,13 @@
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/config_review.hpp"
 #include "common/document/config_values.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/pools.hpp"
 #include "common/document/protocol_version.hpp"
 #include "common/document/role_settings.hpp"
+#include "common/kafka/state_topics.hpp"
 #include "coordinator/guard/risky_settings.hpp"
 #include "coordinator/plan/controller_switch.hpp"
 #include "coordinator/plan/failing_nodes.hpp"
@@ -107,6 +110,32 @@ std::optional<Blocker> old_agent_blocker(const DocumentChange& change, const Clu
     return std::nullopt;
 }
 
+std::optional<Blocker> listener_pair_blocker(const document::Document& from,
+                                             const document::Document& to,
+                                             const ClusterView& view) {
+    const auto tiered = to.kafka.config.find(document::kRemoteLogListenerKey);
+    if (from.security.replication_tls != to.security.replication_tls &&
+        tiered != to.kafka.config.end() &&
+        to_upper(trim(tiered->second)).starts_with("REPLICATION")) {
+        return Blocker{.code = "NOT_WHILE_IT_RUNS",
+                       .message = fmt::format(
+                           "tls.replication: the switch closes the listener that {} names; first "
+                           "set that key to a client listener",
+                           document::kRemoteLogListenerKey)};
+    }
+    const auto old = std::ranges::find_if(view.nodes, [](const NodeView& node) {
+        return node.heard && !node.shares_listener_settings;
+    });
+    if (old == view.nodes.end() || !needs_listener_pairs(from, to)) {
+        return std::nullopt;
+    }
+    return Blocker{.code = "NOT_WHILE_IT_RUNS",
+                   .message = fmt::format(
+                       "the agent of {} is too old for the settings of the inter-broker and "
+                       "controller listeners; first {}",
+                       old->name, remedy(view.own.deployment, Remedy::upgrade_agents))};
+}
+
 bool is_about(const DocumentChange::Difference& difference, std::string_view setting) {
     return difference.parts.key == fmt::format("kafka.config.{}", setting);
 }
@@ -177,6 +206,40 @@ bool may_lose_records(const std::string& key, const document::Document& from,
     return !guard::configuration_risk(setting, value_in(from), value_in(to)).empty();
 }
 
+// A restart changes only the brokers' files, which a dynamic value overrides.
+std::string why_drift_hides(const SettingVerdict& verdict) {
+    return fmt::format(
+        "{0} was set to {1} as a dynamic broker configuration outside Ballast, which would "
+        "override "
+        "this change. {2}, or remove the override first with `ballast drift reset {0}`",
+        verdict.setting.name, verdict.drift.value_or(""),
+        verdict.result == SettingClass::live
+            ? "Apply the new value without the changes that need a restart"
+            : "Put that value or a new one in the cluster configuration under that name");
+}
+
+// Kafka creates the index of tiered storage without a size limit of its own.
+void warn_of_limited_index(DocumentChange& change, const document::Document& to,
+                           const ClusterView& view) {
+    const auto topics = view.kafka.partitions.topics();
+    const bool is_tiered =
+        to.kafka.config.contains("remote.log.storage.system.enable") ||
+        std::ranges::count(topics, kafka::kRemoteLogMetadata, &TopicEntry::name) > 0;
+    for (auto& difference : change.differences) {
+        const auto& [key, before, after] = difference.parts;
+        if (is_tiered && difference.may_lose &&
+            (key.ends_with("remote.log.metadata.topic.retention.ms") ||
+             (is_about(difference, "log.retention.bytes") &&
+              parse_integer(after).value_or(-1) >= 0))) {
+            difference.what += fmt::format(
+                " (records in tiered storage are lost if that limit applies to their index; exempt "
+                "it with `ballast topic alter {} --config retention.ms=-1 --config "
+                "retention.bytes=-1`)",
+                kafka::kRemoteLogMetadata);
+        }
+    }
+}
+
 constexpr const char* kMinInsync = "min.insync.replicas";
 
 // A value that only brokers can resolve, like ${dir:...}, may be lower.
@@ -194,7 +257,8 @@ bool keeps_min_isr(const document::Document& from, const document::Document& to)
 bool is_for_controllers(std::string_view key) {
     return key == "kafka.version" || key == "kafka.plugins" || key == "metrics.rules.kafka" ||
            key.starts_with("kafka.config.") || key.starts_with("authorization.") ||
-           key.starts_with("tls.replication") || key == "tls.controllerPort";
+           key.starts_with("tls.replication") || key == "tls.controllerPort" ||
+           key == document::kSharedListenerSettingsKey;
 }
 
 bool DocumentChange::may_lose() const {
@@ -269,12 +333,21 @@ DocumentChange compare_documents(const document::Document& from, const document:
                              listener->name, listener->port),
              .node = {}});
     }
-    for (auto blocker : {protocol_blocker(from, to), version_blocker(from, to),
-                         zookeeper_blocker(from, to), controller_switch_refusal(from, to, view),
-                         old_agent_blocker(change, view), buffer_blocker(from, to, view)}) {
+    for (auto blocker :
+         {protocol_blocker(from, to), version_blocker(from, to), zookeeper_blocker(from, to),
+          controller_switch_refusal(from, to, view), old_agent_blocker(change, view),
+          listener_pair_blocker(from, to, view), buffer_blocker(from, to, view)}) {
         if (blocker) {
             change.refused.push_back(*std::move(blocker));
         }
+    }
+    warn_of_limited_index(change, to, view);
+    if (to.security.shares_listener_settings && !from.security.shares_listener_settings &&
+        needs_shared_listener_settings(from)) {
+        change.warnings.emplace_back(
+            "some listener.name.* settings have had no effect, because their listener runs under "
+            "its other name, as after a switch of tls.replication; this change restarts the nodes "
+            "with them");
     }
     if (const auto blocked = blocked_by_default_min_isr(from, to, view); blocked.count > 0) {
         change.blocks_writes = fmt::format(
@@ -318,10 +391,20 @@ BrokerSettings changed_settings(const document::Document& from, const document::
 
 void judge_change(DocumentChange& change, const std::vector<SettingVerdict>& verdicts,
                   const ClusterView& view) {
+    const auto is_live = [&](const DocumentChange::Difference& difference) {
+        return difference.restarts == "none" ||
+               std::ranges::any_of(verdicts, [&](const SettingVerdict& verdict) {
+                   return verdict.result == SettingClass::live && is_about(difference, verdict.key);
+               });
+    };
+    const bool restarts =
+        is_named_twice(verdicts) || !std::ranges::all_of(change.differences, is_live);
     for (const auto& verdict : verdicts) {
-        if (verdict.result == SettingClass::refused) {
+        if (verdict.result == SettingClass::refused || (restarts && verdict.drift)) {
             change.refused.push_back(
-                {.code = "SETTING_REFUSED", .message = verdict.why, .node = {}});
+                {.code = "SETTING_REFUSED",
+                 .message = verdict.why.empty() ? why_drift_hides(verdict) : verdict.why,
+                 .node = {}});
             for (auto& difference : change.differences) {
                 if (is_about(difference, verdict.key)) {
                     difference.restarts.clear();
@@ -329,14 +412,7 @@ void judge_change(DocumentChange& change, const std::vector<SettingVerdict>& ver
             }
         }
     }
-    const auto is_live = [&](const DocumentChange::Difference& difference) {
-        return difference.restarts == "none" ||
-               std::ranges::any_of(verdicts, [&](const SettingVerdict& verdict) {
-                   return verdict.result == SettingClass::live && is_about(difference, verdict.key);
-               });
-    };
-    if (!change.refused.empty() || change.differences.empty() || is_named_twice(verdicts) ||
-        !std::ranges::all_of(change.differences, is_live)) {
+    if (!change.refused.empty() || change.differences.empty() || restarts) {
         return;
     }
     for (auto& difference : change.differences) {
@@ -345,12 +421,6 @@ void judge_change(DocumentChange& change, const std::vector<SettingVerdict>& ver
     for (const auto& verdict : verdicts) {
         change.settings.push_back(verdict.setting);
     }
-    std::erase_if(change.nodes, [&](const std::string& name) {
-        const auto node = std::ranges::find(view.nodes, name, &NodeView::name);
-        return node == view.nodes.end() ||
-               (!is_failing(view, *node) &&
-                (node->state != "SERVING" || node->role != Role::kafka));
-    });
     plan_trial(change, verdicts, view);
 }
 

@@ -9,6 +9,7 @@
 
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/controller_listeners.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/principals.hpp"
 
 namespace ballast::coordinator {
@@ -165,6 +166,7 @@ Document at_rest(const Document& present, Document wanted) {
     for (const auto& row : kRows) {
         row.rest(present, wanted);
     }
+    wanted.security.shares_listener_settings = shares_listener_settings_after(present, wanted);
     return wanted;
 }
 
@@ -178,6 +180,10 @@ std::vector<DocumentOnTheWay> documents_between(const Document& from, const Docu
         for (const auto& row : kRows) {
             const auto what = row.step(before, next.document);
             next.what += next.what.empty() || what.empty() ? what : "; " + what;
+        }
+        if (auto& security = next.document.security;
+            security.replication_moves && !to.security.replication_moves) {
+            security.shares_listener_settings = needs_shared_listener_settings(next.document);
         }
         way.push_back(std::move(next));
     } while (document::revision(way.back().document) != end && way.size() < kMostSteps);

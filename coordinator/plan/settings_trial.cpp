@@ -13,6 +13,7 @@
 #include "common/cluster/role_keys.hpp"
 #include "common/document/config_values.hpp"
 #include "common/document/pools.hpp"
+#include "common/document/secrets.hpp"
 #include "coordinator/guard/risky_settings.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/failing_nodes.hpp"
@@ -58,6 +59,11 @@ const NodeView* choose_trial_broker(const ClusterView& view) {
 
 void plan_trial(DocumentChange& change, const std::vector<SettingVerdict>& verdicts,
                 const ClusterView& view) {
+    std::erase_if(change.nodes, [&](const std::string& name) {
+        const auto* const node = find_node(view, name);
+        return node == nullptr || (!is_failing(view, *node) &&
+                                   (node->state != "SERVING" || node->role != Role::kafka));
+    });
     auto& rollout = change.rollout;
     for (const auto& verdict : verdicts) {
         const auto& [name, value] = verdict.setting;
@@ -70,7 +76,8 @@ void plan_trial(DocumentChange& change, const std::vector<SettingVerdict>& verdi
                 verdict.key, value ? "set" : "removed"));
         }
         // Nobody has consented to a way back that can lose records or block writes.
-        if (guard::setting_risk(name, {}, {}).empty()) {
+        if (guard::setting_risk(name, {}, {}).empty() &&
+            (verdict.previous || !document::is_secret(name))) {
             rollout.previous.push_back({name, verdict.previous});
         }
     }

@@ -9,7 +9,8 @@ namespace ballast::coordinator {
 // serves.
 const NodeView* choose_trial_broker(const ClusterView& view);
 
-// Adds the trial and its warnings to a change that needs no restart.
+// Adds the trial and its warnings to a change that needs no restart, and leaves out the nodes that
+// neither serve nor fail.
 void plan_trial(DocumentChange& change, const std::vector<SettingVerdict>& verdicts,
                 const ClusterView& view);
 

@@ -17,6 +17,7 @@
 #include "coordinator/plan/ensemble.hpp"
 #include "coordinator/plan/evidence.hpp"
 #include "coordinator/plan/failing_nodes.hpp"
+#include "coordinator/plan/settings_trial.hpp"
 #include "coordinator/upkeep/settings_plan.hpp"
 
 namespace ballast::coordinator {
@@ -62,6 +63,30 @@ bool can_be_killed_by_setting(const NodeView& node) {
                                            : node.crash.substr(0, node.crash.find(':'))) > 0;
 }
 
+// A failed disk or a kill is no reason to do without the trial.
+bool do_settings_crash_brokers(const ClusterView& view) {
+    return std::ranges::any_of(nodes_of(view, Role::kafka), [&](const NodeView* node) {
+        return is_crashing(view, *node) && can_be_killed_by_setting(*node);
+    });
+}
+
+// The agent masks a secret, so that cannot be set again.
+agent_api::DynamicSetting restorable(agent_api::DynamicSetting setting) {
+    if (setting.value.value_or("").contains(document::kSecretShown)) {
+        setting.value.reset();
+    }
+    return setting;
+}
+
+// A repair takes nothing back, so it only has to remove the overrides.
+void make_repair(SettingsRollout& rollout) {
+    agent_api::DynamicSettings overrides;
+    for (const auto& one : rollout.replaced) {
+        overrides.push_back({one.broker, one.name});
+    }
+    rollout = {.is_repair = true, .overrides = std::move(overrides)};
+}
+
 bool concerns_security(std::string_view name) {
     return name.contains("ssl.") || name.contains("sasl.") || name.contains("principal") ||
            name.contains("security") || name.ends_with("listeners");
@@ -75,17 +100,13 @@ void plan_settings_repair(DocumentChange& change, const document::Document& from
     if (!change.refused.empty() || !has_crashing_broker(view)) {
         return;
     }
-    // A failed disk or a kill is no reason to do without the trial.
-    const bool is_urgent =
-        std::ranges::any_of(nodes_of(view, Role::kafka), [&](const NodeView* node) {
-            return is_crashing(view, *node) && can_be_killed_by_setting(*node);
-        });
+    const bool is_urgent = do_settings_crash_brokers(view);
     if (!change.settings.empty()) {
         if (is_urgent && change.blocks_writes.empty() &&
             std::ranges::all_of(change.settings,
                                 [&](const auto& one) { return is_earlier_value(one, book); }) &&
             !change.rollout.previous.empty()) {
-            change.rollout = {.is_repair = true};
+            make_repair(change.rollout);
             change.warnings = {
                 "a broker has crashed, so all brokers get these earlier values at once"};
         }
@@ -141,11 +162,39 @@ std::vector<SettingDrift> stored_drift(const agent_api::DynamicSettings& stored,
     return found;
 }
 
+void replace_drift(DocumentChange& change, const std::vector<SettingVerdict>& verdicts,
+                   const agent_api::DynamicSettings& stored, const ClusterView& view) {
+    for (const auto& verdict : verdicts) {
+        const auto& [name, wanted] = verdict.setting;
+        std::set<std::string> values;
+        if (verdict.drift) {
+            values.insert(*verdict.drift);
+        }
+        for (const auto& one : stored) {
+            if (one.name == name && !one.broker.empty() &&
+                find_broker(view, static_cast<int>(parse_integer(one.broker).value_or(-1))) !=
+                    nullptr) {
+                change.rollout.replaced.push_back(restorable(one));
+                values.insert(one.value.value_or(""));
+            }
+        }
+        for (const auto& value : values) {
+            change.differences.push_back(
+                {.what = fmt::format("{} (set by hand): {} -> {}", name, printable(value),
+                                     wanted.value_or("(default)")),
+                 .restarts = "none",
+                 .may_lose = !guard::setting_risk(name, value, wanted).empty(),
+                 .less_secure = concerns_security(name) && value != wanted,
+                 .parts = {.key = name, .before = value, .after = wanted.value_or("(default)")}});
+        }
+    }
+}
+
 Result<DocumentChange> plan_reset(const std::vector<std::string>& keys,
                                   const agent_api::DynamicSettings& stored,
                                   const document::Document& present, const ClusterView& view) {
     const auto configured = documented_settings(present);
-    DocumentChange change{.rollout = {.is_repair = true}};
+    DocumentChange change;
     for (const auto& key : std::set(keys.begin(), keys.end())) {
         if (key == kMinIsrKey) {
             return fail(ErrorKind::refused,
@@ -163,7 +212,7 @@ Result<DocumentChange> plan_reset(const std::vector<std::string>& keys,
             if (broker.empty()) {
                 change.settings.push_back({name, wanted});
             } else {
-                change.rollout.overrides.push_back({broker, name});
+                change.rollout.replaced.push_back(restorable({broker, name, value}));
             }
             // Without its override, a broker may fall back to an older value in its file.
             change.differences.push_back(
@@ -190,7 +239,34 @@ Result<DocumentChange> plan_reset(const std::vector<std::string>& keys,
             change.nodes.push_back(broker->name);
         }
     }
+    if (do_settings_crash_brokers(view) ||
+        std::ranges::none_of(nodes_of(view, Role::kafka), &NodeView::ready)) {
+        make_repair(change.rollout);
+    }
     return change;
+}
+
+BrokerSettings settings_after_reset(const DocumentChange& reset,
+                                    const agent_api::DynamicSettings& stored) {
+    auto after = reset.settings;
+    for (const auto& one : reset.rollout.replaced) {
+        if (!names_setting(after, one.name)) {
+            const auto shared = std::ranges::find_if(stored, [&](const auto& other) {
+                return other.broker.empty() && other.name == one.name;
+            });
+            after.push_back(
+                {one.name, shared == stored.end() ? std::nullopt : restorable(*shared).value});
+        }
+    }
+    return after;
+}
+
+void plan_reset_trial(DocumentChange& reset, const std::vector<SettingVerdict>& verdicts,
+                      const ClusterView& view) {
+    plan_trial(reset, verdicts, view);
+    // It changes no other cluster-wide value, so no other one has to return.
+    std::erase_if(reset.rollout.previous,
+                  [&](const auto& one) { return !names_setting(reset.settings, one.name); });
 }
 
 std::vector<const NodeView*> brokers_killed_by_settings(const ClusterView& view) {

@@ -20,10 +20,21 @@ std::vector<SettingDrift> stored_drift(const agent_api::DynamicSettings& stored,
                                        const BrokerSettings& configured, const BrokerSettings& own,
                                        const ClusterView& view);
 
-// Plans `ballast drift reset`. Errors: refused.
+// Lets a dynamic change replace the values that were set by hand, and judges it against them.
+// `stored` may be empty if it is not known.
+void replace_drift(DocumentChange& change, const std::vector<SettingVerdict>& verdicts,
+                   const agent_api::DynamicSettings& stored, const ClusterView& view);
+
+// Plans `ballast drift reset`. It is a repair if brokers crash, or if none is ready. Otherwise, the
+// caller adds the trial of settings_after_reset(). Errors: refused.
 Result<DocumentChange> plan_reset(const std::vector<std::string>& keys,
                                   const agent_api::DynamicSettings& stored,
                                   const document::Document& present, const ClusterView& view);
+// The cluster-wide value that each of its settings has afterwards.
+BrokerSettings settings_after_reset(const DocumentChange& reset,
+                                    const agent_api::DynamicSettings& stored);
+void plan_reset_trial(DocumentChange& reset, const std::vector<SettingVerdict>& verdicts,
+                      const ClusterView& view);
 
 // The brokers that are down after an exit which a setting could have caused.
 std::vector<const NodeView*> brokers_killed_by_settings(const ClusterView& view);

@@ -78,8 +78,12 @@ CommandSpec drift_reset_spec() {
          .summary = "Remove dynamic configs that were set by hand",
          .text =
              "Removes the dynamic values of these settings from all brokers, so that the cluster "
-             "configuration applies again, and starts the brokers that have crashed. It works "
-             "while no broker can start. If the KRaft quorum has died with them, the nodes first "
+             "configuration applies again, and starts the brokers that have crashed. One broker "
+             "tries "
+             "the configured values first, and a failure brings the removed ones back. While "
+             "brokers "
+             "crash, there is no trial, and it works even if no broker can start. If the KRaft "
+             "quorum has died with them, the nodes first "
              "run with only their controller role.",
          .arguments = {{.value = value(ValueKind::text, "KEY"),
                         .help = "A setting that `ballast drift` lists",

@@ -6,6 +6,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/files.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/cli/config/document_file.hpp"
@@ -117,6 +118,7 @@ Result<void> read_wanted_file(const PrepareInputs& inputs, const DocumentFile& f
     }
     // Until a cluster is known to have run, the file may still correct its first configuration.
     if (!present || !source.has_run) {
+        wanted.security.shares_listener_settings = needs_shared_listener_settings(wanted);
         source.bundled = wanted;
         return {};
     }

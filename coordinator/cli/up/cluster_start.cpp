@@ -9,6 +9,7 @@
 
 #include "common/base/files.hpp"
 #include "common/document/brokers_listeners.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/admin/declared/folder_store.hpp"
 #include "coordinator/cli/config/document_file.hpp"
@@ -77,6 +78,8 @@ Result<void> ClusterStart::open() {
                                  *present_, document::with_protocol_kept(
                                                 *present_, std::move(wanted.document)))
                            : std::move(wanted.document);
+        wanted_.security.shares_listener_settings |=
+            !present_ && needs_shared_listener_settings(wanted_);
         notes_ = std::move(wanted.notes);
         for (const auto& warning : base.warnings) {
             notes_.push_back(document::to_string(warning));

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include "common/base/text.hpp"
 #include "common/cluster/roles.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "common/document/members.hpp"
 #include "common/document/protocol_version.hpp"
 #include "coordinator/agents/setting_rules.hpp"
@@ -72,6 +73,10 @@ Document with_stray_settings(Document present, const Document& wanted, const Clu
     return present;
 }
 
+bool has_drift(const SettingVerdict& verdict) {
+    return verdict.drift.has_value();
+}
+
 // Kafka is asked which settings brokers take while they run; where it does not answer, all restart.
 net::awaitable<DocumentChange> change_to(GateParts& parts, Document from, Document to) {
     const bool finalized =
@@ -85,6 +90,15 @@ net::awaitable<DocumentChange> change_to(GateParts& parts, Document from, Docume
     if (!settings.empty() && parts.judge_settings) {
         if (const auto verdicts = co_await parts.judge_settings(settings)) {
             judge_change(change, *verdicts, *parts.view());
+            if (!change.settings.empty() && parts.agent) {
+                const auto stored = co_await ask_stored_settings(*parts.view(), parts.agent);
+                if (!stored && std::ranges::any_of(*verdicts, has_drift)) {
+                    change.refused.push_back(
+                        {.code = stored.error().code, .message = stored.error().message});
+                }
+                replace_drift(change, *verdicts, stored.value_or(agent_api::DynamicSettings()),
+                              *parts.view());
+            }
         }
     }
     plan_settings_repair(change, from, to, parts.view() ? *parts.view() : *view,
@@ -98,6 +112,41 @@ net::awaitable<DocumentChange> change_to(GateParts& parts, Document from, Docume
         }
     }
     co_return change;
+}
+
+// 0.3.0 ignored some listener settings after a switch of tls.replication. They take effect with a
+// change that restarts the brokers anyway, or that has nothing else to do, but delay no other.
+net::awaitable<Gated<void>> add_ignored_listener_settings(GateParts& parts, const Document& present,
+                                                          Document& wanted,
+                                                          DocumentChange& change) {
+    const bool is_alone = change.differences.empty();
+    if (wanted.security.shares_listener_settings || !needs_shared_listener_settings(wanted) ||
+        !change.refused.empty() ||
+        !(is_alone || std::ranges::count(change.differences, "kafka",
+                                         &DocumentChange::Difference::restarts) > 0)) {
+        co_return Gated<void>();
+    }
+    auto sharing = wanted;
+    sharing.security.shares_listener_settings = true;
+    if (const auto checked = read_wanted(document::to_yaml(sharing), present); !checked) {
+        co_return is_alone ? std::unexpected(checked.error()) : Gated<void>();
+    }
+    auto larger = co_await change_to(parts, present, sharing);
+    if (is_alone || larger.refused.empty()) {
+        wanted = std::move(sharing);
+        change = std::move(larger);
+    }
+    co_return Gated<void>();
+}
+
+// A rollback returns to what the nodes ran, which may be without those settings.
+void keep_ignored_listener_settings(const std::string& text, const Document& present,
+                                    Document& wanted) {
+    if (const auto written = document::read_accepted(text, "");
+        written && present.security.replication_tls == wanted.security.replication_tls &&
+        !written->security.shares_listener_settings) {
+        wanted.security.shares_listener_settings = false;
+    }
 }
 
 Gated<void> check_against(const Result<std::vector<Revision>>& revisions, int against,
@@ -160,8 +209,8 @@ std::unexpected<Refusal> refuse_while_running(const ReviewedChange& reviewed) {
 
 }  // namespace
 
-net::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::string text,
-                                                    int against) {
+net::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::string text, int against,
+                                                    Asker asker) {
     const int base = revision_named_in(text);
     Result<std::vector<Revision>> revisions;
     if (parts.revisions && (against != 0 || base != 0)) {
@@ -172,8 +221,14 @@ net::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::strin
         co_return refused(present.error());
     }
     CO_TRY_VOID(check_against(revisions, against, *present));
-    CO_TRY(const auto wanted, read_wanted(text, *present));
+    CO_TRY(auto wanted, read_wanted(text, *present));
+    if (asker == Asker::cluster) {
+        keep_ignored_listener_settings(text, *present, wanted);
+    }
     auto change = co_await change_to(parts, *present, wanted);
+    if (asker == Asker::person) {
+        CO_TRY_VOID(co_await add_ignored_listener_settings(parts, *present, wanted, change));
+    }
     if (!added_super_users(*present, wanted).empty()) {
         SuperUserHistory history;
         if (parts.super_users) {
@@ -235,7 +290,7 @@ net::awaitable<Gated<OperationRequest>> settle_document(GateParts& parts, Operat
                                                         Asker asker) {
     auto& work = request.work;
     CO_TRY(const auto reviewed,
-           co_await review_change(parts, work.document.text, work.document.against));
+           co_await review_change(parts, work.document.text, work.document.against, asker));
     const auto& [present, wanted, change, base, scaled] = reviewed;
     if (const auto stale = base ? why_stale(base->revision, base->overwritten) : "";
         !stale.empty() && work.document.against == 0) {
@@ -287,12 +342,25 @@ net::awaitable<Gated<OperationRequest>> settle_reset(GateParts& parts, Operation
         co_return refused(present.error());
     }
     const auto stored = co_await ask_stored_settings(*parts.view(), parts.agent);
-    const auto change = stored ? plan_reset(request.reset_keys, *stored, *present, *parts.view())
-                               : std::unexpected(stored.error());
+    auto change = stored ? plan_reset(request.reset_keys, *stored, *present, *parts.view())
+                         : std::unexpected(stored.error());
     if (!change) {
         co_return refused(change.error());
     }
     CO_TRY_VOID(check_consent(*change, request.work));
+    if (!change->rollout.is_repair) {
+        const auto verdicts = co_await parts.judge_settings(settings_after_reset(*change, *stored));
+        if (!verdicts) {
+            co_return refused(
+                {ErrorKind::refused,
+                 fmt::format("no broker could be asked to try the configured values first ({}), so "
+                             "nothing was changed. Try again, or remove the values without a trial "
+                             "with `ballast kafka configs --alter --delete-config`",
+                             verdicts.error().message),
+                 "NOT_KNOWN"});
+        }
+        plan_reset_trial(*change, *verdicts, *parts.view());
+    }
     take_settings(*change, request);
     request.work.options.nodes = change->nodes;
     co_return request;

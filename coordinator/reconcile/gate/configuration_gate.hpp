@@ -23,7 +23,8 @@ struct ReviewedChange {
 
 // Refuses an invalid text, and an `against` other than 0 that is not the current revision.
 boost::asio::awaitable<Gated<ReviewedChange>> review_change(GateParts& parts, std::string text,
-                                                            int against);
+                                                            int against,
+                                                            Asker asker = Asker::person);
 
 // Replaces the refusal of a changed node count by the verdict on the scale operation. Returns notes
 // for the user.

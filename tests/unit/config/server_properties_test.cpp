@@ -40,6 +40,19 @@ TEST(ServerProperties, TwoBuffersOfTheLogCleanerFitIntoASmallHeap) {
               "9000000");
 }
 
+TEST(ServerProperties, TheMovedInterBrokerListenerSharesItsSettingsOnlyOnceThatIsApplied) {
+    const std::string moved =
+        "kafka: {config: {listener.name.replication.ssl.allow.dn.changes: 'false', "
+        "listener.name.replication.max.connections: 7, listener.name.replication2.max.connections: "
+        "8}}\n"
+        "tls: {replication: true, replicationPort: 9089";
+    const std::string key = "listener.name.replication2.ssl.allow.dn.changes";
+    EXPECT_EQ(rendered(moved + "}").at(key), "true");
+    const auto shared = rendered(moved + ", sharedListenerSettings: true}");
+    EXPECT_EQ(shared.at(key), "false");
+    EXPECT_EQ(shared.at("listener.name.replication2.max.connections"), "8");
+}
+
 TEST(ServerProperties, OfTheExample) {
     const auto document = test::parsed(
         "kafka:\n  racks: [a, b, c]\n  config: {num.partitions: 6}\n  storage: {dirs: [data]}\n");

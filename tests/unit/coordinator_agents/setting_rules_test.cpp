@@ -44,22 +44,20 @@ TEST(SettingRules, TakeNoValueOutOfAFile) {
               SettingClass::restart);
 }
 
-TEST(SettingRules, LeaveWhatSomebodyHasSetByHand) {
+TEST(SettingRules, NameWhatSomebodyHasSetByHand) {
     const kafka::ConfigSynonym all{"num.io.threads", "12", ConfigSource::dynamic_broker_default};
     const kafka::ConfigSynonym one{"num.io.threads", "12", ConfigSource::dynamic_broker};
-    const auto verdict =
-        judge_setting({"num.io.threads", "9"}, {entry("num.io.threads", {all})}, {});
-    EXPECT_EQ(verdict.result, SettingClass::refused);
-    EXPECT_THAT(verdict.why,
-                HasSubstr("set to 12 as a dynamic broker configuration outside Ballast"));
-    EXPECT_EQ(judge({"num.io.threads", "12"}, entry("num.io.threads", {all})), SettingClass::live)
-        << "the document says so from now on";
-    EXPECT_EQ(
-        judge({"num.io.threads", "9"}, entry("num.io.threads", {all}), {{"num.io.threads", "12"}}),
-        SettingClass::live)
-        << "it was Ballast";
-    EXPECT_EQ(judge({"num.io.threads", "12"}, entry("num.io.threads", {one})),
-              SettingClass::refused);
+    const auto drift = [](const char* wanted, const kafka::ConfigSynonym& given,
+                          const BrokerSettings& own = {}) {
+        const auto verdict =
+            judge_setting({"num.io.threads", wanted}, {entry("num.io.threads", {given})}, own);
+        EXPECT_EQ(verdict.result, SettingClass::live);
+        return verdict.drift;
+    };
+    EXPECT_EQ(drift("9", all), "12");
+    EXPECT_EQ(drift("12", all), std::nullopt) << "the document says so from now on";
+    EXPECT_EQ(drift("9", all, {{"num.io.threads", "12"}}), std::nullopt) << "it was Ballast";
+    EXPECT_EQ(drift("12", one), "12");
 }
 
 TEST(SettingRules, KnowTheNameByWhichKafkaTakesIt) {

@@ -95,8 +95,8 @@ TEST(HandedIn, UnknownKeysAreTold) {
                             "ignores it; did you mean log.retention.ms?"));
     EXPECT_THAT(warnings_of("kafka: {config: {retention.ms: 1}}\n"),
                 ElementsAre(HasSubstr("for the broker default, use log.retention.ms")));
-    EXPECT_THAT(warnings_of("kafka: {config: {listener.name.x.ssl.keystore.typ: JKS}}\n"),
-                ElementsAre(HasSubstr("did you mean listener.name.x.ssl.keystore.type?")));
+    EXPECT_THAT(warnings_of("kafka: {config: {listener.name.clients.ssl.keystore.typ: JKS}}\n"),
+                ElementsAre(HasSubstr("did you mean listener.name.clients.ssl.keystore.type?")));
     EXPECT_THAT(warnings_of("kafka: {version: 3.7.2, config: {compression.lz4.level: 3}}\n"),
                 ElementsAre(HasSubstr("Kafka 3.7 has no such key")));
     EXPECT_THAT(warnings_of("zookeeper: {config: {snapcount: 1000}}\n"),

@@ -137,8 +137,9 @@ In `kafka.config`, `${dir:DIRECTORY:FILE}` stands for the contents of a file on 
 provider is available, so `${env:...}` and `${file:...}` are refused.
 
 Your settings override Ballast's defaults, except for the reserved keys below, which are refused. A `*` stands
-for any ending. In KRaft mode, `listener.name.controller.*` and `sasl.mechanism.controller.protocol` are
-reserved too.
+for any ending. In KRaft mode, `sasl.mechanism.controller.protocol` and the SASL, keystore and truststore keys of
+the listeners `controller` and `controller2` are reserved too. A `listener.name.` prefix that names no listener
+gets a warning.
 )md";
 
 // One table for each top-level section.

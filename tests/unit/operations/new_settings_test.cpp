@@ -185,5 +185,60 @@ TEST_F(SettingsTrial, IsNotResumedOnABrokerThatCanNoLongerBeSpared) {
     EXPECT_THAT(last().message, HasSubstr("nothing was changed"));
 }
 
+// Somebody has set another value by hand on the trial's broker and on one more.
+class ReplacedOverrides : public NewSettings {
+  protected:
+    const BrokerSettings by_hand{{"num.io.threads", "5"}};
+    SmallCluster::Node& first = cluster.nodes.at("kafka-1");
+    SmallCluster::Node& other = cluster.nodes.at("kafka-2");
+
+    void SetUp() override {
+        first.overrides = other.overrides = by_hand;
+        begin_settings();
+        book.worker()->work.document.rollout = {
+            .trial_node = "kafka-1",
+            .tried = kThreads,
+            .previous = {{"num.io.threads", "8"}},
+            .replaced = {{"1", "num.io.threads", "5"}, {"2", "num.io.threads", "5"}}};
+        ASSERT_FALSE(run(6));
+        ASSERT_EQ(other.overrides, by_hand);
+        EXPECT_EQ(read_operation(to_json(to_json_value(last()))), last());
+    }
+    void expect_return_after_crash(SmallCluster::Node& node) {
+        ++node.life;
+        node.has_crashed = true;
+        node.starts_in = 5;
+        ASSERT_TRUE(run());
+        EXPECT_EQ(last().code, "NODE_FAILED");
+        EXPECT_EQ(first.overrides, by_hand);
+        EXPECT_EQ(other.overrides, by_hand);
+    }
+};
+
+TEST_F(ReplacedOverrides, GoOnlyAfterTheTrial) {
+    ASSERT_TRUE(run());
+    EXPECT_EQ(last().state, OperationState::done);
+    EXPECT_THAT(first.overrides, IsEmpty());
+    EXPECT_THAT(other.overrides, IsEmpty());
+}
+
+TEST_F(ReplacedOverrides, AreRemovedInTheQuorumIfTheirBrokerDoesNotAnswer) {
+    other.is_silenced_by_override = true;
+    ASSERT_TRUE(run());
+    EXPECT_EQ(last().state, OperationState::done);
+    EXPECT_THAT(other.overrides, IsEmpty());
+}
+
+TEST_F(ReplacedOverrides, ReturnIfTheTrialFails) {
+    expect_return_after_crash(first);
+}
+
+TEST_F(ReplacedOverrides, ReturnIfAnotherBrokerCrashes) {
+    while (!other.overrides.empty()) {
+        ASSERT_FALSE(run(1));
+    }
+    expect_return_after_crash(other);
+}
+
 }  // namespace
 }  // namespace ballast::coordinator::test

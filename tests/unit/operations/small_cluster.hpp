@@ -48,6 +48,7 @@ class SmallCluster {
         bool refuses_document = false;                // and goes back to the one of before
         BrokerSettings settings;                      // taken while it ran
         BrokerSettings overrides;                     // These are set for this broker alone.
+        bool is_silenced_by_override = false;
         bool has_crashed = false;
         int settings_in = 0;  // questions until they are in force
         std::string silence;  // to the last question; the one before had an answer
@@ -143,9 +144,13 @@ class SmallCluster {
         if (!one.refuses.empty()) {
             return fail(ErrorKind::refused, one.refuses, one.refusal_code);
         }
+        if (order.kind == OrderKind::set && one.is_silenced_by_override && !one.overrides.empty()) {
+            return fail(ErrorKind::unreachable, "the broker has closed the connection");
+        }
         for (const auto& change : order.dynamic) {
             if (!change.broker.empty() && order.kind != OrderKind::try_settings) {
-                nodes.at("kafka-" + change.broker).overrides.clear();
+                nodes.at("kafka-" + change.broker).overrides =
+                    change.value ? BrokerSettings{{change.name, change.value}} : BrokerSettings();
             }
         }
         if (order.kind == OrderKind::try_settings) {

@@ -6,8 +6,10 @@
 #include <memory>
 
 #include "common/agent_api/symptoms.hpp"
+#include "common/base/text.hpp"
 #include "common/document/brokers_listeners.hpp"
 #include "common/document/controller_listeners.hpp"
+#include "common/document/listener_pairs.hpp"
 #include "coordinator/plan/document_change.hpp"
 #include "coordinator/plan/document_steps.hpp"
 #include "tests/unit/plan/clusters.hpp"
@@ -169,6 +171,46 @@ TEST(ControllerSwitch, NeverHoldsUpARepairOrAnotherChange) {
     EXPECT_THAT(controller_switch_blockers(view, opened, {"kafka-1"}), IsEmpty());
     view.nodes[1].symptoms.reset();  // an older agent
     EXPECT_THAT(controller_switch_blockers(view, kraft_cluster(false), {"kafka-1"}), IsEmpty());
+}
+
+TEST(ControllerSwitch, GivesEveryOpenListenerTheSettingsOfItsPair) {
+    auto from = kraft_cluster(false);
+    from.kafka.config = {{"listener.name.replication.max.connections", "7"},
+                         {"listener.name.controller.max.connections", "7"}};
+    for (const bool tls : {true, false}) {
+        auto wanted = from;
+        wanted.security = kraft_cluster(tls).security;
+        const auto steps = documents_between(from, at_rest(from, wanted));
+        ASSERT_THAT(steps, SizeIs(3));
+        for (const auto& step : steps) {
+            auto config = with_shared_listener_settings(step.document).config;
+            const auto& security = step.document.security;
+            for (const auto& pair : {brokers_listeners(security), controller_listeners(security)}) {
+                for (const auto& open : pair) {
+                    EXPECT_EQ(config["listener.name." + to_lower(open.name) + ".max.connections"],
+                              "7");
+                }
+            }
+        }
+        from = steps.back().document;
+        EXPECT_EQ(from.security.shares_listener_settings, tls);
+    }
+}
+
+TEST(ControllerSwitch, WaitsForAgentsThatKeepTheListenersSettings) {
+    auto view = with_both_ports_open();
+    auto from = kraft_cluster(false);
+    const auto refused = [&] {
+        auto wanted = from;
+        wanted.security.replication_tls = true;
+        return compare_documents(from, at_rest(from, wanted), view).refused;
+    };
+    view.nodes.back().shares_listener_settings = false;
+    EXPECT_THAT(refused(), IsEmpty());
+    from.kafka.config["listener.name.replication.max.connections"] = "7";
+    EXPECT_THAT(refused().at(0).message, HasSubstr("too old"));
+    from.kafka.config["remote.log.metadata.manager.listener.name"] = "replication";
+    EXPECT_THAT(refused().at(0).message, HasSubstr("closes the listener"));
 }
 
 }  // namespace

@@ -92,9 +92,70 @@ TEST_F(DynamicChange, AResetReturnsToTheConfiguredValueAndLeavesOtherKeys) {
                                    with("num.io.threads", "9"), view)
                             .value();
     EXPECT_THAT(change.settings, ElementsAre(BrokerSetting{"num.io.threads", "9"}));
-    EXPECT_THAT(change.rollout.overrides,
-                ElementsAre(agent_api::DynamicSetting{"1", "num.io.threads"}));
+    EXPECT_THAT(change.rollout.replaced,
+                ElementsAre(agent_api::DynamicSetting{"1", "num.io.threads", "98"}));
     EXPECT_FALSE(change.may_lose());
+}
+
+TEST_F(DynamicChange, AResetSkipsTheTrialOnlyWhileBrokersCrash) {
+    const agent_api::DynamicSettings stored{{"", "num.io.threads", "8"},
+                                            {"", "background.threads", "5"},
+                                            {"1", "background.threads", "7"}};
+    present.kafka.config["background.threads"] = "5";
+    const auto reset = [&] {
+        return plan_reset({"num.io.threads", "background.threads"}, stored,
+                          with("num.io.threads", "99"), view)
+            .value();
+    };
+    auto change = reset();
+    EXPECT_FALSE(change.rollout.is_repair);
+    std::vector<SettingVerdict> verdicts;
+    for (const auto& setting : settings_after_reset(change, stored)) {
+        verdicts.push_back(
+            {.setting = setting, .node = "kafka-2", .trial_value = setting.value, .previous = "8"});
+    }
+    plan_reset_trial(change, verdicts, view);
+    EXPECT_THAT(change.rollout.tried, ElementsAre(BrokerSetting{"num.io.threads", "99"},
+                                                  BrokerSetting{"background.threads", "5"}));
+    EXPECT_THAT(change.rollout.previous, ElementsAre(BrokerSetting{"num.io.threads", "8"}));
+    crash("kafka-1", "DISK_FULL");
+    EXPECT_FALSE(reset().rollout.is_repair);
+    crash("kafka-1", "OUT_OF_MEMORY");
+    EXPECT_EQ(reset().rollout,
+              (SettingsRollout{.is_repair = true, .overrides = {{"1", "background.threads"}}}));
+}
+
+TEST_F(DynamicChange, ReplacesAValueThatWasSetByHandUnlessItNeedsARestart) {
+    const std::string key = "log.cleaner.delete.retention.ms";
+    const std::vector<SettingVerdict> verdicts{{.key = key,
+                                                .result = SettingClass::live,
+                                                .setting = {key, "90000000"},
+                                                .drift = "80000000"}};
+    auto wanted = with(key, "90000000");
+    const auto planned = [&](const agent_api::DynamicSettings& stored) {
+        auto change = compare_documents(present, wanted, view);
+        judge_change(change, verdicts, view);
+        replace_drift(change, verdicts, stored, view);
+        return change;
+    };
+    EXPECT_THAT(planned({}).refused, IsEmpty());
+    EXPECT_FALSE(planned({}).may_lose());
+    const auto change = planned({{"1", key, "99000000"}, {"7", key, "1"}, {"1", "other", "1"}});
+    EXPECT_TRUE(change.may_lose());
+    EXPECT_THAT(change.rollout.replaced,
+                ElementsAre(agent_api::DynamicSetting{"1", key, "99000000"}));
+    wanted.kafka.config["queued.max.requests"] = "9";
+    EXPECT_THAT(planned({}).refused.at(0).message, HasSubstr("`ballast drift reset " + key));
+}
+
+TEST_F(DynamicChange, ThatLimitsTheIndexOfTieredStorageNamesTheLoss) {
+    present.kafka.config["remote.log.storage.system.enable"] = "true";
+    for (const auto* const key :
+         {"log.retention.bytes", "rlmm.config.remote.log.metadata.topic.retention.ms"}) {
+        const auto change = compare_documents(present, with(key, "60000"), view);
+        EXPECT_TRUE(change.may_lose());
+        EXPECT_THAT(change.differences.at(0).what, HasSubstr("__remote_log_metadata"));
+    }
 }
 
 TEST_F(DynamicChange, AResetThatCanDoHarmNeedsAConsent) {
