@@ -63,13 +63,6 @@ bool can_be_killed_by_setting(const NodeView& node) {
                                            : node.crash.substr(0, node.crash.find(':'))) > 0;
 }
 
-// A failed disk or a kill is no reason to do without the trial.
-bool do_settings_crash_brokers(const ClusterView& view) {
-    return std::ranges::any_of(nodes_of(view, Role::kafka), [&](const NodeView* node) {
-        return is_crashing(view, *node) && can_be_killed_by_setting(*node);
-    });
-}
-
 // The agent masks a secret, so that cannot be set again.
 agent_api::DynamicSetting restorable(agent_api::DynamicSetting setting) {
     if (setting.value.value_or("").contains(document::kSecretShown)) {
@@ -100,7 +93,11 @@ void plan_settings_repair(DocumentChange& change, const document::Document& from
     if (!change.refused.empty() || !has_crashing_broker(view)) {
         return;
     }
-    const bool is_urgent = do_settings_crash_brokers(view);
+    // A failed disk or a kill is no reason to do without the trial.
+    const bool is_urgent =
+        std::ranges::any_of(nodes_of(view, Role::kafka), [&](const NodeView* node) {
+            return is_crashing(view, *node) && can_be_killed_by_setting(*node);
+        });
     if (!change.settings.empty()) {
         if (is_urgent && change.blocks_writes.empty() &&
             std::ranges::all_of(change.settings,
@@ -239,7 +236,8 @@ Result<DocumentChange> plan_reset(const std::vector<std::string>& keys,
             change.nodes.push_back(broker->name);
         }
     }
-    if (do_settings_crash_brokers(view) ||
+    // An earlier crash does not count: the value that is removed may be what has ended it.
+    if (!brokers_killed_by_settings(view).empty() ||
         std::ranges::none_of(nodes_of(view, Role::kafka), &NodeView::ready)) {
         make_repair(change.rollout);
     }

@@ -207,15 +207,16 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
     // Kafka itself loses a tombstone that expires while a replica is away, so they expire early
     // only here. The replaced copy has been compacted further than the one that it is copied from.
     void replace_compacted_copy(const KeyedRecords& tombstones) {
-        const auto id = accounts_partition()["replicas"][pick(3)].asString();
-        const auto node = "kafka-" + id;
-        const Words alter{"kafka",         "configs", "--alter",
-                          "--entity-type", "brokers", "--add-config"};
-        for (const auto& more : {Words{fmt::format("{}=3600000", kBackoff), "--entity-default"},
-                                 Words{fmt::format("{}=15000", kBackoff), "--entity-name", id}}) {
-            auto words = alter;
-            words.insert(words.end(), more.begin(), more.end());
-            expect_done(words);
+        const auto replicas = accounts_partition()["replicas"];
+        const auto replaced = replicas[pick(3)];
+        const auto node = "kafka-" + replaced.asString();
+        // The replaced one gets no dynamic value, which would restart its cleaner after its start.
+        for (const auto& id : replicas) {
+            if (id != replaced) {
+                expect_done({"kafka", "configs", "--alter", "--entity-type", "brokers",
+                             "--entity-name", id.asString(), "--add-config",
+                             fmt::format("{}=3600000", kBackoff)});
+            }
         }
         expect_done({"topic", "alter", kAccounts, "--config", "delete.retention.ms=1000", "--yes"});
         auto values = tombstones;

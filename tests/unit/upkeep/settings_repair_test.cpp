@@ -118,6 +118,9 @@ TEST_F(DynamicChange, AResetSkipsTheTrialOnlyWhileBrokersCrash) {
     EXPECT_THAT(change.rollout.tried, ElementsAre(BrokerSetting{"num.io.threads", "99"},
                                                   BrokerSetting{"background.threads", "5"}));
     EXPECT_THAT(change.rollout.previous, ElementsAre(BrokerSetting{"num.io.threads", "8"}));
+    test::node(view, "kafka-1").crashed = view.wall;
+    test::node(view, "kafka-1").crash = "OUT_OF_MEMORY: it exited";
+    EXPECT_FALSE(reset().rollout.is_repair) << "it serves again";
     crash("kafka-1", "DISK_FULL");
     EXPECT_FALSE(reset().rollout.is_repair);
     crash("kafka-1", "OUT_OF_MEMORY");
