@@ -63,6 +63,9 @@ Result<Coordinator> find_coordinator(const ClusterFolder& folder);
 Result<void> check_listener(const Coordinator& coordinator,
                             const std::optional<Listener>& listener);
 
+// Checks the listener of a coordinator on this host, and sends nothing. Errors: unreachable.
+Result<void> check_is_there(const Coordinator& coordinator);
+
 // The JSON that it answers with. Blocks. Nothing is sent to another user's program. Errors:
 // unreachable and timed_out (they say what to do), invalid, and what the coordinator says, with its
 // code.

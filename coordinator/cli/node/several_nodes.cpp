@@ -9,6 +9,7 @@
 
 #include "common/base/text.hpp"
 #include "coordinator/cli/client/coordinator_questions.hpp"
+#include "coordinator/cli/frame/interrupt_wait.hpp"
 #include "coordinator/cli/operations/operation_pages.hpp"
 #include "coordinator/cli/operations/operation_watch.hpp"
 #include "coordinator/cli/output/exit_codes.hpp"
@@ -39,6 +40,28 @@ void show(const Json::Value& operation, const SeveralNodes& nodes, std::set<std:
     if (terminal.is_tty()) {
         area.show(to_live_lines(wait_lines(operation["waits"], terminal)));
     }
+}
+
+// A coordinator on this host that has exited gets the time to be started again. Returns nothing
+// after Ctrl-C.
+std::optional<Result<Coordinator>> await_coordinator(const ClusterChoice& choice) {
+    constexpr std::chrono::seconds kStartsAgain{15};
+    const auto coordinator = coordinator_of(choice);
+    InterruptWait interrupts;
+    const auto end = SystemClock().steady() + kStartsAgain;
+    while (coordinator) {
+        const auto is_there = check_is_there(*coordinator);
+        if (is_there || was_not_asked(is_there.error())) {
+            break;
+        }
+        if (SystemClock().steady() >= end) {
+            return std::unexpected(is_there.error());
+        }
+        if (interrupts.wait(std::chrono::milliseconds{500})) {
+            return std::nullopt;
+        }
+    }
+    return coordinator;
 }
 
 }  // namespace
@@ -83,7 +106,12 @@ int report_end(const Json::Value& operation, Terminal& terminal) {
 
 std::optional<int> have_done(const ClusterChoice& choice, const SeveralNodes& nodes,
                              Terminal& terminal) {
-    const auto coordinator = coordinator_of(choice);
+    const auto awaited = await_coordinator(choice);
+    if (!awaited) {
+        print_problem(terminal, "interrupted while waiting for the coordinator");
+        return kExitNo;
+    }
+    const auto& coordinator = *awaited;
     const auto operation = coordinator ? begin_operation(*coordinator, nodes.request, terminal)
                                        : std::unexpected(coordinator.error());
     if (!operation) {
