@@ -208,7 +208,7 @@ class RandomOperator : public OperatorFixture<RandomOperator> {
     // only here. The replaced copy has been compacted further than the one that it is copied from.
     void replace_compacted_copy(const KeyedRecords& tombstones) {
         const auto replicas = accounts_partition()["replicas"];
-        const auto replaced = replicas[pick(3)];
+        const auto& replaced = replicas[pick(3)];
         const auto node = "kafka-" + replaced.asString();
         // The replaced one gets no dynamic value, which would restart its cleaner after its start.
         for (const auto& id : replicas) {
