@@ -92,7 +92,16 @@ struct LimitUse {
     std::string key;
     std::int64_t limit = 0;
     bool locks_all_out = true;
+    bool is_harmless = false;  // Only one client is affected, and the limit is there for that.
 };
+
+// Only the cluster's own nodes use the inter-broker listener.
+bool is_member_address(const ConnectionCounts& counts, const std::string& address) {
+    return std::ranges::any_of(counts, [&](const auto& listener) {
+        return (listener.first.starts_with("REPLICATION") || listener.first == "AGENT") &&
+               listener.second.contains(address);
+    });
+}
 
 void add_if_near(const LimitUse& use, const ByAddress& clients,
                  std::vector<agent_api::Symptom>& found) {
@@ -108,7 +117,9 @@ void add_if_near(const LimitUse& use, const ByAddress& clients,
     const bool is_reached = open >= use.limit;
     found.push_back(
         {.code = is_reached ? agent_api::kConnectionLimitReached : "CONNECTIONS_NEAR_LIMIT",
-         .severity = is_reached && use.locks_all_out ? agent_api::kCritical : agent_api::kWarning,
+         .severity = use.is_harmless                   ? agent_api::kInformation
+                     : is_reached && use.locks_all_out ? agent_api::kCritical
+                                                       : agent_api::kWarning,
          .reason = fmt::format(
              "{} has {} of the {} connections that {} allows{}{}", use.subject,
              std::min(open, use.limit), use.limit, use.key,
@@ -210,9 +221,10 @@ std::vector<agent_api::Symptom> find_connection_limits(const ConnectionLimits& l
         const auto own = limits.of_addresses.find(address);
         const bool has_own = own != limits.of_addresses.end();
         if (found.size() < kMostFound) {
-            add_if_near({"the address " + address, has_own ? kOverridesKey : kPerAddressKey,
-                         has_own ? own->second : others, false},
-                        {{address, count}}, found);
+            add_if_near(
+                {"the address " + address, has_own ? kOverridesKey : kPerAddressKey,
+                 has_own ? own->second : others, false, !is_member_address(counts, address)},
+                {{address, count}}, found);
         }
     }
     return found;

@@ -1,4 +1,4 @@
-# For `promtool test rules`: each consumer lag alert fires when it should, and only then.
+# For `promtool test rules`: each alert below fires when it should, and only then.
 rule_files: [../../charts/ballast/monitoring/alerts.yml]
 evaluation_interval: 1m
 tests:
@@ -59,3 +59,16 @@ tests:
       - expr: 'count by (job) (ALERTS{alertname="BallastDeclarationsOutdated", alertstate="firing"})'
         eval_time: 17m
         exp_samples: [{labels: '{job="differs"}', value: 1}]
+
+  - name: an alert has the severity of its finding
+    interval: 1m
+    input_series:
+      - {series: 'ballast_cluster_findings{code="CONNECTION_LIMIT_REACHED", severity="info"}', values: 1x10}
+      - {series: 'ballast_cluster_findings{code="BROKER_SLOW", severity="warning"}', values: 1x10}
+      - {series: 'ballast_cluster_findings{code="DISK_HUNG", severity="critical"}', values: 1x10}
+    promql_expr_test:
+      - expr: 'count by (code, severity) (ALERTS{alertstate="firing", code!=""})'
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{code="BROKER_SLOW", severity="warning"}', value: 1}
+          - {labels: '{code="DISK_HUNG", severity="critical"}', value: 1}

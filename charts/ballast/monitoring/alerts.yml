@@ -56,7 +56,7 @@ groups:
       - alert: KafkaDiskHungOrSlow
         expr: ballast_cluster_findings{code=~"DISK_HUNG|BROKER_SLOW", severity!="info"} > 0
         for: 30s
-        labels: {severity: critical}
+        labels: {severity: "{{ $labels.severity }}"}
         annotations:
           summary: A node's disk holds up its clients ({{ $labels.code }})
           description: Run `ballast health` to see the node, the directory, and whether the broker can be stopped.
@@ -84,28 +84,28 @@ groups:
       - alert: KafkaCoordinatorFailed
         expr: ballast_cluster_findings{code=~"GROUP_COORDINATOR_FAILED|GROUP_STATE_TOO_LARGE|SHARE_COORDINATOR_FAILED|TRANSACTION_COORDINATOR_FAILED", severity!="info"} > 0
         for: 1m
-        labels: {severity: critical}
+        labels: {severity: "{{ $labels.severity }}"}
         annotations:
           summary: Consumer groups or transactions cannot work ({{ $labels.code }})
           description: Run `ballast health` to see the broker and the partition.
       - alert: KafkaClientsLockedOut
         expr: ballast_cluster_findings{code=~"CONNECTION_LIMIT_REACHED|LISTENER_CERTIFICATE_EXPIRED|TLS_HANDSHAKE_FAILS", severity!="info"} > 0
         for: 1m
-        labels: {severity: critical}
+        labels: {severity: "{{ $labels.severity }}"}
         annotations:
           summary: Clients cannot connect to a broker ({{ $labels.code }})
           description: Run `ballast health` to see the listener and the cause.
       - alert: KafkaTransactionLate
         expr: ballast_cluster_findings{code=~"TRANSACTION_LATE", severity!="info"} > 0
         for: 5m
-        labels: {severity: critical}
+        labels: {severity: "{{ $labels.severity }}"}
         annotations:
           summary: An open transaction holds back read_committed consumers ({{ $labels.code }})
           description: Run `ballast health` to see the partitions. Abort only what `ballast kafka transactions find-hanging` lists.
       - alert: KafkaDataDamaged
         expr: ballast_cluster_findings{code=~"REPLICA_DAMAGED|CORRUPT_INDEX|DIRECTORY_NOT_WRITABLE", severity!="info"} > 0
         for: 1m
-        labels: {severity: critical}
+        labels: {severity: "{{ $labels.severity }}"}
         annotations:
           summary: A node cannot read or write some of its data ({{ $labels.code }})
           description: Run `ballast health` to see the damaged copy, and whether a sound one exists.

@@ -49,6 +49,17 @@ TEST(Connections, KafkasDefaultsAreNoLimit) {
                      .has_any());
 }
 
+TEST(Connections, TheLimitOfOneAddressIsAWarningOnlyForAMemberOfTheCluster) {
+    const ConnectionLimits limits{.listeners = {{.name = "CLIENTS"}, {.name = "REPLICATION2"}},
+                                  .per_address = 10};
+    const auto found = find_connection_limits(
+        limits,
+        {{"CLIENTS", {{"10.0.0.5", 10}, {"10.0.0.6", 8}}}, {"REPLICATION2", {{"10.0.0.6", 2}}}});
+    ASSERT_EQ(found.size(), 2U);
+    EXPECT_EQ(found[0].severity, "info");
+    EXPECT_EQ(found[1].severity, "warning");
+}
+
 TEST(Connections, EachLimitIsReportedWhenItIsNear) {
     const ConnectionCounts counts{{"CLIENTS", {{"10.0.0.5", 80}, {"10.0.0.6", 10}}},
                                   {"OUTSIDE", {{"10.0.0.6", 10}}}};
@@ -59,11 +70,11 @@ TEST(Connections, EachLimitIsReportedWhenItIsNear) {
         {{{listener, " 100 "}}, "warning CONNECTIONS_NEAR_LIMIT"},
         {{{listener, "90"}}, "critical CONNECTION_LIMIT_REACHED"},
         {{{"max.connections", "100"}}, "critical CONNECTION_LIMIT_REACHED"},
-        {{{"max.connections.per.ip", "80"}}, "warning CONNECTION_LIMIT_REACHED"},
+        {{{"max.connections.per.ip", "80"}}, "info CONNECTION_LIMIT_REACHED"},
         {{{"max.connections.per.ip", "80"}, {overrides, "10.0.0.5:500"}}, ""},
         {{{"max.connections.per.ip", "80"}, {overrides, "app.example:500"}}, ""},
         {{{"max.connections.per.ip", "0"}, {overrides, "10.0.0.6:20"}},
-         "warning CONNECTION_LIMIT_REACHED"},
+         "info CONNECTION_LIMIT_REACHED"},
     };
     for (const auto& [settings, expected] : cases) {
         std::string found;
