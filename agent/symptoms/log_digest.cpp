@@ -107,11 +107,13 @@ constexpr std::array kRecurringRules{
         "This finding ends 11 minutes after the last check that met such a record"},
 };
 
-// Each is followed by a partition whose copy is gone, or has been loaded after all.
+// Each is followed by a partition whose copy is gone, or has been loaded after all. The
+// transaction coordinator logs the end of a failed load too, so there the start of the next one
+// counts, which logs its own errors.
 constexpr std::string_view kCopyDeleted = "Log for partition ";
-constexpr std::array<std::string_view, 3> kRepairs{
+constexpr std::array<std::string_view, 4> kRepairs{
     kCopyDeleted, "Finished loading of metadata from ",
-    "Finished loading offsets and group metadata from "};
+    "Finished loading offsets and group metadata from ", "Loading transaction metadata from "};
 
 constexpr std::array<std::string_view, 4> kDamageWords{
     "CorruptRecordException", "InvalidRecordException", "Found invalid messages",

@@ -168,6 +168,15 @@ TEST(LogDigest, CoordinatorsWithoutAGaugeAreFoundInTheLog) {
     const auto symptom = broker.symptoms().at(0);
     EXPECT_EQ(symptom.severity + " " + symptom.code, "critical TRANSACTION_COORDINATOR_FAILED");
     EXPECT_EQ(symptom.partition, "__transaction_state-4");
+    const auto log_load = [&](const std::string& text) {
+        broker.log("[Transaction State Manager 1]: " + text, "", LogLevel::info);
+        return broker.symptoms().size();
+    };
+    EXPECT_EQ(log_load("Completed loading transaction metadata from __transaction_state-4 for "
+                       "coordinator epoch 2"),
+              1U);
+    EXPECT_EQ(log_load("Loading transaction metadata from __transaction_state-40 at epoch 3"), 1U);
+    EXPECT_EQ(log_load("Loading transaction metadata from __transaction_state-4 at epoch 3"), 0U);
 }
 
 }  // namespace
