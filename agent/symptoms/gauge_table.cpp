@@ -266,16 +266,17 @@ constexpr std::array kGaugeRows{
                         "replicas there",
              .advice = "repair the disk (see `ballast logs {node} --grep LogDirFailureChannel` and "
                        "dmesg), then run `ballast node restart {node}`; only a restart ends this"},
-    GaugeRow{.gauge = {"kafka.server:type=ReplicaManager,name=ProducerIdCount"},
-             .rule = fills_the_heap,
-             .code = "PRODUCER_IDS_GROWING",
-             .severity = kWarning,
-             .finding = "the broker tracks {measured}",
-             .advice =
-                 "find the topic with `ballast topic producers TOPIC`, and make its application "
-                 "reuse its producers. To free the heap sooner, run `ballast apply --set "
-                 "kafka.config.producer.id.expiration.ms=900000`; a value below a producer's "
-                 "delivery.timeout.ms permits duplicates"},
+    GaugeRow{
+        .gauge = {"kafka.server:type=ReplicaManager,name=ProducerIdCount"},
+        .rule = fills_the_heap,
+        .code = "PRODUCER_IDS_GROWING",
+        .severity = kWarning,
+        .finding = "the broker tracks {measured}",
+        .advice =
+            "find the topic with `ballast topic producers TOPIC`, and make its application "
+            "reuse its producers. To free the heap sooner, run `ballast apply --set "
+            "kafka.config.producer.id.expiration.ms=900000`. That permits duplicates from a "
+            "producer whose delivery.timeout.ms is higher, or whose records have older timestamps"},
     GaugeRow{
         .gauge = {"kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent",
                   "OneMinuteRate"},
@@ -315,7 +316,11 @@ constexpr std::array kGaugeRows{
                         "they run out",
              .advice = "raise the limit at once with `prlimit --pid {pid} --nofile={limit:.0f}`, "
                        "as root on its host, and for good with LimitNOFILE= or `nofile`. Each "
-                       "connection and each log segment needs a file"},
+                       "connection and each log segment needs a file",
+             .advice_in_pod =
+                 "a pod has the limit of its container runtime. Raise LimitNOFILE= of "
+                 "containerd or CRI-O on the pod's Kubernetes node, and then evict the pod. Each "
+                 "connection and each log segment needs a file"},
 };
 
 bool is_current(const GaugeHistory& history, SteadyTime now) {
@@ -369,9 +374,11 @@ std::vector<agent_api::Symptom> GaugeHistories::symptoms(const SymptomSubject& n
              .severity = alarm->is_harmless ? kInformation : row.severity,
              .reason =
                  fmt::format(fmt::runtime(row.finding), fmt::arg("measured", alarm->measured)),
-             .next_step = fmt::format(fmt::runtime(row.advice), fmt::arg("node", node.name),
-                                      fmt::arg("id", node.id), fmt::arg("pid", node.pid),
-                                      fmt::arg("limit", alarm->raised_limit)),
+             .next_step = fmt::format(
+                 fmt::runtime(node.is_in_pod && !row.advice_in_pod.empty() ? row.advice_in_pod
+                                                                           : row.advice),
+                 fmt::arg("node", node.name), fmt::arg("id", node.id), fmt::arg("pid", node.pid),
+                 fmt::arg("limit", alarm->raised_limit)),
              .partition = alarm->partition});
         log.explain(found.back(), node);
     }

@@ -46,7 +46,8 @@ struct GaugeRow {
     const char* code;
     const char* severity;
     std::string_view finding;
-    std::string_view advice;  // It may have {node}, {id}, {pid} and {limit}.
+    std::string_view advice;              // It may have {node}, {id}, {pid} and {limit}.
+    std::string_view advice_in_pod = {};  // It replaces `advice` in Kubernetes.
 };
 
 std::span<const GaugeRow> gauge_rows();

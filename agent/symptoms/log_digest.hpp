@@ -19,6 +19,7 @@ struct SymptomSubject {
     std::int32_t id = 0;
     std::int64_t pid = 0;
     std::int64_t heap_bytes = 0;
+    bool is_in_pod = false;
 };
 
 struct LogRule;

@@ -185,7 +185,8 @@ struct SymptomWatch::State : std::enable_shared_from_this<State> {
             return;
         }
         const auto report = parts.node.report();
-        const SymptomSubject node{report.name, report.id, report.pid, report.heap_bytes};
+        const SymptomSubject node{report.name, report.id, report.pid, report.heap_bytes,
+                                  parts.node.identity().deployment == Deployment::kubernetes};
         std::ranges::copy(jvm->of_connections, std::back_inserter(next.found));
         std::ranges::move(jvm->gauges.symptoms(node, log, now), std::back_inserter(next.found));
         log.append_symptoms(next.found, node, now);

@@ -43,6 +43,14 @@ struct GaugedBroker {
     }
 };
 
+TEST(GaugeTable, NoAdviceGivesTheHostThePidOfAPod) {
+    const GaugedBroker broker("type=OperatingSystem", 0, constant(950, 1000));
+    EXPECT_THAT(broker.symptoms().at(0).next_step, HasSubstr("prlimit --pid 4711"));
+    EXPECT_THAT(
+        broker.histories.symptoms({.pid = 4711, .is_in_pod = true}, {}, broker.now).at(0).next_step,
+        ::testing::AllOf(HasSubstr("container runtime"), ::testing::Not(HasSubstr("4711"))));
+}
+
 Course late_with_lag(const std::function<double(double)>& lag) {
     return [=](double at) {
         return GaugeReading{.values = {{"", 1}}, .details = {{"orders-7", lag(at)}}};
